@@ -12,6 +12,7 @@ from unittest import mock
 
 import msgspec
 import pytest
+import uvloop
 
 from quorate.client import wire
 from quorate.client.config import Members, Replica, dump
@@ -359,9 +360,33 @@ def test_a_short_lease_ends_in_time_beside_a_long_one(tmp_path: Path) -> None:
             leader.machine.write(wire.Write(first, 1, 1, 0, commands))
             leader._tick_when_due()
         assert leader._ticking is not None
-        assert leader._ticking.when() < loop.time() + 3
+        assert leader._ticking[0] < loop.time() + 3
 
     asyncio.run(body())
+
+
+class LateLoop(uvloop.Loop):
+    """The clock passes each deadline just before its timer is set, as when a millisecond turns."""
+
+    def call_at(self, when: float, callback: Any, *args: Any, context: Any = None) -> Any:
+        return super().call_at(self.time(), callback, *args, context=context)
+
+
+def test_a_lease_that_is_due_at_once_does_not_crash_a_leader_on_uvloop(tmp_path: Path) -> None:
+    """For a deadline that has passed, uvloop returns a plain Handle, which has no `when`."""
+
+    async def body() -> None:
+        leader = Leader(tmp_path)
+        leader.on_output("n1", multi_paxos.Leading(Ballot(1, "n1")))
+        leader.on_output("n1", entry(1, wire.Grant(1)))
+        leader.on_output("n1", Decided(2, b""))
+        while not leader.submitted:
+            await asyncio.sleep(0.001)
+        [proposal] = leader.submitted
+        assert decode_entry(proposal.value).now_ms >= leader.machine.next_expiry_ms
+
+    with asyncio.Runner(loop_factory=LateLoop) as runner:
+        runner.run(body())
 
 
 def test_members_added_meanwhile_are_known_from_a_fetched_state(tmp_path: Path) -> None:

@@ -62,7 +62,7 @@ class PaxosOrdering(Ordering):
         self._reads: Reads = {}
         self._asked: Reads = {}
         self._readable: int | None = None  # the slot at which `_asked` may be answered
-        self._ticking: asyncio.TimerHandle | None = None
+        self._ticking: tuple[float, asyncio.Handle] | None = None  # uvloop's may lack when()
         self._watchers, self._answers = Watchers(), Answers(lambda: self.machine)
 
     @staticmethod
@@ -303,10 +303,10 @@ class PaxosOrdering(Ordering):
             loop = asyncio.get_running_loop()
             at = loop.time() + max(due_ms - self._now_ms(), 0) / 1000 + 0.001
             if self._ticking is not None:
-                if self._ticking.when() <= at:
+                if self._ticking[0] <= at:
                     return
-                self._ticking.cancel()  # a shorter lease was granted since
-            self._ticking = loop.call_at(at, self._tick)
+                self._ticking[1].cancel()  # a shorter lease was granted since
+            self._ticking = at, loop.call_at(at, self._tick)
 
     def _tick(self) -> None:
         self._ticking = None
