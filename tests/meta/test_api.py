@@ -1,9 +1,8 @@
-"""The public names of the package, and the old ones that still work."""
+"""The public names of the package."""
 
 from __future__ import annotations
 
 import ast
-import importlib
 import subprocess
 import sys
 
@@ -11,9 +10,6 @@ import pytest
 
 import quorate
 from meta.source import PACKAGE, tree
-from quorate.kernel import Kind, View
-from quorate.protocols import find
-from quorate.renamed import RENAMED
 
 
 @pytest.mark.parametrize("name", quorate.__all__)
@@ -40,26 +36,6 @@ def test_a_name_that_does_not_exist_is_an_attribute_error() -> None:
         quorate.Clint  # noqa: B018
 
 
-@pytest.mark.parametrize("old", RENAMED)
-def test_an_old_name_still_works_and_gives_the_new_one(old: str) -> None:
-    module, _, name = old.rpartition(".")
-    if module == "quorate.service" or name == "errors":  # a module that moved
-        module, name = old, "annotations"
-    with pytest.warns(DeprecationWarning, match=r" is now quorate\."):
-        exec(f"from {module} import {name}")
-
-
-def test_old_attributes_and_arguments_still_work() -> None:
-    view = View({}, ())
-    with pytest.warns(DeprecationWarning, match="View.facts is now View.emitted"):
-        assert view.facts == ()
-    with pytest.warns(DeprecationWarning, match="View.stated is now View.outputs"):
-        assert view.stated(int) == []
-    with pytest.warns(DeprecationWarning, match="states= is now reads_actors="):
-        made = quorate.always("name", lambda view: True, states=True)
-    assert (made.kind, made.reads_actors) == (Kind.ALWAYS, True)
-
-
 def modules_after(code: str) -> set[str]:
     """The modules that a program has loaded when it ends."""
     show = "\nimport sys; print(); print(*sys.modules)"
@@ -76,10 +52,3 @@ def test_importing_quorate_loads_nothing_else_of_it() -> None:
 def test_a_client_loads_no_kernel() -> None:
     loaded = modules_after("from quorate import AsyncClient, Client")
     assert not {"quorate.kernel", "quorate.service", "numpy", "typer"} & loaded
-
-
-def test_the_properties_of_a_protocol_are_still_found_by_their_old_name() -> None:
-    heartbeat = find("heartbeat")
-    module = importlib.import_module(heartbeat.module)
-    with pytest.warns(DeprecationWarning, match="is now .*PROTOCOL.properties"):
-        assert heartbeat.properties == module.PROPERTIES

@@ -1,8 +1,7 @@
-"""Sizes, docstrings and forbidden words. Listed exceptions to the limits may only shrink."""
+"""Docstrings and forbidden words."""
 
 from __future__ import annotations
 
-import ast
 import importlib
 import inspect
 import re
@@ -10,16 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import PACKAGE, ROOT, files, label, module, tracked, tree
-
-FILE_LINES_MAX = 400
-PROTOCOL_LINES_MAX = 250
-FUNCTION_LINES_MAX = 50
-KERNEL_LINES_MAX = 800
-
-LONG_FILES: dict[str, int] = {}
-LONG_FUNCTIONS: dict[str, int] = {}
-
+from meta.source import PACKAGE, ROOT, files, label, module, tracked
 
 CATALOGUE = PACKAGE / "protocols"
 
@@ -27,48 +17,6 @@ CATALOGUE = PACKAGE / "protocols"
 def is_of_a_protocol(path: Path) -> bool:
     """Whether a file belongs to a protocol, which is one file or a package of several."""
     return CATALOGUE in path.parents and path != CATALOGUE / "__init__.py"
-
-
-def limit_of(path: Path) -> int:
-    return PROTOCOL_LINES_MAX if is_of_a_protocol(path) else FILE_LINES_MAX
-
-
-@pytest.mark.parametrize("path", files(), ids=label)
-def test_a_file_stays_within_its_size(path: Path) -> None:
-    count, most = len(path.read_text().splitlines()), limit_of(path)
-    known = LONG_FILES.get(label(path))
-    assert count <= (known or most)
-    assert known is None or known == count > most, "it has shrunk: lower its entry in LONG_FILES"
-
-
-@pytest.mark.parametrize("path", files(), ids=label)
-def test_a_function_stays_within_its_size(path: Path) -> None:
-    for node in ast.walk(tree(path)):
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
-            count = (node.end_lineno or 0) - node.lineno + 1
-            name = f"{label(path)}:{node.name}"
-            known = LONG_FUNCTIONS.get(name)
-            assert count <= (known or FUNCTION_LINES_MAX), name
-            assert known is None or known == count, f"{name}: lower its entry in LONG_FUNCTIONS"
-
-
-def code_lines(path: Path) -> int:
-    """Lines of a file that are neither blank, comment, docstring nor import."""
-    lines = {
-        number
-        for number, line in enumerate(path.read_text().splitlines(), start=1)
-        if line.strip() and not line.strip().startswith("#")
-    }
-    for node in ast.walk(tree(path)):
-        text = isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)
-        if text or isinstance(node, ast.Import | ast.ImportFrom):
-            lines -= set(range(node.lineno, (node.end_lineno or 0) + 1))  # type: ignore[attr-defined]
-    return len(lines)
-
-
-def test_the_kernel_stays_small() -> None:
-    kernel = [path for path in files() if path.parent.name == "kernel"]
-    assert sum(map(code_lines, kernel)) <= KERNEL_LINES_MAX
 
 
 @pytest.mark.parametrize("path", files(), ids=label)

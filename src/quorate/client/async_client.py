@@ -25,7 +25,6 @@ from quorate.client.requests import Requests
 from quorate.client.values import after, as_bytes, changed, seconds
 from quorate.client.watching import Change, Changes, Item, Watch
 from quorate.errors import UsageError
-from quorate.renamed import arguments
 
 __all__ = [
     "AsyncClient", "Change", "Item", "OutcomeUnknown", "ServiceError", "Unavailable", "client_of",
@@ -53,7 +52,6 @@ class AsyncClient(Requests):
     is first used. It serves one event loop at a time. A forked child connects anew.
     """
 
-    @arguments
     def __init__(self, endpoints: Where = None, timeout: float = 5.0) -> None:
         super().__init__(endpoints, timeout)
         self._jobs: dict[str, Callable[[], Coroutine[Any, Any, None]]] = {}

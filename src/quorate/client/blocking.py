@@ -19,7 +19,6 @@ from quorate.client.mirror import Mirror
 from quorate.client.process import present_process
 from quorate.client.values import changed
 from quorate.errors import UsageError
-from quorate.renamed import arguments
 from quorate.threads import Threads
 
 T = TypeVar("T")
@@ -156,7 +155,6 @@ class Client:
     _pid = 0
     _closed = False
 
-    @arguments
     def __init__(self, endpoints: Where = None, timeout: float = 5.0) -> None:
         self._serve(client_of(endpoints, timeout))
 

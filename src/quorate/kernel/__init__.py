@@ -1,7 +1,5 @@
 """The kernel: actors, their events and effects, and the properties that they must satisfy."""
 
-from typing import TYPE_CHECKING
-
 from quorate.brief import brief
 from quorate.errors import (
     BadMessage,
@@ -92,10 +90,6 @@ from quorate.kernel.values import (
 )
 from quorate.kernel.world import Clocks, Network, World, WorldMaker
 from quorate.maps import Delta, Map
-from quorate.renamed import names_of
-
-if not TYPE_CHECKING:  # otherwise type checkers would accept any name
-    __getattr__ = names_of(__name__)
 
 __all__ = [
     "LEAVING", "Actor", "At", "Authenticated", "BadMessage", "Ballot", "By", "Byzantine",
@@ -108,6 +102,6 @@ __all__ = [
     "Trace", "TraceEvent", "UsageError", "View", "VoteStatus", "Weighted", "World",
     "WorldMaker", "address", "always", "at_rest", "brief", "by_role", "core", "decode_hook",
     "digest", "encode_hook", "eventually", "forces", "forget", "grouped", "hints_of", "instance",
-    "messages_of", "names_of", "noted", "placed", "plan_of", "roles_of", "runner_of",
+    "messages_of", "noted", "placed", "plan_of", "roles_of", "runner_of",
     "sometimes", "truth", "until_send", "unwrapped",
 ]  # fmt: skip

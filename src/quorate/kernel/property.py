@@ -16,7 +16,6 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel.actor import Actor
 from quorate.kernel.values import NodeId, Output
-from quorate.renamed import Attribute, arguments
 
 A = TypeVar("A")
 
@@ -54,9 +53,6 @@ class View(msgspec.Struct, frozen=True, gc=False):
 
     actors: Mapping[NodeId, Actor | Observer]
     emitted: tuple[tuple[NodeId, Output], ...]
-
-    facts = Attribute("emitted")
-    stated = Attribute("outputs")
 
     def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
         """The outputs of one kind, with the nodes that emitted them."""
@@ -115,7 +111,6 @@ def truth(name: str, answer: object) -> bool:
     return bool(answer)
 
 
-@arguments
 def always(
     name: str,
     holds: Callable[[View], bool],
@@ -127,19 +122,16 @@ def always(
     return Property(name, Kind.ALWAYS, holds, per, reads_actors, nodes)
 
 
-@arguments
 def sometimes(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
     """Holds in some state of some run: a check that the world does anything at all."""
     return Property(name, Kind.SOMETIMES, holds, None, reads_actors)
 
 
-@arguments
 def at_rest(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
     """Holds in every state in which nothing more can happen."""
     return Property(name, Kind.AT_REST, holds, None, reads_actors)
 
 
-@arguments
 def eventually(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
     """Holds from some point on in every fair run.
 

@@ -24,7 +24,6 @@ import msgspec
 
 from quorate.kernel import Actor, Message, Property, UsageError, World, WorldMaker, plan_of
 from quorate.properties.cost import Pricing
-from quorate.renamed import names_in
 from quorate.settings import typed
 
 __all__ = [
@@ -57,9 +56,6 @@ class Protocol(msgspec.Struct, frozen=True):
     worlds: Mapping[str, WorldMaker]
     cost: Pricing
     failure_free: Mapping[str, object] = {}
-
-    def __post_init__(self) -> None:
-        vars(sys.modules[self.module]).setdefault("__getattr__", names_in(self))
 
     @property
     def name(self) -> str:
