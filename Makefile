@@ -21,33 +21,33 @@ test: $(READY) # three workers for two cores, because some tests wait for proces
 CHANGED = $(shell git status --porcelain -uall | sed -nE 's!.*(src/quorate|tests)/([a-z]+)/.*!tests/\2!p' | sort -u)
 
 check: $(READY)
-	.venv/bin/ruff format --check src tests scripts examples && .venv/bin/ruff check src tests scripts examples && .venv/bin/mypy && $(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
+	.venv/bin/ruff format --check src tests scripts examples benchmarks && .venv/bin/ruff check src tests scripts examples benchmarks && .venv/bin/mypy && $(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
 
 nightly: $(READY)
-	QUORATE_SEEDS=100000 $(PY) -m pytest -n 2 && $(PY) benchmarks/campaigns.py && $(PY) scripts/docs.py
+	QUORATE_SEEDS=100000 $(PY) -m pytest -n 2 && $(PY) benchmarks/campaigns.py && PYTHONPATH=. $(PY) scripts/docs.py
 
 bench: $(READY)
-	.venv/bin/quorate bench simulate && .venv/bin/quorate bench check --plot benchmarks/results/check.svg && .venv/bin/quorate bench cost --json > benchmarks/results/cost.json && .venv/bin/python benchmarks/viewer.py && .venv/bin/quorate bench byzantine --json > benchmarks/results/byzantine.json && $(MAKE) bench-service
+	$(PY) -m benchmarks.speed simulate && $(PY) -m benchmarks.speed check --plot benchmarks/results/check.svg && .venv/bin/quorate bench cost --json > benchmarks/results/cost.json && .venv/bin/python benchmarks/viewer.py && $(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json && $(MAKE) bench-service
 
 # Takes ten minutes on two cores after scripts/peers has built etcd. Run nothing else meanwhile.
 bench-service: $(READY)
 	bash scripts/peers
-	.venv/bin/quorate bench service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
-	.venv/bin/quorate bench failover --json > benchmarks/results/failover.json
-	.venv/bin/quorate bench store --json > benchmarks/results/store.json
-	$(PY) scripts/docs.py docs/reference/speed.md
+	$(PY) -m benchmarks.speed service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
+	$(PY) -m benchmarks.speed failover --json > benchmarks/results/failover.json
+	$(PY) -m benchmarks.speed store --json > benchmarks/results/store.json
+	PYTHONPATH=. $(PY) scripts/docs.py docs/reference/speed.md
 
 # Takes ten minutes, too.
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(PY) benchmarks/locks.py > benchmarks/results/locks.json
-	$(PY) scripts/docs.py docs/reference/locks.md
+	PYTHONPATH=. $(PY) scripts/docs.py docs/reference/locks.md
 
 docs: $(READY)
-	$(PY) scripts/docs.py
+	PYTHONPATH=. $(PY) scripts/docs.py
 
 fmt: $(READY)
-	.venv/bin/ruff format src tests scripts examples && .venv/bin/ruff check --fix src tests scripts examples
+	.venv/bin/ruff format src tests scripts examples benchmarks && .venv/bin/ruff check --fix src tests scripts examples benchmarks
 
 LOCK := .venv/bin/uv pip compile -q --universal --generate-hashes --no-emit-index-url --no-header
 

@@ -14,8 +14,8 @@ from itertools import pairwise, product
 from pathlib import Path
 from typing import Any
 
+from quorate._util.terminal import machine
 from quorate.protocols import build_world, names, worlds_of
-from quorate.terminal import machine
 
 RESULTS = Path(__file__).parent / "results"
 SEEDS = 100_000

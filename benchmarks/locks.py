@@ -317,7 +317,7 @@ if __name__ == "__main__":
     if sys.argv[1:2] == ["work"]:
         work(*sys.argv[2:])
     else:
-        from quorate.terminal import machine
+        from quorate._util.terminal import machine
 
         rows, load = [], round(os.getloadavg()[0], 1)
         for name in sys.argv[1:] or SYSTEMS:

@@ -22,7 +22,7 @@ import tempfile
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from quorate import terminal
+from quorate._util import terminal
 
 GALLERY = Path(__file__).parents[1] / "examples" / "gallery"
 

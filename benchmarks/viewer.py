@@ -17,9 +17,9 @@ from playwright.sync_api import Browser, sync_playwright
 
 from quorate.kernel import Header, Trace
 from quorate.protocols import build_world
-from quorate.sim import Faults, simulate
-from quorate.traces.html import html
-from quorate.traces.spacetime import retell
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.traces.html import html
+from quorate.workbench.traces.spacetime import retell
 
 STEPS = 100_000
 SETTINGS = {"nodes": 5, "clients": 4, "values": 100_000}

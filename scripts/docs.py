@@ -15,15 +15,9 @@ from typing import Any
 
 from figures import MEASURED, ROOT, block, page, printed, table
 
-LOADED_LATE = "client/pbft.py"
+LOADED_LATE = "service/client/rpc/pbft.py"
 """A module that is imported only when it is needed."""
-COLOURS = {
-    "service": ("#cfe2ff", ("client", "service")),
-    "workbench": (
-        "#d1e7dd",
-        ("adversary", "check", "mutants", "sim", "studies", "testing", "traces"),
-    ),
-}
+COLOURS = {"service": ("#cfe2ff", ("service",)), "workbench": ("#d1e7dd", ("workbench",))}
 """The folders that only the service or only the workbench uses. The others are used by both."""
 SIZES = ((2, 1), (3, 1), (5, 1), (5, 2), (10, 1), (10, 2))
 
@@ -57,8 +51,8 @@ def _api() -> str:
     import quorate
 
     parts = []
-    for module, names in quorate.NAMES.items():
-        path = ROOT / "src" / "quorate" / f"{module.replace('.', '/')}.py"
+    for module, names in quorate._EXPORTS.items():
+        path = ROOT / "src" / f"{module.replace('.', '/')}.py"
         text = path.read_text()
         body, lines = ast.parse(text).body, text.splitlines()
         parts += [_described(name, body, lines) for name in names]
@@ -115,8 +109,8 @@ def _fields(node: ast.ClassDef, lines: list[str]) -> str:
 
 
 def _protocol(name: str) -> str:
-    from quorate.mutants import find_mutants
     from quorate.protocols import find
+    from quorate.workbench.mutants import find_mutants
 
     small = "small" in find(name).worlds
     lines = ["Run it, break it, check it:\n", f"quorate simulate {name} --seeds 100"]
@@ -145,8 +139,8 @@ def lecture_page(name: str) -> str:
 
 
 def _lecture() -> str:
-    from quorate.studies.lecture import claims
-    from quorate.studies.lecture.outline import CHAPTERS, SHOWN_BY
+    from quorate.workbench.studies.lecture import claims
+    from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY
 
     parts = []
     for chapter, headings in CHAPTERS.items():
@@ -216,7 +210,7 @@ def _direct(graph: Mapping[str, set[str]], room: str) -> set[str]:
 def cost_page() -> str:
     """The page of what the protocols cost. This takes a while, because it measures all of them."""
     from quorate.protocols import all_protocols, settings_of
-    from quorate.studies.cost import size_rows, sizes
+    from quorate.workbench.studies.cost import size_rows, sizes
 
     shapes = [
         (each, faster)
@@ -274,7 +268,7 @@ def pages() -> Mapping[str, str]:
 
 def write() -> None:
     """Write all pages, and delete those of protocols and claims that no longer exist."""
-    from quorate.studies.lecture import claims
+    from quorate.workbench.studies.lecture import claims
 
     made = {**pages(), "docs/reference/cost.md": cost_page()}
     for claim in claims():

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).parents[1]
+STUDIES = "quorate.workbench.studies"
 RESULTS = ROOT / "benchmarks" / "results"
 
 
@@ -59,7 +60,7 @@ def _shown(name: str, study: str, kind: str) -> str:
     """The page of a study: its recorded results, as its command prints them."""
     import msgspec
 
-    module = import_module(f"quorate.studies.{study}")
+    module = import_module(study)
     report = msgspec.json.decode(
         (RESULTS / f"{name}.json").read_bytes(), type=getattr(module, kind)
     )
@@ -255,7 +256,7 @@ def _campaigns() -> str:
 def _hunts(found: list[dict[str, Any]]) -> list[tuple[object, ...]]:
     import msgspec
 
-    from quorate.studies.ablation import SearchResult, by_mutant
+    from quorate.workbench.studies.ablation import SearchResult, by_mutant
 
     rows: list[tuple[object, ...]] = []
     for names, hunts in by_mutant(msgspec.convert(found, list[SearchResult])).items():
@@ -267,14 +268,16 @@ def _hunts(found: list[dict[str, Any]]) -> list[tuple[object, ...]]:
 
 
 MEASURED: Mapping[str, Callable[[], str]] = {
-    "cap": partial(_shown, "cap", "cap.command", "CapFigures"),
+    "cap": partial(_shown, "cap", f"{STUDIES}.cap.command", "CapFigures"),
     "checkers": _checkers,
-    "detectors": partial(_shown, "detectors", "detectors.command", "DetectorFigures"),
+    "detectors": partial(_shown, "detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
     "speed": _speed,
     "locks": _locks,
     "service-under-faults": _faults,
-    "uniformity": partial(_shown, "uniformity", "uniformity", "UniformityFigures"),
-    "byzantine": partial(_shown, "byzantine", "byzantine_replicas", "ByzantineFigures"),
+    "uniformity": partial(_shown, "uniformity", f"{STUDIES}.uniformity", "UniformityFigures"),
+    "byzantine": partial(
+        _shown, "byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"
+    ),
     "what-seeds-find": _campaigns,
 }
 """The functions that make the pages of measurements in docs/reference/."""

@@ -19,7 +19,7 @@ settings.register_profile("nightly", deadline=None, max_examples=2_000, print_bl
 settings.load_profile("nightly" if "QUORATE_SEEDS" in os.environ else "gate")
 
 SEEDS = int(os.environ.get("QUORATE_SEEDS", "0"))
-TRACES = Path(__file__).parent / "traces"
+TRACES = Path(__file__).parent / "golden"
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -50,7 +50,7 @@ def seeds() -> Callable[[int], int]:
 
 @pytest.fixture
 def golden(request: pytest.FixtureRequest) -> Callable[[str, str], None]:
-    """Compares text with the file of that name in tests/traces; with --rewrite, writes the file."""
+    """Compares text with the file of that name in tests/golden; with --rewrite, writes the file."""
 
     def compare(name: str, text: str) -> None:
         path = TRACES / name

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import pytest
 
-from quorate.check import Result
+from quorate.workbench.modelcheck import Result
 
 
 def counts(*results: Result) -> dict[str, int]:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from quorate.kernel import Kind
-from quorate.mutants import Mutant
+from quorate.workbench.mutants import Mutant
 
 
 def one_of_each(mutants: Iterable[Mutant]) -> list[Any]:

@@ -4,7 +4,7 @@ Scantlebury and Wilkinson, 1969.
 
 from itertools import product
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 DATA = ("d1", "d2")
 

@@ -2,7 +2,7 @@
 Going up and down the row finds her.
 """
 
-from quorate.spec import Spec, States, action, eventually
+from quorate.workbench.spec import Spec, States, action, eventually
 
 
 class Cat(Spec):

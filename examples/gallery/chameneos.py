@@ -4,7 +4,7 @@ Peyre, 2003.
 
 from itertools import product
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 COLOURS = ("blue", "red", "yellow")
 

@@ -2,7 +2,7 @@
 two such channels. Lamport, Specifying Systems, chapters 3 and 4.
 """
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 DATA = ("d1", "d2", "d3")
 

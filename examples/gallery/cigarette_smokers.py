@@ -2,7 +2,7 @@
 1971.
 """
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 INGREDIENTS = ("matches", "paper", "tobacco")
 

@@ -3,7 +3,7 @@ same colour, otherwise the white one. What colour is the last bean? Gries, The S
 Programming, 1981.
 """
 
-from quorate.spec import Spec, States, action, eventually
+from quorate.workbench.spec import Spec, States, action, eventually
 
 
 class CoffeeCan(Spec):

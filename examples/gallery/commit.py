@@ -2,7 +2,7 @@
 Transaction Commit, 2006, section 2.
 """
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 
 class Commit(Spec):

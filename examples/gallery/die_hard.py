@@ -3,7 +3,7 @@
 After DieHard in tlaplus/Examples.
 """
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 
 class DieHard(Spec):

@@ -2,7 +2,7 @@
 eaten: Chandy and Misra, The Drinking Philosophers Problem, 1984.
 """
 
-from quorate.spec import Map, Spec, States, action, always, leads_to
+from quorate.workbench.spec import Map, Spec, States, action, always, leads_to
 
 N = 5
 

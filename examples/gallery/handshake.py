@@ -1,6 +1,6 @@
 """Two processes take turns, each by flipping a bit of its own."""
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 
 class Handshake(Spec):

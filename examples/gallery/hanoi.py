@@ -1,6 +1,6 @@
 """The towers of Hanoi: move all disks to the last tower, one by one, never onto a smaller disk."""
 
-from quorate.spec import Map, Spec, States, action, sometimes
+from quorate.workbench.spec import Map, Spec, States, action, sometimes
 
 
 class Hanoi(Spec):

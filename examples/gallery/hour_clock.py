@@ -1,6 +1,6 @@
 """A clock that shows the hour: the first example of Lamport, Specifying Systems."""
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 
 class HourClock(Spec):

@@ -3,7 +3,7 @@
 After increment.rs and increment_lock.rs in Stateright.
 """
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 
 class Increment(Spec):

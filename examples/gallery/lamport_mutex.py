@@ -4,7 +4,7 @@ Events in a Distributed System, 1978.
 
 from typing import Any
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 P = (1, 2, 3)
 PAIRS = [(p, q) for p in P for q in P if p != q]

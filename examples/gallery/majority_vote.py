@@ -4,7 +4,7 @@ Moore, MJRTY, 1981.
 
 from itertools import product
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 
 class Majority(Spec):

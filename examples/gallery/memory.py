@@ -5,7 +5,7 @@ chapter 5.
 from itertools import product
 from typing import Any
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 PROCESSES, ADDRESSES, VALUES = ("p1", "p2"), ("a1", "a2", "a3"), ("v1", "v2")
 REQUESTS = (

@@ -4,7 +4,7 @@ the majority, they eat the missionaries.
 
 from itertools import combinations
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 MISSIONARIES, CANNIBALS = {"m1", "m2", "m3"}, {"c1", "c2", "c3"}
 

@@ -4,7 +4,7 @@ Part-Time Parliament, 1998.
 
 from typing import Any
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 ACCEPTORS, VALUES, NONE = ("a1", "a2", "a3"), ("v1", "v2"), (-1, "")
 QUORUMS = (("a1", "a2"), ("a1", "a3"), ("a2", "a3"))

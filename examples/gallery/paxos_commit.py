@@ -5,7 +5,7 @@ Transaction Commit, 2006.
 from itertools import product
 from typing import Any
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 RMS, ACCEPTORS, BALLOTS = ("r1", "r2"), ("a1", "a2", "a3"), (0, 1)
 QUORUMS = (("a1", "a2"), ("a1", "a3"), ("a2", "a3"))

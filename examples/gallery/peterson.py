@@ -2,7 +2,7 @@
 1981.
 """
 
-from quorate.spec import Map, Spec, States, action, always, leads_to
+from quorate.workbench.spec import Map, Spec, States, action, always, leads_to
 
 
 class Peterson(Spec):

@@ -3,7 +3,7 @@ must say when all have been there: that one counts, and each of the others raise
 twice.
 """
 
-from quorate.spec import Map, Spec, States, action, always, eventually
+from quorate.workbench.spec import Map, Spec, States, action, always, eventually
 
 
 class Prisoners(Spec):

@@ -3,7 +3,7 @@ when all have been there: that one counts, and the others light the lamp once ea
 may have been on at first.
 """
 
-from quorate.spec import Map, Spec, States, action, always, eventually
+from quorate.workbench.spec import Map, Spec, States, action, always, eventually
 
 
 class Lamp(Spec):

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, Self
 
 import msgspec
 
-from quorate.spec import Map, Spec, States, action, always, sometimes
+from quorate.workbench.spec import Map, Spec, States, action, always, sometimes
 
 NOBODY = "0"
 FOLLOWER, CANDIDATE, LEADER = "StateFollower", "StateCandidate", "StateLeader"

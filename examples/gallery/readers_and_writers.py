@@ -2,7 +2,7 @@
 Parnas, 1971.
 """
 
-from quorate.spec import Spec, States, action, always
+from quorate.workbench.spec import Spec, States, action, always
 
 ACTORS = (1, 2, 3)
 

@@ -2,7 +2,7 @@
 
 from itertools import product
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 N = 3
 

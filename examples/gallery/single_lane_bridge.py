@@ -2,7 +2,7 @@
 
 from typing import Self
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 CARS, BRIDGE, END = ("r1", "r2", "l1", "l2"), (4, 5), 8
 

@@ -1,6 +1,6 @@
 """The nodes of a graph find a spanning tree by telling each other their distance to the root."""
 
-from quorate.spec import Map, Spec, States, action, at_rest
+from quorate.workbench.spec import Map, Spec, States, action, at_rest
 
 NODES, ROOT, FAR = range(1, 6), 1, 6
 EDGES = ((1, 2), (1, 3), (2, 3), (2, 4), (3, 4), (3, 5), (4, 5))

@@ -2,7 +2,7 @@
 copies is 1. Lamport, Teaching Concurrency, 2009.
 """
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 
 class Simple(Spec):

@@ -4,7 +4,7 @@ time; and an algorithm for a ring: Dijkstra, Feijen and van Gasteren, EWD 840.
 
 from itertools import product
 
-from quorate.spec import Map, Spec, States, action, always, leads_to
+from quorate.workbench.spec import Map, Spec, States, action, always, leads_to
 
 
 def subsets(n: int) -> list[frozenset[int]]:

@@ -4,7 +4,7 @@ Self-stabilizing Systems in Spite of Distributed Control, 1974.
 
 from itertools import product
 
-from quorate.spec import Map, Spec, States, action, eventually
+from quorate.workbench.spec import Map, Spec, States, action, eventually
 
 
 class TokenRing(Spec):

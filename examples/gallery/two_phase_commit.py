@@ -5,7 +5,7 @@ After transaction_commit/TwoPhase in tlaplus/Examples, and 2pc.rs in Stateright.
 
 from typing import Any
 
-from quorate.spec import Map, Spec, States, action, always
+from quorate.workbench.spec import Map, Spec, States, action, always
 
 
 class TwoPhase(Spec):

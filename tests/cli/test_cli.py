@@ -15,16 +15,17 @@ from typing import Any
 import msgspec
 import pytest
 
-import quorate.cli.mutants as mutants_module
-import quorate.cli.protocols as protocols_module
-import quorate.studies.cost as cost
-from quorate.cli import BAD_ARGUMENTS, CRASH, INTERRUPTED, ending, run, terminal
+import quorate.cli.workbench.mutants as mutants_module
+import quorate.cli.workbench.protocols as protocols_module
+import quorate.workbench.studies.cost as cost
+from quorate.cli import BAD_ARGUMENTS, CRASH, INTERRUPTED, hang_detector, run, terminal
 from quorate.kernel import UsageError
-from quorate.mutants import find_mutants
 from quorate.protocols import build_world, find, names
-from quorate.sim import spreading
-from quorate.studies.cost import cost_rows
-from quorate.traces.export import FORMATS
+from quorate.workbench import display
+from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim import parallel
+from quorate.workbench.studies.cost import cost_rows
+from quorate.workbench.traces.export import FORMATS
 
 Quorate = Callable[..., tuple[int, str, str]]
 
@@ -177,7 +178,7 @@ def world():
 def test_a_handler_that_does_not_end_is_named(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, command: str, does: str
 ) -> None:
-    monkeypatch.setattr(ending, "LOOK_S", 0.02)
+    monkeypatch.setattr(hang_detector, "LOOK_S", 0.02)
     (tmp_path / "endless.py").write_text(ENDLESS.replace('ctx.send("b", None)', does))
     code, _, err = quorate(command, tmp_path / "endless.py")
     assert code == BAD_ARGUMENTS
@@ -186,9 +187,11 @@ def test_a_handler_that_does_not_end_is_named(
 
 
 def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:
-    with spreading.executor_for(2, begin=ending.watch) as pool:
+    with parallel.executor_for(2, begin=hang_detector.watch) as pool:
         assert pool is not None
-        assert pool.submit(signal.getitimer, signal.ITIMER_VIRTUAL).result()[1] == ending.LOOK_S
+        assert (
+            pool.submit(signal.getitimer, signal.ITIMER_VIRTUAL).result()[1] == hang_detector.LOOK_S
+        )
 
 
 def test_an_interrupted_command_says_so(quorate: Quorate, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -446,7 +449,7 @@ def test_a_trace_that_was_tampered_with_does_not_replay(quorate: Quorate, tmp_pa
 def test_a_trace_that_cannot_be_written_is_refused_before_the_search(
     quorate: Quorate, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.delattr("quorate.cli.worlds.check")
+    monkeypatch.delattr("quorate.cli.workbench.worlds.check")
     for path in (tmp_path / "no" / "trace.json", tmp_path):
         code, _, err = quorate("check", "paxos", "--mutant", "quorum_too_small", "--trace", path)
         assert code == BAD_ARGUMENTS
@@ -471,7 +474,7 @@ def only(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
 def test_mutants_of_every_protocol_are_in_one_table(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.cli.mutants.SEEDS_MAX", 1)
+    monkeypatch.setattr("quorate.cli.workbench.mutants.SEEDS_MAX", 1)
     code, out, _ = quorate("check", "--mutants", "--depth-max", 2, "--json")
     listed = {(row["protocol"], row["mutant"]) for row in msgspec.json.decode(out)}
     assert listed == {(m.protocol, m.name) for name in names() for m in find_mutants(name)}
@@ -644,7 +647,7 @@ def test_seeds_can_find_mutants(quorate: Quorate) -> None:
 def test_options_that_cannot_be_combined_are_refused(
     quorate: Quorate, arguments: tuple[object, ...], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(spreading, "CONNECT_S", 0.5)
+    monkeypatch.setattr(parallel, "CONNECT_S", 0.5)
     assert quorate("simulate", *arguments)[0] == BAD_ARGUMENTS
 
 
@@ -676,9 +679,9 @@ def test_brackets_in_a_table_are_text(capsys: pytest.CaptureFixture[str]) -> Non
 
 
 def test_a_setting_may_contain_an_equals_sign() -> None:
-    assert terminal.parse_settings(["a=b=c"]) == {"a": "b=c"}
+    assert display.parse_settings(["a=b=c"]) == {"a": "b=c"}
     with pytest.raises(UsageError):
-        terminal.parse_settings(["=b"])
+        display.parse_settings(["=b"])
 
 
 def test_progress_is_shown_only_after_a_while(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -714,20 +717,6 @@ def test_only_terminals_get_colour_and_no_color_is_honoured(
     monkeypatch.setenv("NO_COLOR", no_color)
     terminal.table(("verdict",), [("violated",)])
     assert ("\x1b[1;31m" in out.getvalue()) is coloured
-
-
-@pytest.mark.slow
-def test_bench_simulate_measures_one_core_all_cores_and_peers(
-    quorate: Quorate, tmp_path: Path
-) -> None:
-    data = msgspec.json.decode(quorate("bench", "simulate", "--seconds", "0.5", "--json")[1])
-    assert data["deliveries_per_second"] > 0 < data["seeds_per_second_per_core"]
-    assert set(data["seeds"]) == {"calm", "chaos", "swarm"}
-    assert data["scaling"] > 0 < data["simpy_events_per_second"]
-    assert "simloop" not in data
-    code, _, err = quorate("bench", "simulate", "--seconds", "0.5", "--simloop", str(tmp_path))
-    assert code == 254
-    assert "is no checkout of simloop" in " ".join(err.split())
 
 
 def test_a_caller_may_have_closed_the_standard_files() -> None:

@@ -13,19 +13,22 @@ from pathlib import Path
 import pytest
 
 from quorate.cli import run, terminal
-from quorate.cli.cluster import plain
 from quorate.cli.commands import COMMANDS, EXTRAS, all_commands, load
-from quorate.cli.ending import watch
-from quorate.cli.locks import _news
-from quorate.client.config import endpoints_in
-from quorate.client.watching import Change, Item
+from quorate.cli.hang_detector import watch
+from quorate.cli.service.cluster import plain
+from quorate.cli.service.locks import _news
+from quorate.service.client.rpc.watch import Change, Item
+from quorate.service.config import endpoints_in
+from quorate.workbench import display
 
 STREAMS = (("ascii", 20), ("cp1252", 40), ("latin-1", 80), ("utf-8", 200), ("ascii", 80))
 
 TEXTS = ["schlüssel → 🔑", "a file caf\udce9.py, whose name is in Latin-1"]
 LONG = "_".join(["a_property_with_a_name"] * 4)
 PROTOCOL = f"""
-from quorate import Actor, World, always
+from quorate.workbench import Actor
+from quorate.workbench import World
+from quorate.workbench import always
 
 class Idle(Actor):
     pass
@@ -128,7 +131,7 @@ def test_endpoints_are_read_as_people_type_them(typed: str) -> None:
 
 
 def test_a_setting_may_have_spaces_around_its_sign() -> None:
-    assert terminal.parse_settings(["nodes = 3", "a= b"]) == {"nodes": "3", "a": "b"}
+    assert display.parse_settings(["nodes = 3", "a= b"]) == {"nodes": "3", "a": "b"}
 
 
 def test_the_list_of_commands_matches_their_functions() -> None:

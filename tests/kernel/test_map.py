@@ -14,7 +14,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate import maps
 from quorate.kernel import (
     Actor,
     Context,
@@ -27,6 +26,7 @@ from quorate.kernel import (
     Stable,
     decode_hook,
     encode_hook,
+    maps,
 )
 
 KEYS = st.integers(0, 6)

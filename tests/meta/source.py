@@ -5,7 +5,6 @@ from __future__ import annotations
 import ast
 import importlib.util
 import subprocess
-from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from types import ModuleType
@@ -47,19 +46,6 @@ def tracked() -> list[Path]:
 def tree(path: Path) -> ast.Module:
     """The syntax tree of a file."""
     return ast.parse(path.read_text(), str(path))
-
-
-def imported(nodes: Iterator[ast.AST] | list[ast.AST]) -> set[str]:
-    """The dotted names that the import statements among `nodes` import."""
-    found: set[str] = set()
-    for node in nodes:
-        if isinstance(node, ast.Import):
-            found.update(alias.name for alias in node.names)
-        elif isinstance(node, ast.ImportFrom):
-            assert not node.level, "imports are absolute"
-            inner = node.module == "quorate"  # from quorate import terminal
-            found |= {f"quorate.{a.name}" for a in node.names} if inner else {node.module or ""}
-    return found
 
 
 def script(name: str) -> ModuleType:

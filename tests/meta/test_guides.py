@@ -20,8 +20,9 @@ from pathlib import Path
 import pytest
 
 from meta.source import ROOT
-from quorate import mutants, protocols
+from quorate import protocols
 from quorate.cli import run
+from quorate.workbench import mutants
 from service.cluster import free_port
 
 GUIDES = sorted((ROOT / "docs" / "guides").glob("*.md"))
@@ -91,7 +92,7 @@ def write(path: Path, names: list[str], text: str) -> None:
         text = "\n".join(lines) + "\n"
     path.write_text(text)
     if path.name.startswith("test_"):
-        plugins = ("-p", "no:cacheprovider", "-p", "quorate.pytest_plugin")
+        plugins = ("-p", "no:cacheprovider", "-p", "quorate.testing.pytest_plugin")
         assert pytest.main(["-q", *plugins, str(path)]) == 0
     forget(path.parent.resolve())
 

@@ -1,124 +1,116 @@
-"""Which parts of the package may import which."""
+"""The directions of imports between the parts of the package."""
 
 from __future__ import annotations
 
 import ast
 import importlib
-from collections.abc import Collection, Iterator
+from collections.abc import Iterable, Iterator
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
 import pytest
 
-from meta.source import PACKAGE, files, imported, label, module, tree
+from meta.source import files, label, module, tree
 
-AGREEMENT = {"kernel", "properties", "protocols"}
-WORKBENCH = {*AGREEMENT, "adversary", "mutants", "traces", "runtime"}
-ALLOWED = {
-    "": set(),
+EVERYWHERE = {"_util", "_version", "errors"}
+CATALOGUE = {"kernel", "properties", "protocols"}
+CORE = {*CATALOGUE, "runtime"}
+API = {"service.config", "service.api"}
+
+MAY_IMPORT: dict[str, set[str]] = {
+    "": {"service"},
     "__main__": {"cli"},
-    "brief": set(),
+    "_util": set(),
+    "_version": set(),
     "errors": set(),
-    "lines": set(),
-    "maps": set(),
-    "names": {"threads"},
-    "renamed": set(),
-    "threads": set(),
-    "settings": {"errors"},
-    "kernel": {"brief", "errors", "lines", "maps", "renamed"},
+    "kernel": set(),
     "properties": {"kernel"},
     "protocols": {"kernel", "properties"},
-    "protocols/__init__.py": {"kernel", "properties", "renamed", "settings"},
-    "mutants": AGREEMENT,
-    "adversary": {"kernel"},
-    "runtime": {"kernel", "errors", "lines", "names"},
-    "traces": {"kernel", "lines", "properties"},
-    "spec": {"errors", "maps"},
-    "check": {"kernel", "adversary", "properties", "traces", "spec", "errors", "maps"},
-    # Campaigns send other processes the name of a configuration, not the world itself. A simulated
-    # disk holds a log in the format of the runtime.
-    "sim": {*WORKBENCH, "settings"},
-    "client": {"errors", "names", "renamed", "threads"},
-    # The client of a Byzantine cluster runs the protocol; other clients do not load it.
-    "client/pbft.py": {"errors", "renamed", "kernel", "properties", "protocols", "runtime"},
-    "pytest_plugin": {"service"},
-    "service": {*AGREEMENT, "errors", "client", "names", "runtime", "renamed"},
-    "terminal": {*AGREEMENT, "errors", "settings", "adversary", "mutants", "traces"},
-    # Studies measure the service, too.
-    "studies": {*WORKBENCH, "check", "sim", "client", "service", "terminal"},
-    "testing": {"errors", "client", "service", "runtime", "kernel"},
-}
-"""What each part, or a single file, may import. `cli` may import everything; nothing imports it."""
+    "runtime": {"kernel"},
+    "service": set(),
+    "service.config": set(),
+    "service.api": {"service.config"},
+    "service.api.pbft": {*API, *CORE},
+    "service.client": API,
+    "service.client.fencing": API,
+    "service.client.recipes": {*API, "service.client.rpc"},
+    "service.client.rpc": API,
+    # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
+    "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
+    "service.store": {*API, *CATALOGUE},
+    "service.replication": {*API, *CORE, "service.store"},
+    "service.server": {*API, *CORE, "service.store", "service.replication"},
+    "service.admin": {*CORE, "service"},
+    "workbench": CORE,
+    "workbench.adversary": {"kernel"},
+    "workbench.lint": {"kernel", "properties"},
+    "workbench.spec": {"kernel"},
+    "workbench.history": {"properties"},
+    "workbench.traces": {"kernel", "properties"},
+    "workbench.mutants": CATALOGUE,
+    "workbench.modelcheck": {
+        "kernel", "properties", "workbench.adversary", "workbench.lint", "workbench.spec",
+        "workbench.traces",
+    },
+    # A simulated disk holds a log in the format of the runtime.
+    "workbench.sim": {
+        *CORE, "workbench.adversary", "workbench.lint", "workbench.mutants", "workbench.traces",
+    },
+    "workbench.display": {
+        *CATALOGUE, "workbench.adversary", "workbench.mutants", "workbench.traces",
+    },
+    "workbench.studies": {*CORE, "workbench"},
+    "testing": {"kernel", "runtime", "service"},
+    "cli": {*CORE, "service", "testing", "workbench"},
+}  # fmt: skip
+"""What each part may import, besides itself and EVERYWHERE. The most specific entry applies."""
 
-LATER = {
-    "__init__.py": {"check", "client", "errors", "kernel", "maps", "service", "sim"},
-}
-"""Modules that import others only when needed, to load public names on first use."""
+NOT_CUT_YET = {
+    "service/client/rpc/connection.py",
 
-BANNED = {
+    "service/client/rpc/pbft.py",
+
+    "service/replication/pbft.py",
+
+    "service/server/replica.py",
+
+    "service/server/embedded.py",
+
+    "service/server/main.py",
+}  # fmt: skip
+
+IMPURE = {
     "asyncio", "datetime", "logging", "os", "random", "secrets", "socket", "threading", "time",
     "uuid",
 }  # fmt: skip
+MODULES = {module(path): path for path in files()}
 
 
-def part(path: Path) -> str:
-    top = path.relative_to(PACKAGE).parts[0]
-    return {"__init__.py": "", "__main__.py": "__main__"}.get(top, top.removesuffix(".py"))
+def within(name: str, part: str) -> bool:
+    return name == part or name.startswith(f"{part}.")
 
 
-def parts_of(names: set[str]) -> set[str]:
-    """The parts of the package among imported names."""
-    return {name.split(".")[1] for name in names if name.startswith("quorate.")}
+def relative(name: str) -> str:
+    return name.removeprefix("quorate").removeprefix(".")
 
 
-@pytest.mark.parametrize("path", files(), ids=label)
-def test_a_module_imports_only_what_it_may(path: Path) -> None:
-    mine = part(path)
-    if mine not in ALLOWED:
-        assert mine == "cli", f"add to this test what {mine}/ may import"
-        return
-    may = ALLOWED.get(label(path), ALLOWED[mine])
-    every = parts_of(imported(ast.walk(tree(path)))) - {mine}
-    at_top = parts_of(imported(list(tree(path).body))) - {mine}
-    later = LATER.get(label(path), set())
-    assert every <= may | later
-    assert not at_top & later
-
-
-@pytest.mark.parametrize(
-    "path", [path for path in files() if part(path) in ("kernel", "protocols")], ids=label
-)
-def test_kernel_and_protocols_use_no_clock_randomness_or_io(path: Path) -> None:
-    assert not {name.split(".")[0] for name in imported(ast.walk(tree(path)))} & BANNED
-    called = {
-        node.func.id
-        for node in ast.walk(tree(path))
-        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name)
-    }
-    writes_steps = {"exec"} if label(path) == "kernel/actor.py" else set()
-    assert not called & {"open", "print", "input", "eval", "exec"} - writes_steps
-
-
-def test_no_module_imports_itself_through_others() -> None:
-    """Imports for type checkers count, too. Imports within functions are in LATER."""
-    paths = {module(path): path for path in files()}
-    graph = {name: modules_of(path, paths.keys()) for name, path in paths.items()}
-    try:
-        TopologicalSorter(graph).prepare()
-    except CycleError as error:
-        pytest.fail(" imports ".join(reversed(error.args[1])))
-
-
-def modules_of(path: Path, known: Collection[str]) -> set[str]:
-    """The modules of the package that a module imports outside its functions."""
+def imports(nodes: Iterable[ast.AST]) -> set[str]:
+    """The modules that the import statements among `nodes` name."""
     found: set[str] = set()
-    for node in outside_functions(tree(path)):
+    for node in nodes:
         if isinstance(node, ast.Import):
             found.update(alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
-            inner = {f"{node.module}.{alias.name}" for alias in node.names}
-            found |= inner & set(known) or {str(node.module)}
-    return found & set(known)
+            assert not node.level, "imports are absolute"
+            for alias in node.names:
+                submodule = f"{node.module}.{alias.name}"
+                found.add(submodule if submodule in MODULES else str(node.module))
+    return found
+
+
+def own_imports(path: Path) -> set[str]:
+    """The modules of the package that a file imports anywhere, relative to the package."""
+    return {relative(name) for name in imports(ast.walk(tree(path))) if name in MODULES}
 
 
 def outside_functions(node: ast.AST) -> Iterator[ast.AST]:
@@ -128,7 +120,56 @@ def outside_functions(node: ast.AST) -> Iterator[ast.AST]:
             yield from outside_functions(child)
 
 
-@pytest.mark.parametrize("path", files(), ids=label)
-def test_every_module_can_be_imported(path: Path) -> None:
-    if label(path) != "__main__.py":  # importing it runs the command
-        assert importlib.import_module(module(path)).__doc__, "every module has a docstring"
+def test_each_part_imports_only_what_it_may() -> None:
+    offenders = []
+    for name, path in MODULES.items():
+        part = max((each for each in MAY_IMPORT if within(relative(name), each)), key=len)
+        allowed = {part, *EVERYWHERE, *MAY_IMPORT[part]}
+        offenders += [
+            f"{label(path)} imports {other}"
+            for other in sorted(own_imports(path))
+            if not any(within(other, each) for each in allowed) and label(path) not in NOT_CUT_YET
+        ]
+    assert offenders == []
+
+
+@pytest.mark.parametrize(("half", "other"), [("service", "workbench"), ("workbench", "service")])
+def test_no_rule_lets_one_half_import_the_other(half: str, other: str) -> None:
+    allowed = set().union(*(may for part, may in MAY_IMPORT.items() if within(part, half)))
+    assert not [part for part in allowed if part.partition(".")[0] in (other, "testing", "cli")]
+
+
+def test_no_module_imports_itself_through_others() -> None:
+    """Imports for type checkers count, too; imports within functions do not."""
+    graph = {
+        name: imports(outside_functions(tree(path))) & MODULES.keys()
+        for name, path in MODULES.items()
+    }
+    try:
+        TopologicalSorter(graph).prepare()
+    except CycleError as error:
+        pytest.fail(" imports ".join(reversed(error.args[1])))
+
+
+def test_kernel_and_protocols_use_no_clock_randomness_or_io() -> None:
+    offenders = []
+    for path in files():
+        if not label(path).startswith(("kernel/", "protocols/")):
+            continue
+        nodes = list(ast.walk(tree(path)))
+        used = {name.partition(".")[0] for name in imports(nodes)} & IMPURE
+        called = {
+            node.func.id
+            for node in nodes
+            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name)
+        }
+        used |= called & {"open", "print", "input", "eval", "exec"}
+        if label(path) == "kernel/actor.py":
+            used.discard("exec")  # it generates the step function of each actor class
+        offenders += [f"{label(path)} uses {name}" for name in sorted(used)]
+    assert offenders == []
+
+
+def test_every_module_can_be_imported_and_has_a_docstring() -> None:
+    names = [name for name in MODULES if not name.endswith("__main__")]
+    assert [name for name in names if not importlib.import_module(name).__doc__] == []

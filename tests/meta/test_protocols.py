@@ -14,7 +14,7 @@ from meta import source
 from meta.source import ROOT, tree
 from quorate.kernel import Actor, Header, Message, World, messages_of, roles_of
 from quorate.protocols import Protocol, all_protocols, build_world, names, paragraphs, sources
-from quorate.sim import Faults, simulate
+from quorate.workbench.sim import Faults, simulate
 
 SEEDS = 40
 

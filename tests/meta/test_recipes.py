@@ -18,7 +18,7 @@ import pytest
 from meta.source import ROOT
 from meta.test_guides import BLOCK
 from quorate import Client
-from quorate.client.jobs import PREFIX, Progress
+from quorate.service.client.recipes.jobs import PREFIX, Progress
 
 GUIDE = ROOT / "docs/guides/celery-apscheduler-django.md"
 DAY_S = 24 * 3600

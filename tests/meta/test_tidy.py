@@ -7,8 +7,6 @@ import inspect
 import re
 from pathlib import Path
 
-import pytest
-
 from meta.source import PACKAGE, ROOT, files, label, module, tracked
 
 CATALOGUE = PACKAGE / "protocols"
@@ -19,13 +17,15 @@ def is_of_a_protocol(path: Path) -> bool:
     return CATALOGUE in path.parents and path != CATALOGUE / "__init__.py"
 
 
-@pytest.mark.parametrize("path", files(), ids=label)
-def test_everything_public_has_a_docstring(path: Path) -> None:
+def test_everything_public_has_a_docstring() -> None:
     """Modules, classes, functions and methods. Exceptions are documented elsewhere: an override by
     the original, a message by the list of its protocol, a handler by its message.
     """
-    if label(path) == "__main__.py":
-        return
+    paths = [path for path in files() if path.name != "__main__.py"]
+    assert [f"{label(path)}:{name}" for path in paths for name in undocumented(path)] == []
+
+
+def undocumented(path: Path) -> list[str]:
     home = importlib.import_module(module(path))
     silent = []
     for name, thing in vars(home).items():
@@ -37,7 +37,7 @@ def test_everything_public_has_a_docstring(path: Path) -> None:
             silent += [f"{name}.{method}" for method in silent_methods(path, thing)]
             if not (own_doc(thing) or is_said_elsewhere(path, thing)):
                 silent.append(name)
-    assert not silent
+    return silent
 
 
 def own_doc(cls: type) -> bool:

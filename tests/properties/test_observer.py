@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.check.linearizability import (
+from quorate.kernel import Output, UsageError, View
+from quorate.workbench.history import (
     UNKNOWN,
     Called,
     CasRegister,
@@ -19,7 +20,6 @@ from quorate.check.linearizability import (
     check_history,
     linearizable,
 )
-from quorate.kernel import Output, UsageError, View
 
 Run = list[tuple[str, Output]]
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -27,6 +26,7 @@ from quorate.protocols.abcast_by_consensus import (
     Tell,
     Wish,
 )
+from quorate.workbench.modelcheck import check
 
 SLOTS = ("n1.1", "n1.2")
 

@@ -7,13 +7,13 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Context, Emit, Receive, Send, Start, Timeout, Weighted
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
 from quorate.protocols.abcast_by_sequencer import Member, Next
 from quorate.protocols.abcast_by_token import Passer
 from quorate.protocols.views import Data, Group, Payload, View
+from quorate.workbench.modelcheck import check
 
 NAMES = ("n1", "n2", "n3")
 A, B = Payload("a"), Payload("b")

@@ -6,7 +6,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Emit, Ignore, Persist, Receive, Send, Start, Timeout, UsageError, World
 from quorate.properties.convergence import Dot, Held
 from quorate.properties.linearizable import Called
@@ -31,6 +30,7 @@ from quorate.protocols.bayou import (
     Vector,
     Write,
 )
+from quorate.workbench.modelcheck import check
 
 X = Change("x", "new")
 

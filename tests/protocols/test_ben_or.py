@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Choice, Choose, Emit, Ignore, Receive, Send, Start
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.protocols.ben_or import COIN, Decision, Node, Phase, Proposal, Repeat, Report
+from quorate.workbench.modelcheck import check
 
 NODES = ("n1", "n2", "n3", "n4", "n5")
 

@@ -12,7 +12,6 @@ import pytest
 from pins import pin
 from protocols.generals import RETREAT as NO
 from protocols.generals import Lie, decisions, slots
-from quorate.check import check
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -38,7 +37,8 @@ from quorate.protocols.byzantine_generals import (
     Says,
     majority,
 )
-from quorate.sim import Faults, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, simulate
 
 ALL = frozenset({"p2", "p3", "p4"})
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from quorate.kernel import UsageError, World
-from quorate.mutants import build_world, find_mutants, world_maker
 from quorate.protocols import all_protocols, configured, find, names, settings_of, worlds_of
+from quorate.workbench.mutants import build_world, find_mutants, world_maker
 
 
 def test_every_module_is_in_the_catalogue_by_name() -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Effect,
     Emit,
@@ -21,13 +20,14 @@ from quorate.kernel import (
     Timeout,
     UsageError,
 )
-from quorate.mutants import swapped
 from quorate.properties.link import Delivered
 from quorate.properties.snapshot import Arrived, Channel, Moved, Opened, Recorded
 from quorate.protocols import build_world
 from quorate.protocols.chandy_lamport import MARKER, Node
 from quorate.protocols.reliable_link import Give
-from quorate.sim import Faults, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import swapped
+from quorate.workbench.sim import Faults, simulate
 
 OTHERS = ("n1", "n3")
 

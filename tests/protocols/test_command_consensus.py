@@ -6,7 +6,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     CancelTimer,
     Emit,
@@ -29,6 +28,7 @@ from quorate.protocols.command_consensus import (
     Order,
     Wish,
 )
+from quorate.workbench.modelcheck import check
 
 COMMANDER = Commander("p1", ("p2", "p3"), "attack")
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Emit, InstanceOutput, Send, Start
 from quorate.properties.consensus import Decided, Proposed
 from quorate.properties.delivery import Delivered, Entered
 from quorate.protocols import build_world
 from quorate.protocols.consensus_by_abcast import Node, Wish
+from quorate.workbench.modelcheck import check
 
 MEMBER = "n1.abcast"
 

@@ -7,7 +7,6 @@ from collections import Counter
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Ballot, Emit, Ignore, Majority, Receive, Send, Start, Timeout
 from quorate.properties.commit import Began, Decided, Outcome, ending
 from quorate.protocols import build_world
@@ -29,7 +28,8 @@ from quorate.protocols.dynamic_paxos_commit import (
     Vote,
 )
 from quorate.protocols.paxos_commit import Accept, Promise
-from quorate.sim.exact import Down, run_exactly
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.scripted import Down, run_exactly
 
 TX = Transaction((), Majority(("a1", "a2", "a3")), ("l1", "l2"), "reg")
 SET: Values = (("reg", ("rm1", "rm2")),)

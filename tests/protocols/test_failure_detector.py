@@ -6,7 +6,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Change,
     Emit,
@@ -45,7 +44,8 @@ from quorate.protocols.failure_detector import (
     Watch,
     world,
 )
-from quorate.sim import Faults, Task, campaign, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, Task, campaign, simulate
 
 GROUP = Threshold(("n1", "n2"), 1)
 UNHEARD = Watch()

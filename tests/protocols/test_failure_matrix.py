@@ -17,10 +17,10 @@ import msgspec
 import pytest
 
 from quorate.kernel import Actor, Context, World
-from quorate.mutants import build_world, swapped
 from quorate.properties.commit import Outcome, ending
 from quorate.protocols import three_phase_commit
-from quorate.sim.exact import Down, Fate, Fault, Moment, Pause, Ran, Split, run_exactly
+from quorate.workbench.mutants import build_world, swapped
+from quorate.workbench.sim.scripted import Down, Fate, Fault, Moment, Pause, Ran, Split, run_exactly
 
 TWO, THREE, PAXOS = "two_phase_commit", "three_phase_commit", "paxos_commit"
 ASKS = "cooperative_termination"

@@ -8,7 +8,6 @@ import itertools
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     CancelTimer,
     Effect,
@@ -25,7 +24,8 @@ from quorate.kernel import (
 from quorate.properties.consensus import Decided, Failed, Proposed
 from quorate.protocols import build_world
 from quorate.protocols.flooding_consensus import Back, Node, Patient, Values, Wish
-from quorate.studies.flp.theorem import BLOCKS, DISAGREES, FlpResult, Initial, flp
+from quorate.workbench.modelcheck import check
+from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, FlpResult, Initial, flp
 
 GROUP = Threshold(("n1", "n2", "n3"), 1)
 A, B, C = (frozenset(values) for values in ("a", "b", "c"))

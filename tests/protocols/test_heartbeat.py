@@ -6,7 +6,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -32,7 +31,8 @@ from quorate.properties.detection import (
 from quorate.protocols import build_world
 from quorate.protocols.failure_detector import Back, Patience, Watch
 from quorate.protocols.heartbeat import BEAT, BEAT_MS, Beat, Node, world
-from quorate.sim import Faults, Task, campaign, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, Task, campaign, simulate
 
 GROUP = Threshold(("n1", "n2"), 1)
 HEARD = Watch(incarnation=1, number=4, answered=4)

@@ -9,8 +9,6 @@ from math import perm
 import pytest
 
 from pins import pin
-from quorate.adversary import STRATEGIES, arm
-from quorate.check import Result, check
 from quorate.kernel import (
     Actor,
     Emit,
@@ -36,7 +34,9 @@ from quorate.properties.consensus import (
 )
 from quorate.protocols import build_world, byzantine_generals, command_consensus
 from quorate.protocols.interactive_consistency import Collector, Selector, roles
-from quorate.sim import Faults, Run, simulate
+from quorate.workbench.adversary import STRATEGIES, arm
+from quorate.workbench.modelcheck import Result, check
+from quorate.workbench.sim import Faults, Run, simulate
 
 COLLECTOR = Collector("n1", Map({"n1.1": "n1", "n1.2": "n2"}), "a")
 

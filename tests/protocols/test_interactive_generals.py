@@ -8,14 +8,14 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.check import check
-from quorate.check.lockstep import Lockstep, Seat
-from quorate.check.model import Model
 from quorate.kernel import Message, Network, NodeId, Process, UsageError, runner_of
 from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Says
 from quorate.protocols.interactive_consistency import Collector
-from quorate.sim import Faults, Task, campaign, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.sim import Faults, Task, campaign, simulate
+from quorate.workbench.studies.lockstep import Lockstep, Seat
 
 
 class Hall:

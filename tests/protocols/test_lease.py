@@ -6,7 +6,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     At,
     Ballot,
@@ -25,8 +24,6 @@ from quorate.kernel import (
     Timeout,
     World,
 )
-from quorate.mutants import swapped
-from quorate.mutants.lease import WithoutFencing
 from quorate.properties.lease import (
     Acquired,
     Ledger,
@@ -51,7 +48,10 @@ from quorate.protocols.lease import (
     Resource,
     Write,
 )
-from quorate.sim import Faults, replay, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import swapped
+from quorate.workbench.mutants.lease import WithoutFencing
+from quorate.workbench.sim import Faults, replay, simulate
 
 ACCEPTORS = ("a1", "a2", "a3")
 TERM_MS, DRIFT_PPM = 1_001, 200_000

@@ -7,14 +7,14 @@ from itertools import combinations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Emit, Event, Header, Network, Receive, Send, Timeout, UsageError
 from quorate.properties.causality import Happened, Past, Step, less
 from quorate.protocols import build_world
 from quorate.protocols.logical_clocks import Node, Word
-from quorate.sim import Faults, simulate
-from quorate.traces.clocks import precedes, vector_clocks
-from quorate.traces.spacetime import retell
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.traces.clocks import precedes, vector_clocks
+from quorate.workbench.traces.spacetime import retell
 
 NODES = ("n1", "n2", "n3")
 

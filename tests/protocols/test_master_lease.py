@@ -8,7 +8,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     At,
     Ballot,
@@ -26,8 +25,6 @@ from quorate.kernel import (
     Start,
     Timeout,
 )
-from quorate.mutants import swapped
-from quorate.mutants.master_lease import HoldsOn
 from quorate.properties.lease import Used, exclusion, lease_ms
 from quorate.properties.linearizable import Called, Returned, linearizable_register
 from quorate.properties.log import Offered
@@ -46,8 +43,11 @@ from quorate.protocols.multi_paxos import (
     Standing,
     Vote,
 )
-from quorate.sim import Faults, simulate
-from quorate.sim.scenario import SENDER, Act, Deed
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import swapped
+from quorate.workbench.mutants.master_lease import HoldsOn
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.scenario import SENDER, Act, Deed
 
 NODES = ("n1", "n2", "n3")
 QUORUM = Majority(NODES)

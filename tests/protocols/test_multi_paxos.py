@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Ballot, Flexible, Majority, Persist, Receive, Send, Start, Timeout
 from quorate.protocols import build_world
 from quorate.protocols.multi_paxos import (
@@ -21,6 +20,7 @@ from quorate.protocols.multi_paxos import (
     Replica,
 )
 from quorate.protocols.multi_paxos import Standing as Is
+from quorate.workbench.modelcheck import check
 
 NAMES = ("n1", "n2", "n3")
 FIRST, MINE = Ballot(1, "n1"), Ballot(2, "n2")

@@ -8,10 +8,10 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.check.symmetry.renaming import Lists, Renaming
 from quorate.kernel import Header, NodeId, Receive, Timeout, Trace, World, core
 from quorate.protocols import build_world, names
-from quorate.sim import Faults, simulate
+from quorate.workbench.modelcheck.symmetry.renaming import Lists, Renaming
+from quorate.workbench.sim import Faults, simulate
 
 FAULTS = Faults(unsafe_ms=2_000)
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from quorate.check import Result, check
 from quorate.kernel import (
     Ballot,
     Change,
@@ -24,7 +23,6 @@ from quorate.kernel import (
     View,
     always,
 )
-from quorate.mutants import build_world, find_mutants
 from quorate.properties.consensus import Decided, Proposed
 from quorate.protocols.paxos import (
     PROPERTIES,
@@ -43,6 +41,8 @@ from quorate.protocols.paxos import (
     Vote,
     dynamic_uniformity,
 )
+from quorate.workbench.modelcheck import Result, check
+from quorate.workbench.mutants import build_world, find_mutants
 
 ACCEPTORS = ("a1", "a2", "a3")
 QUORUMS = Flexible(Majority(ACCEPTORS), Majority(ACCEPTORS))

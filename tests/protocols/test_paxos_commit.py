@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Ballot,
     Emit,
@@ -33,7 +32,8 @@ from quorate.protocols.paxos_commit import (
     Vote,
 )
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepare
-from quorate.sim.exact import Down, Moment, run_exactly
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.scripted import Down, Moment, run_exactly
 
 TX = Transaction(("rm1", "rm2"), Majority(("a1", "a2", "a3")), ("l1", "l2"))
 BOTH: Values = (("rm1", "prepared"), ("rm2", "prepared"))

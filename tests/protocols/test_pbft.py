@@ -9,7 +9,6 @@ import pytest
 
 from pins import pin
 from protocols.cast import Cast
-from quorate.check import check
 from quorate.kernel import Authenticated, Effect, Emit, Ignore, NodeId, Send, Signed, UsageError
 from quorate.properties.replication import Accepted, Committed, Performed
 from quorate.protocols import build_world, find
@@ -31,9 +30,10 @@ from quorate.protocols.pbft.messages import (
     digest,
     named,
 )
-from quorate.sim.failure_free import failure_free_diagram
-from quorate.studies.cost import cost_rows, expected
-from quorate.traces.meter import measure
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.studies.cost import cost_rows, expected
+from quorate.workbench.traces.meter import measure
 
 NODES = ("r1", "r2", "r3", "r4")
 

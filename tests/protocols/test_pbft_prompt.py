@@ -12,18 +12,18 @@ import pytest
 from protocols.test_pbft import NODES, PA, A, B, cast, client, prepared, sends
 from protocols.test_pbft_view_change import changed
 from quorate.kernel import Context, Emit, Event, Ignore, Map, NodeId, Send, Timeout
-from quorate.mutants import swapped
 from quorate.properties.replication import Accepted, Committed, Performed, Tried
 from quorate.protocols import find
 from quorate.protocols.pbft import Replica
 from quorate.protocols.pbft.checkpoints import Log
 from quorate.protocols.pbft.messages import Commit, Fetch, Prepare, Read, Reply, Request, named
-from quorate.sim import Faults, Task, simulate
-from quorate.sim.engine import Simulation
-from quorate.sim.failure_free import failure_free_diagram
-from quorate.sim.network import Links
-from quorate.sim.node import SimNode
-from quorate.traces.meter import measure
+from quorate.workbench.mutants import swapped
+from quorate.workbench.sim import Faults, Task, simulate
+from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.sim.network import Links
+from quorate.workbench.sim.node import SimNode
+from quorate.workbench.traces.meter import measure
 
 # Tentative execution.
 

@@ -9,14 +9,14 @@ import pytest
 from scipy.stats import norm
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import At, Emit, Event, Map, Receive, Threshold, Timeout, UsageError
 from quorate.properties.detection import Suspected, Trusted
 from quorate.protocols import build_world
 from quorate.protocols.failure_detector import Back, Patience, Watch
 from quorate.protocols.heartbeat import Beat
 from quorate.protocols.phi_accrual import FAR, Node, phi
-from quorate.sim import Task, campaign
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Task, campaign
 
 GROUP = Threshold(("n1", "n2"), 1)
 WINDOW = (900, 1_100, 900, 1_100)  # mean 1,000 ms, deviation 100 ms

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Change,
     Emit,
@@ -29,8 +28,9 @@ from quorate.protocols.presumed_abort import (
     Read,
 )
 from quorate.protocols.two_phase_commit import Inquire, Prepare
-from quorate.sim.failure_free import failure_free_diagram
-from quorate.traces.meter import measure
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.traces.meter import measure
 
 BOTH = frozenset({"rm1", "rm2"})
 COMMITTED, ABORTED = Outcome.COMMITTED, Outcome.ABORTED

@@ -5,15 +5,15 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Change, Emit, Persist, Receive, Send, Start, Timeout, UsageError
 from quorate.properties.commit import Decided, Forgotten, Outcome
 from quorate.protocols import build_world, find
 from quorate.protocols.presumed_abort import Ack
 from quorate.protocols.presumed_commit import Coordinator, Participant, Prepare
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire
-from quorate.sim.failure_free import failure_free_diagram
-from quorate.traces.meter import measure
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.traces.meter import measure
 
 BOTH = frozenset({"rm1", "rm2"})
 COMMITTED, ABORTED = Outcome.COMMITTED, Outcome.ABORTED

@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Context, Ignore, Map, Receive, Send, Start, Weighted
 from quorate.protocols import build_world
 from quorate.protocols.primary_backup import Answer, Call, Client, Done, Replica, State, View
 from quorate.protocols.views import Data, Group, Settled
+from quorate.workbench.modelcheck import check
 
 NAMES = ("n1", "n2", "n3")
 ONE = Done("c1", Answer(1, 1))

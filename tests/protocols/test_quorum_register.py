@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -29,6 +28,7 @@ from quorate.protocols.quorum_register import (
     Stored,
     Version,
 )
+from quorate.workbench.modelcheck import check
 
 QUORUM = Threshold(("s1", "s2", "s3"), 2)
 ONCE = {"writers": 1, "readers": 1, "writes": 1, "reads": 1}

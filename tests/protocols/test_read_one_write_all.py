@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -17,7 +16,6 @@ from quorate.kernel import (
     Timeout,
     UsageError,
 )
-from quorate.mutants import find_mutants
 from quorate.properties.linearizable import History, Returned
 from quorate.properties.register import Conflict
 from quorate.protocols import build_world
@@ -33,8 +31,10 @@ from quorate.protocols.read_one_write_all import (
     Stored,
     in_conflict,
 )
-from quorate.sim import Faults, simulate
-from quorate.sim.exact import Split, run_exactly
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.scripted import Split, run_exactly
 
 NODES = ("s1", "s2", "s3")
 ALL = frozenset(NODES)

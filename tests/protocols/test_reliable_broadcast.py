@@ -8,7 +8,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     Byzantine,
     Change,
@@ -34,6 +33,7 @@ from quorate.protocols.reliable_broadcast import (
     Node,
     Ready,
 )
+from quorate.workbench.modelcheck import check
 
 NODES = ("p1", "p2", "p3", "p4")
 

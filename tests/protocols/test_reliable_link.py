@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     CancelTimer,
     Emit,
@@ -26,7 +25,8 @@ from quorate.kernel import (
 from quorate.properties.link import Delivered, Sent
 from quorate.protocols import build_world
 from quorate.protocols.reliable_link import RESEND_MS, Ack, Data, Give, Receiver, Sender
-from quorate.sim import Faults, Run, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, Run, simulate
 
 ITEMS = ("a", "b", "c")
 RESEND = SetTimer("resend", RESEND_MS)

@@ -7,7 +7,6 @@ from collections import Counter
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Ballot, Emit, Ignore, Majority, Receive, Send, SetTimer, Start, Timeout
 from quorate.properties.commit import Decided, Outcome, ending
 from quorate.protocols import build_world
@@ -20,7 +19,8 @@ from quorate.protocols.replicated_commit import (
     Transaction,
 )
 from quorate.protocols.two_phase_commit import Commit, Prepared
-from quorate.sim.exact import Down, run_exactly
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.scripted import Down, run_exactly
 
 RMS = ("rm1", "rm2")
 TX = Transaction(RMS, Majority(("a1", "a2", "a3")), ("l1", "l2"), "tm")

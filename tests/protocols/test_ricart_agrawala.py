@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import Emit, Ignore, Receive, Send, SetTimer, Timeout, UsageError
 from quorate.properties.exclusion import Asked, Entered, Left
 from quorate.protocols import build_world
 from quorate.protocols.ricart_agrawala import Node, Reply, Request
+from quorate.workbench.modelcheck import check
 
 OTHERS = ("n1", "n3")
 

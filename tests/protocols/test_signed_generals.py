@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.check import Result, check
 from quorate.kernel import Emit, Ignore, Receive, Send, Signed, Start, UsageError
 from quorate.properties.consensus import Commanded, Decided
 from quorate.protocols import build_world
@@ -21,7 +20,8 @@ from quorate.protocols.signed_generals import (
     Path,
     signed_by,
 )
-from quorate.sim import Faults, replay, simulate
+from quorate.workbench.modelcheck import Result, check
+from quorate.workbench.sim import Faults, replay, simulate
 
 ALL = frozenset({"p2", "p3", "p4"})
 

@@ -8,7 +8,6 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     CancelTimer,
     Choice,
@@ -28,8 +27,9 @@ from quorate.properties.detection import Suspected, Trusted, honesty, noticed
 from quorate.protocols import build_world
 from quorate.protocols.failure_detector import Back, Patience, Watch
 from quorate.protocols.swim import NEWS_MAX, SPREAD, Ack, News, Node, Ping, PingReq, Status
-from quorate.sim import Task, campaign
-from quorate.studies.detectors.quality import periods_to_ask
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Task, campaign
+from quorate.workbench.studies.detectors.quality import periods_to_ask
 
 NAMES = ("n1", "n2", "n3", "n4")
 ALIVE, SUSPECT, FAULTY = Status

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from quorate.protocols import find, names
-from quorate.sim.failure_free import failure_free_run
+from quorate.workbench.sim.failure_free import failure_free_run
 
 
 @pytest.mark.parametrize("name", names())

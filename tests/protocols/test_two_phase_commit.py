@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.check import check
 from quorate.kernel import (
     CancelTimer,
     Change,
@@ -35,6 +34,7 @@ from quorate.protocols.two_phase_commit import (
     Prepare,
     Prepared,
 )
+from quorate.workbench.modelcheck import check
 
 BOTH = frozenset({"rm1", "rm2"})
 TM = Coordinator("tm", BOTH, frozenset({"rm2"}))

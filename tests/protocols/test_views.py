@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from pins import counts, pin
-from quorate.check import check
 from quorate.kernel import (
     Ballot,
     Context,
@@ -21,6 +20,7 @@ from quorate.kernel import (
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
 from quorate.protocols.views import Ack, Alive, Data, Group, Payload, Pledge, Settled, Talker
+from quorate.workbench.modelcheck import check
 
 NAMES = ("n1", "n2", "n3")
 ONE = Payload("n1.1")

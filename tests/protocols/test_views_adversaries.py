@@ -9,13 +9,13 @@ import msgspec
 import pytest
 
 from protocols.cast import Cast
-from quorate.check import check
 from quorate.kernel import Header, Message, NodeId
 from quorate.properties.delivery import Entered, uniform_agreement
 from quorate.properties.views import Installed
 from quorate.protocols import build_world
 from quorate.protocols.views import Agree, Data, Join
-from quorate.sim import Faults, simulate
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, simulate
 
 ROUNDS = 8
 

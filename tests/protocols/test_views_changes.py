@@ -8,15 +8,15 @@ import pytest
 
 from pins import counts, pin
 from protocols.cast import Cast
-from quorate.check import check
 from quorate.kernel import Ballot, Header, Ignore, Message, Receive, Send
 from quorate.properties.delivery import Delivered, Entered
 from quorate.properties.views import Installed, View
 from quorate.protocols import build_world
 from quorate.protocols.views import Agree, Join, Log, Wedge, Welcome
-from quorate.sim import Faults, simulate
-from quorate.traces.meter import measure
-from quorate.traces.spacetime import retell
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.spacetime import retell
 
 
 def cast(**settings: object) -> Cast:

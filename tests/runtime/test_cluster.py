@@ -9,8 +9,8 @@ from quorate.kernel import NodeId, Output, Process
 from quorate.properties.consensus import Decided
 from quorate.protocols.paxos import colocated
 from quorate.runtime import Node, run
-from quorate.sim.replay import load
-from quorate.traces.merge import merge
+from quorate.workbench.sim.replay import load
+from quorate.workbench.traces.merge import merge
 from runtime.parts import CLUSTER, free_addresses
 
 

@@ -10,8 +10,8 @@ from quorate.properties.delivery import Entered
 from quorate.properties.views import Installed, View
 from quorate.protocols import build_world
 from quorate.runtime import Node, run
-from quorate.sim.replay import load
-from quorate.traces.merge import merge
+from quorate.workbench.sim.replay import load
+from quorate.workbench.traces.merge import merge
 from runtime.parts import CLUSTER, free_addresses
 
 

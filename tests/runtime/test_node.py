@@ -27,8 +27,8 @@ from quorate.kernel import (
 from quorate.runtime import Address, Node, Transport, Wal, run
 from quorate.runtime.node import OWN_MAX, SHARE
 from quorate.runtime.wal import SPARE_BYTES
-from quorate.sim.replay import load
-from quorate.traces.merge import merge
+from quorate.workbench.sim.replay import load
+from quorate.workbench.traces.merge import merge
 from runtime.parts import (
     CLUSTER,
     Ask,

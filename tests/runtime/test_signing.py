@@ -24,8 +24,8 @@ from quorate.kernel import (
     messages_of,
 )
 from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, run
+from quorate.runtime.handshake import Link
 from quorate.runtime.keys import Keys, as_x25519, public_of
-from quorate.runtime.link import Link
 from quorate.runtime.signing import BAD_SIGNATURE, BAD_TAG, carries_proofs
 from quorate.runtime.transport import Item
 from runtime.parts import Put, free_addresses

@@ -14,7 +14,7 @@ import pytest
 from quorate.errors import BadMessage
 from quorate.kernel import NodeId
 from quorate.runtime import Address, Cluster, Keys, Limits, Transport, run
-from quorate.runtime.link import Link
+from quorate.runtime.handshake import Link
 from quorate.runtime.transport import Item
 from runtime.parts import CLUSTER, Glance, Put, Stored, free_addresses
 from runtime.test_signing import PUBLIC, secret

@@ -10,12 +10,12 @@ from collections.abc import AsyncIterator, Mapping
 from functools import partial
 from pathlib import Path
 
-from quorate.cli.cluster import as_traitor
-from quorate.client import config as configs
-from quorate.client.config import Members, load_members
+from quorate.cli.service.cluster import as_traitor
 from quorate.kernel import NodeId
-from quorate.service.preparing import prepare
-from quorate.service.server import Server, as_it_is
+from quorate.service import config as configs
+from quorate.service.admin.bootstrap import prepare
+from quorate.service.config import Members, load_members
+from quorate.service.server.replica import Server, as_it_is
 
 # Below the ports that the system assigns, and different for each process that runs tests.
 _worker = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))

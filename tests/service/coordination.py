@@ -7,7 +7,7 @@ import contextlib
 import random
 from collections.abc import Sequence
 
-from quorate.client.async_client import (
+from quorate.service.client.async_client import (
     AsyncClient,
     Change,
     Item,
@@ -15,7 +15,7 @@ from quorate.client.async_client import (
     Unavailable,
     status,
 )
-from quorate.client.locks import Lock
+from quorate.service.client.recipes.lock import Lock
 from quorate.testing import World
 from service.simulated import ENDPOINTS, TIMEOUT_S, WAIT_MAX_S, Violated
 

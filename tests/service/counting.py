@@ -16,8 +16,8 @@ import time
 from collections import Counter
 from pathlib import Path
 
-from quorate.client.blocking import Client
-from quorate.service.folder import holder
+from quorate.service.client.sync_client import Client
+from quorate.service.server.embedded import holder
 
 HANG_S = 60.0
 

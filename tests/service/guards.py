@@ -14,13 +14,17 @@ from functools import partial
 from typing import Any, NamedTuple
 from unittest import mock
 
-from quorate.client import connection, locks, requests, session, watching, wire
 from quorate.kernel import Context, Emit, Send
 from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.multi_paxos import CatchUp, Learn
 from quorate.protocols.reconfigurable_paxos import seating
 from quorate.runtime import disk, node, wal
-from quorate.service import state_machine, watchers
+from quorate.service.api import messages as wire
+from quorate.service.client.recipes import lock as locks
+from quorate.service.client.rpc import connection, dispatcher, session
+from quorate.service.client.rpc import watch as watching
+from quorate.service.replication import watchers
+from quorate.service.store import state_machine
 from quorate.testing import Run, SimulationError, run_seed
 from service.campaign import judged
 from service.simulated import Violated
@@ -198,7 +202,7 @@ GUARDS = {
         (session.Call, "give_up", may_happen_later), SILENT, seed=11
     ),
     "a client leaves a replica that is silent": Guard(
-        (requests, "SILENCE_S", lambda _: 1e9), LONG, seed=3
+        (dispatcher, "SILENCE_S", lambda _: 1e9), LONG, seed=3
     ),
     "a client cut off from the leader is carried on by another replica": Guard(
         (connection.Connection, "relayed", leads_nowhere), {"kinds": ("unreachable",)}, seed=11

@@ -9,8 +9,9 @@ from collections.abc import Iterator
 from functools import partial
 from unittest import mock
 
-from quorate.client.async_client import Unavailable, status
-from quorate.service import state_machine, state_transfer
+from quorate.service.client.async_client import Unavailable, status
+from quorate.service.replication import state_transfer
+from quorate.service.store import state_machine
 from quorate.testing import LOSSES, Fault, World
 from quorate.testing.service import start_service
 

@@ -15,15 +15,15 @@ import msgspec
 import pytest
 
 from quorate.cli import run as quorate
-from quorate.client import config as configs
-from quorate.client import wire
-from quorate.client.async_client import AsyncClient, status
-from quorate.client.blocking import Client
-from quorate.client.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.kernel import UsageError
-from quorate.service.serve import LocalCluster
+from quorate.service import config as configs
+from quorate.service.api import messages as wire
+from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.client.async_client import AsyncClient, status
+from quorate.service.client.sync_client import Client
+from quorate.service.server.main import LocalCluster
 from service.cluster import free_port
-from traces.test_export import check_clocks, shiviz_log
+from workbench.traces.test_export import check_clocks, shiviz_log
 
 KILLS = 8
 pytestmark = pytest.mark.slow

@@ -9,9 +9,12 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from quorate.client.async_client import AsyncClient, Unavailable, client_of
-from quorate.client.blocking import Client
-from quorate.client.config import (
+from quorate.kernel import UsageError
+from quorate.service.admin.bootstrap import prepare
+from quorate.service.client.async_client import AsyncClient, Unavailable, client_of
+from quorate.service.client.rpc.pbft import PbftClient
+from quorate.service.client.sync_client import Client
+from quorate.service.config import (
     Config,
     Members,
     Protocol,
@@ -22,9 +25,6 @@ from quorate.client.config import (
     load,
     located,
 )
-from quorate.client.pbft import PbftClient
-from quorate.kernel import UsageError
-from quorate.service.preparing import prepare
 
 REPLICAS = {
     "n1": Replica("127.0.0.1:7101", "127.0.0.1:7001"),
@@ -216,7 +216,7 @@ def test_a_full_disk_leaves_no_half_created_cluster(
         dump(members, path)
 
     with monkeypatch.context() as full:
-        full.setattr("quorate.client.config.dump", dump_one)
+        full.setattr("quorate.service.config.dump", dump_one)
         with pytest.raises(UsageError, match="No space left"):
             prepare(tmp_path, 3, 0, None, signed=False)
     assert len(prepare(tmp_path, 3, 0, None, signed=False)) == 3

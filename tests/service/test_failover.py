@@ -8,7 +8,7 @@ from functools import partial
 
 import pytest
 
-from quorate.client.async_client import AsyncClient, status
+from quorate.service.client.async_client import AsyncClient, status
 from quorate.testing import World, simulate
 from quorate.testing.service import start_service
 

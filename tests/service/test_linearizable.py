@@ -10,17 +10,11 @@ from typing import Any
 
 import msgspec
 import pytest
+from benchmarks.speed.users import User
 
-from quorate.check.linearizability import (
-    KeyValue,
-    Operation,
-    Recorder,
-    check_history,
-    report,
-)
-from quorate.client.async_client import AsyncClient, Unavailable, status
-from quorate.service.serve import LocalCluster
-from quorate.studies.users import User
+from quorate.service.client.async_client import AsyncClient, Unavailable, status
+from quorate.service.server.main import LocalCluster
+from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port
 
 CLIENTS = 6

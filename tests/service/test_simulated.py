@@ -18,17 +18,19 @@ from unittest import mock
 
 import pytest
 
-from quorate.client import search
-from quorate.client.asking import ask
-from quorate.client.async_client import AsyncClient, OutcomeUnknown, Unavailable, status
-from quorate.client.atomic import Transaction
-from quorate.client.config import Members, Replica
-from quorate.client.connection import Connection, connect
-from quorate.client.errors import ServiceError
-from quorate.client.wire import VALUE_BYTES_MAX, Done, Reconfigure, Refused, Report
-from quorate.service import answers, copying, server, state_transfer
-from quorate.service.state_machine import StateMachine
-from quorate.service.state_transfer import StateTransfer
+from quorate.service.api.errors import ServiceError
+from quorate.service.api.messages import VALUE_BYTES_MAX, Done, Reconfigure, Refused, Report
+from quorate.service.client.async_client import AsyncClient, OutcomeUnknown, Unavailable, status
+from quorate.service.client.recipes.atomic import Transaction
+from quorate.service.client.rpc import leader as search
+from quorate.service.client.rpc.admin import ask
+from quorate.service.client.rpc.connection import Connection, connect
+from quorate.service.config import Members, Replica
+from quorate.service.replication import flow_control, state_transfer
+from quorate.service.replication.state_transfer import StateTransfer
+from quorate.service.server import replica as server
+from quorate.service.store import cursor
+from quorate.service.store.state_machine import StateMachine
 from quorate.testing import KINDS, World, run_seed, simulate
 from quorate.testing.loop import Loop
 from quorate.testing.service import _replica, start_service
@@ -826,7 +828,7 @@ def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
 
     with (
         mock.patch.object(state_transfer, "CHECKPOINT_BYTES_MIN", 20_000),
-        mock.patch.object(copying, "PIECE_BYTES", 2500),
+        mock.patch.object(cursor, "PIECE_BYTES", 2500),
     ):
         beside_replicas(work, seeds=1)
 
@@ -844,7 +846,7 @@ def test_a_lock_is_held_while_its_client_reads_much_over_a_narrow_link() -> None
                 await asyncio.gather(*(client.get(f"{number}") for number in range(24)))
 
     with (
-        mock.patch.object(answers, "FRAME_BYTES", 400_000),
-        mock.patch.object(answers, "UNSENT_BYTES_MAX", 400_000),
+        mock.patch.object(flow_control, "FRAME_BYTES", 400_000),
+        mock.patch.object(flow_control, "UNSENT_BYTES_MAX", 400_000),
     ):
         beside_replicas(work, seeds=1)

@@ -7,22 +7,22 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from benchmarks.speed.users import User
 
-from quorate.adversary import STRATEGIES
-from quorate.check.linearizability import KeyValue, Operation, Recorder, check_history, report
+from quorate._util.terminal import CONSENT
 from quorate.cli import run as quorate
-from quorate.client.blocking import Client
-from quorate.client.config import Members, load_members
-from quorate.client.errors import OutcomeUnknown, Unavailable
-from quorate.client.pbft import INTERVAL, PbftClient
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
-from quorate.service.pbft_ordering import PbftOrdering
-from quorate.service.serve import LocalCluster
-from quorate.service.server import Server
-from quorate.studies.users import User
-from quorate.terminal import CONSENT
+from quorate.service.api.errors import OutcomeUnknown, Unavailable
+from quorate.service.client.rpc.pbft import INTERVAL, PbftClient
+from quorate.service.client.sync_client import Client
+from quorate.service.config import Members, load_members
+from quorate.service.replication.pbft import PbftOrdering
+from quorate.service.server.main import LocalCluster
+from quorate.service.server.replica import Server
+from quorate.workbench.adversary import STRATEGIES
+from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port, replicas
 
 USERS, EACH = 6, 8

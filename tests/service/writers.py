@@ -8,15 +8,7 @@ import random
 from collections.abc import Awaitable, Mapping, Sequence
 from typing import Any, ClassVar
 
-from quorate.check.linearizability import (
-    UNKNOWN,
-    Model,
-    Operation,
-    Recorder,
-    check_history,
-    report,
-)
-from quorate.client.async_client import (
+from quorate.service.client.async_client import (
     AsyncClient,
     Item,
     OutcomeUnknown,
@@ -24,6 +16,7 @@ from quorate.client.async_client import (
     Unavailable,
 )
 from quorate.testing import World
+from quorate.workbench.history import UNKNOWN, Model, Operation, Recorder, check_history, report
 from service.simulated import ENDPOINTS, TIMEOUT_S, WAIT_MAX_S, Violated
 
 KEYS = "abc"

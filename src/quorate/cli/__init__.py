@@ -16,10 +16,10 @@ import sys
 from collections.abc import Sequence
 from typing import Any
 
-import quorate
-from quorate import terminal
+from quorate._util import terminal
+from quorate._version import __version__
 from quorate.cli.commands import COMMANDS, EXTRAS, all_commands, load
-from quorate.cli.ending import own_files, watched
+from quorate.cli.hang_detector import own_files, watched
 from quorate.errors import QuorateError, UsageError
 
 BAD_ARGUMENTS, CRASH, INTERRUPTED = 254, 255, 130
@@ -86,7 +86,7 @@ def _where(error: BaseException) -> str:
 
 def _run(words: list[str]) -> int:
     if words[:1] == ["--version"]:
-        print(quorate.__version__)
+        print(__version__)
         return 0
     names = all_commands()
     first = "".join(words[:1])

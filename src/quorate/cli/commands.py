@@ -5,9 +5,9 @@ from __future__ import annotations
 import importlib
 from typing import Any
 
-SERVICE, MEMBERS = "quorate.cli.cluster", "quorate.cli.members"
-LOCKS, DOCTOR = "quorate.cli.locks", "quorate.cli.doctor"
-CLI, STUDIES = "quorate.cli", "quorate.studies"
+SERVICE, MEMBERS = "quorate.cli.service.cluster", "quorate.cli.service.members"
+LOCKS, DOCTOR = "quorate.cli.service.locks", "quorate.cli.service.doctor"
+CLI, STUDIES = "quorate.cli", "quorate.workbench.studies"
 COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
     "Service": {
         "up": (f"{SERVICE}:up_command", "Run a cluster on this machine, until Ctrl-C."),
@@ -17,12 +17,12 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
         "get": (f"{SERVICE}:get_command", "Print the value of a key."),
         "del": (f"{SERVICE}:del_command", "Remove a key."),
         "range": (f"{SERVICE}:range_command", "Print keys and values in key order."),
-        "lock": ("quorate.cli.lock:lock_command", "Run a command while holding a lock."),
+        "lock": ("quorate.cli.service.lock:lock_command", "Run a command while holding a lock."),
         "locks": (f"{LOCKS}:locks_command", "List locks, their holders, and who waits for them."),
         "watch": (f"{LOCKS}:watch_command", "Print each change to keys."),
         "doctor": (f"{DOCTOR}:doctor_command", "Find out what is wrong with a cluster."),
-        "grow": (f"{CLI}.growing:grow_command", "Turn a folder into a cluster."),
-        "backup": (f"{CLI}.growing:backup_command", "Copy a store into a new folder."),
+        "grow": (f"{CLI}.service.backup:grow_command", "Turn a folder into a cluster."),
+        "backup": (f"{CLI}.service.backup:backup_command", "Copy a store into a new folder."),
         "member list": (f"{MEMBERS}:list_command", "List the members of a cluster."),
         "member add": (f"{MEMBERS}:add_command", "Add a node to a cluster."),
         "member remove": (f"{MEMBERS}:remove_command", "Remove a member."),
@@ -30,13 +30,19 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
         "member replace": (f"{MEMBERS}:replace_command", "Rebuild a damaged member's data."),
     },
     "Workbench": {
-        "protocols": (f"{CLI}.protocols:protocols", "List the protocols."),
-        "show": (f"{CLI}.protocols:show", "Describe a protocol: messages, promises, cost."),
-        "check": (f"{CLI}.check:check_command", "Explore every schedule of a protocol."),
-        "simulate": (f"{CLI}.simulate:simulate_command", "Run a protocol under seeded faults."),
-        "replay": (f"{CLI}.replay:replay_command", "Run a recorded trace again."),
+        "protocols": (f"{CLI}.workbench.protocols:protocols", "List the protocols."),
+        "show": (
+            f"{CLI}.workbench.protocols:show",
+            "Describe a protocol: messages, promises, cost.",
+        ),
+        "check": (f"{CLI}.workbench.check:check_command", "Explore every schedule of a protocol."),
+        "simulate": (
+            f"{CLI}.workbench.simulate:simulate_command",
+            "Run a protocol under seeded faults.",
+        ),
+        "replay": (f"{CLI}.workbench.replay:replay_command", "Run a recorded trace again."),
         "check-history": (
-            f"{CLI}.history:history_command",
+            f"{CLI}.workbench.history:history_command",
             "Check a recorded history for linearizability or isolation.",
         ),
     },
@@ -47,23 +53,11 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
             f"{STUDIES}.three_generals:impossible_command",
             "Show that no three can agree if one may lie.",
         ),
-        "bench byzantine": (
-            f"{STUDIES}.byzantine_replicas:byzantine_command",
-            "Measure PBFT, with and without attacks.",
-        ),
-        "bench check": (f"{STUDIES}.speed.checker:check_command", "Measure the checker."),
         "bench cost": (f"{STUDIES}.cost:cost_command", "Measure messages and forced writes."),
         "bench detectors": (
             f"{STUDIES}.detectors.command:detectors_command",
             "Compare the failure detectors.",
         ),
-        "bench failover": (
-            f"{STUDIES}.speed.failover:failover_command",
-            "Measure how long writes wait when the leader fails.",
-        ),
-        "bench service": (f"{STUDIES}.speed.service:service_command", "Measure the service."),
-        "bench simulate": (f"{STUDIES}.speed.simulator:simulate_command", "Measure the simulator."),
-        "bench store": (f"{STUDIES}.speed.store:store_command", "Measure a large store."),
         "bench timeouts": (
             f"{STUDIES}.timeouts:timeouts_command",
             "Measure how timeouts slow Paxos down.",

@@ -1,6 +1,5 @@
 """The kernel: actors, their events and effects, and the properties that they must satisfy."""
 
-from quorate.brief import brief
 from quorate.errors import (
     BadMessage,
     ProtocolBug,
@@ -35,8 +34,10 @@ from quorate.kernel.events import (
     TraceEvent,
     core,
 )
+from quorate.kernel.formatting import brief
+from quorate.kernel.handler_coverage import Noted, forget, noted
+from quorate.kernel.maps import Delta, Map
 from quorate.kernel.node import LEAVING, NodeState, by_role, forces, until_send
-from quorate.kernel.noted import Noted, forget, noted
 from quorate.kernel.process import (
     Process,
     address,
@@ -89,7 +90,6 @@ from quorate.kernel.values import (
     encode_hook,
 )
 from quorate.kernel.world import Clocks, Network, World, WorldMaker
-from quorate.maps import Delta, Map
 
 __all__ = [
     "LEAVING", "Actor", "At", "Authenticated", "BadMessage", "Ballot", "By", "Byzantine",

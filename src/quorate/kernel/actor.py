@@ -28,7 +28,7 @@ from quorate.kernel.effects import (
     SetTimer,
 )
 from quorate.kernel.events import At, Choice, Event, InstanceOutput, Receive, Start, Timeout
-from quorate.kernel.noted import Arrived, noted
+from quorate.kernel.handler_coverage import Arrived, noted
 from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mutable
 
 

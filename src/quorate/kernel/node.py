@@ -18,7 +18,7 @@ from quorate.errors import UsageError
 from quorate.kernel.actor import Actor
 from quorate.kernel.effects import By, CancelTimer, Choose, Effect, Emit, Persist, Send, SetTimer
 from quorate.kernel.events import Choice, Crash, Event, Timeout
-from quorate.kernel.noted import noted
+from quorate.kernel.handler_coverage import noted
 from quorate.kernel.process import unwrapped
 from quorate.kernel.values import NodeId, Timer
 

@@ -14,8 +14,8 @@ import msgspec
 
 from quorate.kernel.effects import Effect
 from quorate.kernel.events import TraceEvent
+from quorate.kernel.jsonl import lines
 from quorate.kernel.values import NodeId, encode_hook
-from quorate.lines import lines
 
 FORMAT = 1
 _BINARY = msgspec.msgpack.Encoder(enc_hook=encode_hook, order="deterministic")

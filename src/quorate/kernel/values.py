@@ -14,7 +14,7 @@ from typing import Annotated, Any, TypeVar
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.maps import Map
+from quorate.kernel.maps import Map
 
 NodeId = str
 """The name of a process, of a client, or of an instance that one of them runs."""

@@ -13,8 +13,8 @@ from typing import Self
 import msgspec
 
 from quorate.kernel import NodeId, Observer, Output, Property, View, always, eventually, sometimes
+from quorate.properties.history.models import Value
 from quorate.properties.linearizable import Called
-from quorate.properties.objects import Value
 
 Dot = tuple[int, NodeId]
 """The stamp of a write: the logical time of its acceptance, and the accepting replica. Unique."""

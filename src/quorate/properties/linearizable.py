@@ -26,7 +26,7 @@ from quorate.kernel import (
     always,
     eventually,
 )
-from quorate.properties.objects import (
+from quorate.properties.history.models import (
     UNKNOWN,
     Counter,
     Model,
@@ -36,7 +36,7 @@ from quorate.properties.objects import (
     fields_of,
     refuse_model,
 )
-from quorate.properties.search import Budget, Search, Spent, Stuck
+from quorate.properties.history.wgl import Budget, Search, Spent, Stuck
 
 STEPS_MAX = 2_000_000  # each takes about 200 bytes
 TURN = 256  # steps of the search for one object before the next one's turn

@@ -7,8 +7,8 @@ Communication, part II, Distributed Computing 1 1986 (atomic registers).
 from __future__ import annotations
 
 from quorate.kernel import Output, View, always, eventually, sometimes
+from quorate.properties.history.models import Register
 from quorate.properties.linearizable import History, Returned, linearizable
-from quorate.properties.objects import Register
 
 
 class Conflict(Output, frozen=True):

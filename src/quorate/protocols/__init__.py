@@ -23,8 +23,8 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Actor, Message, Property, UsageError, World, WorldMaker, plan_of
+from quorate.kernel.parameters import typed
 from quorate.properties.cost import Pricing
-from quorate.settings import typed
 
 __all__ = [
     "Actor", "Message", "Pricing", "Property", "Protocol", "UsageError", "World", "WorldMaker",

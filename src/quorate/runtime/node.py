@@ -46,7 +46,7 @@ from quorate.kernel import (
     roles_of,
 )
 from quorate.runtime.disk import Disk
-from quorate.runtime.link import Cluster
+from quorate.runtime.handshake import Cluster
 from quorate.runtime.loop import refuse_unchecked
 from quorate.runtime.recording import TraceWriter
 from quorate.runtime.signing import Authenticator

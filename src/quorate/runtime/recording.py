@@ -26,7 +26,7 @@ from quorate.kernel import (
     encode_hook,
     roles_of,
 )
-from quorate.lines import lines
+from quorate.kernel.jsonl import lines
 from quorate.runtime.boot import place_of, written
 from quorate.runtime.durable import encode_image
 

@@ -18,14 +18,14 @@ from typing import Any, cast
 
 import msgspec
 
+from quorate._util.net import Address, join
 from quorate.kernel import BadMessage, Message, NodeId, UsageError, decode_hook, encode_hook
-from quorate.names import Address, join
+from quorate.runtime.handshake import MAC_BYTES, Cluster, Link
 from quorate.runtime.keys import key_in
 from quorate.runtime.limits import Limits
-from quorate.runtime.link import MAC_BYTES, Cluster, Link
 from quorate.runtime.loop import listen as listen_on
 from quorate.runtime.loop import look_after
-from quorate.runtime.queue import HEAD_BYTES, ONE, Parts, Queue
+from quorate.runtime.send_queue import HEAD_BYTES, ONE, Parts, Queue
 from quorate.runtime.signing import Authenticator, carries_proofs
 
 _log = logging.getLogger(__name__)

@@ -54,14 +54,16 @@ run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the n
 of a set of your own objects differs in every run: use a dict, which keeps its order.
 """
 
+from quorate.testing.cluster import FaultyCluster
 from quorate.testing.faults import KINDS, LOSSES, USUAL, Fault
 from quorate.testing.host import Host
+from quorate.testing.kernel import Event, SimulationError
 from quorate.testing.links import Link
-from quorate.testing.machine import Event, SimulationError
 from quorate.testing.runs import Failed, Run, run_seed, simulate
 from quorate.testing.world import World
 
 __all__ = [
-    "KINDS", "USUAL", "Event", "Failed", "Fault", "Host", "Link", "Run", "SimulationError",
+    "KINDS", "USUAL", "Event", "Failed", "Fault", "FaultyCluster",
+    "Host", "Link", "Run", "SimulationError",
     "World", "run_seed", "simulate",
 ]  # fmt: skip

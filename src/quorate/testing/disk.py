@@ -19,7 +19,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from quorate.testing.machine import Machine, error_of
+from quorate.testing.kernel import Machine, error_of
 
 SECTOR_BYTES = 512
 FORCE_S = (0.0002, 0.002)

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.testing.host import Host
+from quorate.testing.kernel import FILES_MAX
 from quorate.testing.links import Link
-from quorate.testing.machine import FILES_MAX
 
 LASTS_S = (0.05, 0.5, 3.0, 10.0)
 

@@ -15,9 +15,9 @@ from typing import Any, TypeVar
 import msgspec
 
 from quorate.testing.disk import Disk
+from quorate.testing.kernel import Calendar, Machine, error_of
 from quorate.testing.links import Network
 from quorate.testing.loop import Loop, Ordered
-from quorate.testing.machine import Calendar, Machine, error_of
 from quorate.testing.pools import Pools, settle
 from quorate.testing.sockets import Socket
 

@@ -9,7 +9,7 @@ import socket
 from collections.abc import Iterable
 from typing import Any
 
-from quorate.testing.machine import Calendar, Machine
+from quorate.testing.kernel import Calendar, Machine
 from quorate.testing.streams import Stream, Wire
 
 DELAY_S = (0.0001, 0.001)

@@ -25,11 +25,11 @@ from typing import Any, Generic, TypeVar, overload
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.testing import system
+from quorate.testing import syscalls
 from quorate.testing.faults import Fault
 from quorate.testing.host import Program
-from quorate.testing.machine import Event, SimulationError
-from quorate.testing.variables import restored
+from quorate.testing.kernel import Event, SimulationError
+from quorate.testing.module_state import restored
 from quorate.testing.world import SCENARIO, World
 
 __tracebackhide__ = True  # pytest shows the user's code only
@@ -80,7 +80,7 @@ def run_seed(
         gc.disable()  # it would run at different times in different runs
         try:
             with (
-                contextlib.chdir("."), restored(scenario, world), system.installed(world),
+                contextlib.chdir("."), restored(scenario, world), syscalls.installed(world),
                 contextlib.closing(world),
             ):  # fmt: skip
                 try:

@@ -8,9 +8,9 @@ from collections.abc import Sequence
 
 import msgspec
 
-from quorate.client.config import Members, Replica
 from quorate.errors import QuorateError
-from quorate.service.serve import serve
+from quorate.service.config import Members, Replica
+from quorate.service.server.main import serve
 from quorate.testing.host import Host
 from quorate.testing.world import World
 

@@ -9,8 +9,8 @@ import socket
 from collections import deque
 from typing import Any, Self
 
+from quorate.testing.kernel import Machine, error_of
 from quorate.testing.links import Network
-from quorate.testing.machine import Machine, error_of
 from quorate.testing.streams import GIVE_UP_S, End, Segment, Stream, Wire
 
 SYNS_MAX = 7  # sent 1, 2, 4 … s apart, so that connecting times out after 127 s

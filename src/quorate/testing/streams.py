@@ -13,7 +13,7 @@ import errno
 import zlib
 from collections import deque
 
-from quorate.testing.machine import Calendar, Machine
+from quorate.testing.kernel import Calendar, Machine
 
 BUFFER_BYTES = 128 << 10
 GIVE_UP_S = 924.6  # Linux, with tcp_retries2 = 15

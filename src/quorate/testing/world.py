@@ -14,8 +14,8 @@ from typing import Any, TypeVar
 from quorate.testing.disk import close_file
 from quorate.testing.faults import KINDS, LASTS_S, USUAL, Fault, draw_faults
 from quorate.testing.host import Host, Program
+from quorate.testing.kernel import Calendar, SimulationError
 from quorate.testing.links import Link, Network, names_of
-from quorate.testing.machine import Calendar, SimulationError
 
 __tracebackhide__ = True  # see runs.py
 T = TypeVar("T")

@@ -1,0 +1,22 @@
+"""`python -m benchmarks.speed NAME`, in the root of the repository, runs one benchmark."""
+
+import sys
+
+import typer
+from benchmarks.speed import byzantine_replicas, checker, failover, service, simulator, store
+
+from quorate.errors import QuorateError
+
+app = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)
+app.command("byzantine")(byzantine_replicas.byzantine_command)
+app.command("check")(checker.check_command)
+app.command("failover")(failover.failover_command)
+app.command("service")(service.service_command)
+app.command("simulate")(simulator.simulate_command)
+app.command("store")(store.store_command)
+
+if __name__ == "__main__":
+    try:
+        app()
+    except QuorateError as error:
+        sys.exit(str(error))

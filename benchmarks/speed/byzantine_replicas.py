@@ -1,0 +1,225 @@
+"""What does it cost to tolerate Byzantine replicas, and do clients notice one?
+
+PBFT runs on four local replicas, beside Multi-Paxos on three. Then the first primary follows one
+adversary after another, while another replica is killed and restarted. Every operation of the
+clients is recorded and checked for linearizability.
+
+Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999.
+Command: `python -m benchmarks.speed byzantine`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import operator
+import tempfile
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Annotated
+
+import msgspec
+import typer
+from benchmarks.speed.load import load
+from benchmarks.speed.users import User
+
+from quorate._util import terminal
+from quorate.runtime.loop import run
+from quorate.service.client.async_client import client_of, status
+from quorate.service.config import Protocol
+from quorate.service.server.main import LocalCluster
+from quorate.workbench.adversary import STRATEGIES, strategy_of
+from quorate.workbench.history import KeyValue, Operation, Recorder, check_history
+
+PORT = 17_301
+TRAITOR, VICTIM = "n1", "n2"  # the first primary, and the one after it
+CONNECTIONS = 2
+TIMEOUT_S = 60.0
+ORDERING = ("PrePrepare", "Prepare", "Commit", "Reply")
+
+
+class Served(msgspec.Struct, frozen=True, kw_only=True):
+    """Throughput and latency of one kind of cluster without failures.
+
+    `messages` is the number of messages for each ordered request, which may be a batch.
+    """
+
+    system: str
+    nodes: int
+    operation: str
+    per_second: float
+    ratio: float  # to the first system
+    p50_ms: float
+    p99_ms: float
+    messages: float | None = None
+
+
+class Attacked(msgspec.Struct, frozen=True, kw_only=True):
+    """Throughput of a cluster whose first primary is Byzantine and whose next one is killed, with
+    the verdict on the history of its clients."""
+
+    adversary: str
+    traitor: str
+    killed: str
+    per_second: float
+    ratio: float  # to the first row, without faults
+    verdict: str
+    operations: int
+
+
+class ByzantineFigures(msgspec.Struct, frozen=True):
+    """What `--json` prints."""
+
+    machine: str
+    clients: int
+    seconds: float
+    served: list[Served]
+    attacked: list[Attacked]
+
+
+def byzantine_command(
+    clients: Annotated[int, typer.Option(min=1, help="Each has one request at a time.")] = 64,
+    seconds: Annotated[float, typer.Option(min=1, help="How long each row lasts.")] = 12.0,
+    adversary: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAME", help="Only these adversaries. Default: all."),
+    ] = None,
+    json: terminal.Json = False,
+) -> int:
+    """Compare PBFT on four local replicas with Multi-Paxos on three, then attack it.
+
+    The first primary follows each adversary in turn, and another replica is killed (kill -9) and
+    restarted. The history of all clients is checked for linearizability.
+    """
+    names = adversary or list(STRATEGIES)
+    for name in names:
+        strategy_of(name)
+    with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:
+        served = list(_served(Path(scratch), clients, seconds))
+        attacked = list(_attacked(Path(scratch), names, clients, seconds))
+    figures = ByzantineFigures(terminal.machine(), clients, seconds, served, attacked)
+    if json:
+        terminal.print_json(figures)
+    else:
+        show(figures)
+    return 0 if all(row.verdict == "holds" for row in attacked) else 1
+
+
+def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
+    kinds: list[tuple[str, int, Protocol, bool]] = [
+        ("Multi-Paxos", 3, "multi_paxos", False),
+        ("PBFT, MACs", 4, "pbft", False),
+        ("PBFT, signatures", 4, "pbft", True),
+    ]
+    base: dict[str, float] = {}
+    for system, nodes, protocol, signed in kinds:
+        directory = scratch / system
+        with LocalCluster(directory, nodes, PORT, protocol=protocol, signed=signed) as cluster:
+            for operation in ("put", "get"):
+                before = run(_ordered(cluster))
+                work = load(
+                    str(cluster.members), clients=clients, seconds=seconds, operation=operation
+                )
+                found = run(work)
+                sent, requests = map(operator.sub, run(_ordered(cluster)), before)
+                yield Served(
+                    system=system,
+                    nodes=nodes,
+                    operation=operation,
+                    per_second=found.per_second,
+                    ratio=found.per_second / base.setdefault(operation, found.per_second),
+                    p50_ms=found.p50_ms,
+                    p99_ms=found.p99_ms,
+                    messages=1 + sent / requests if protocol == "pbft" else None,
+                )
+
+
+async def _ordered(cluster: LocalCluster) -> tuple[int, int]:
+    """The numbers of messages sent to order and answer requests, and of requests executed."""
+    reports = [await status(endpoint) for endpoint in cluster.endpoints]
+    sent = sum(report.sent.get(kind, 0) for report in reports for kind in ORDERING)
+    return sent, max(report.applied for report in reports)
+
+
+def _attacked(scratch: Path, names: list[str], clients: int, seconds: float) -> Iterator[Attacked]:
+    rows = [("", "", ""), ("", "", VICTIM), *((name, TRAITOR, VICTIM) for name in names)]
+    base = 0.0
+    for number, (name, traitor, victim) in enumerate(rows):
+        options = {traitor: ("--adversary", name, terminal.CONSENT)} if name else {}
+        directory = scratch / f"attack-{number}"
+        with LocalCluster(directory, 4, PORT, protocol="pbft", options=options) as cluster:
+            began = time.perf_counter()
+            users, history = run(_use(cluster, victim, clients, seconds))
+            rate = sum(user.done for user in users) / (time.perf_counter() - began)
+        base = base or rate
+        outcome = check_history(history, KeyValue())
+        yield Attacked(
+            adversary=name,
+            traitor=traitor,
+            killed=victim,
+            per_second=rate,
+            ratio=rate / base,
+            verdict=outcome.verdict,
+            operations=outcome.operations,
+        )
+
+
+async def _use(
+    cluster: LocalCluster, victim: str, clients: int, seconds: float
+) -> tuple[list[User], tuple[Operation, ...]]:
+    """Run users for some time; after a quarter of it, kill and restart one replica."""
+    recorder, ended = Recorder(), asyncio.Event()
+    async with contextlib.AsyncExitStack() as stack:
+        links = [
+            await stack.enter_async_context(client_of(str(cluster.members), TIMEOUT_S))
+            for _ in range(CONNECTIONS)
+        ]
+        users = [User(i, links[i % CONNECTIONS], recorder) for i in range(clients)]
+        work = [asyncio.create_task(user.work(ended)) for user in users]
+        end = time.perf_counter() + seconds
+        await asyncio.sleep(seconds / 4)
+        if victim:
+            cluster.kill(victim)
+            cluster.spawn()
+        await asyncio.sleep(max(0.0, end - time.perf_counter()))
+        ended.set()
+        await asyncio.gather(*work)
+    return users, recorder.operations()
+
+
+def show(figures: ByzantineFigures) -> None:
+    """Print the two tables."""
+    terminal.table(
+        ("system", "nodes", "operation", "/s", "ratio", "p50 ms", "p99 ms", "messages"),
+        [
+            (
+                row.system,
+                str(row.nodes),
+                row.operation,
+                f"{row.per_second:,.0f}",
+                f"{row.ratio:.2f}",
+                f"{row.p50_ms:.1f}",
+                f"{row.p99_ms:.1f}",
+                "" if row.messages is None else f"{row.messages:.1f}",
+            )
+            for row in figures.served
+        ],
+    )
+    print("messages: for each ordered request, which may be a batch\n")
+    terminal.table(
+        ("adversary", "Byzantine", "killed", "per second", "ratio", "history", "operations"),
+        [
+            (
+                row.adversary or "none",
+                row.traitor or "–",
+                row.killed or "–",
+                f"{row.per_second:,.0f}",
+                f"{row.ratio:.2f}",
+                row.verdict,
+                f"{row.operations:,}",
+            )
+            for row in figures.attacked
+        ],
+    )
+    print(f"{figures.clients} clients, {figures.seconds:g} s for each row; {figures.machine}")

@@ -1,0 +1,77 @@
+"""A local cluster whose leader is killed, paused, cut off, or given a slow disk."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import runpy
+import sys
+import time
+from pathlib import Path
+
+from quorate.kernel import NodeId
+from quorate.runtime.disk import Disk
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.async_client import status
+from quorate.testing.cluster import FaultyCluster
+
+FAULTS = ("killed", "paused", "cut off", "slow disk")
+SLOW_S = 3.0
+SLOW = ".slow"
+
+
+def serve() -> None:
+    """`quorate serve`, with a disk that takes SLOW_S to force while DIRECTORY.slow exists."""
+    path = Path(sys.argv[sys.argv.index("--config") + 1])
+    mark, force = path.with_suffix(SLOW), Disk.sync
+
+    def sync(disk: Disk, fd: int) -> None:
+        end = time.monotonic() + SLOW_S
+        while mark.exists() and time.monotonic() < end:
+            time.sleep(0.01)
+        force(disk, fd)
+
+    Disk.sync = sync  # type: ignore[assignment,method-assign]
+    runpy.run_module("quorate", run_name="__main__")
+
+
+class FailingCluster(FaultyCluster):
+    """Three replicas, each of which may have one fault at a time."""
+
+    program = ("-c", "from benchmarks.speed.faults import serve; serve()")
+
+    def __init__(self, directory: Path) -> None:
+        super().__init__(directory)
+        self._faults = contextlib.ExitStack()
+
+    def strike(self, fault: str, node: NodeId) -> None:
+        """Inject one of FAULTS into a replica."""
+        if fault == "killed":
+            self.kill(node)
+        elif fault == "paused":
+            self._faults.enter_context(self.pause(node))
+        elif fault == "cut off":
+            for other in self.processes.keys() - {node}:
+                self._faults.enter_context(self.cut(node, other))
+        else:
+            mark = self.directory / f"{node}{SLOW}"
+            mark.touch()
+            self._faults.callback(mark.unlink)
+
+    def mend(self) -> None:
+        """Undo all faults."""
+        self._faults.close()
+        self.spawn()
+
+    async def settled(self) -> NodeId:
+        """Wait until all replicas follow one leader, and return its name."""
+        while True:
+            answers = (status(endpoint, 1.0) for endpoint in self.endpoints)
+            reports = await asyncio.gather(*answers, return_exceptions=True)
+            leaders = {r.leader for r in reports if not isinstance(r, BaseException)}
+            failed = [r for r in reports if isinstance(r, BaseException)]
+            if not failed and len(leaders) == 1 and "" not in leaders:
+                return leaders.pop()
+            if any(not isinstance(error, Unavailable) for error in failed):
+                raise failed[0]
+            await asyncio.sleep(0.05)

@@ -1,0 +1,95 @@
+"""Put load on a cluster: each caller waits for an answer before it sends the next request."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Sequence
+
+import msgspec
+
+from quorate.service.client.async_client import AsyncClient, ServiceError, client_of
+
+KEYS = 1000
+WARM_S = 1.0
+
+
+class Load(msgspec.Struct, frozen=True, kw_only=True):
+    """The results of a load test. Latencies are in ms."""
+
+    operation: str
+    clients: int
+    connections: int
+    value_bytes: int
+    seconds: float
+    completed: int
+    failed: int
+    per_second: float
+    p50_ms: float
+    p99_ms: float
+
+
+class _Callers:
+    """Callers that share some clients, and their latencies after the warm-up."""
+
+    def __init__(self, links: list[AsyncClient], operation: str, value: bytes) -> None:
+        self.links = links
+        self.operation = operation
+        self.value = value
+        self.latencies: list[float] = []
+        self.failed = 0
+
+    async def run(self, number: int, began: float, end: float) -> None:
+        """Send one request after the other until `time.perf_counter` reaches `end`."""
+        link = self.links[number % len(self.links)]
+        now, put = time.perf_counter, self.operation == "put"
+        count = 0
+        while (before := now()) < end:
+            key = f"key-{number}-{count % KEYS}".encode()
+            count += 1
+            try:
+                await (link.put(key, self.value) if put else link.get(key))
+            except ServiceError:
+                self.failed += 1
+                continue
+            if before > began:
+                self.latencies.append(now() - before)
+
+
+async def load(
+    endpoints: str | Sequence[str],
+    *,
+    clients: int,
+    seconds: float,
+    operation: str = "put",
+    value_bytes: int = 64,
+    connections: int = 1,
+) -> Load:
+    """Run `clients` concurrent callers over `connections` connections of this process."""
+    links = [client_of(endpoints, timeout=10) for _ in range(connections)]
+    callers = _Callers(links, operation, b"x" * value_bytes)
+    try:
+        await asyncio.gather(*(link.get(b"") for link in links))  # connect first
+        began = time.perf_counter() + WARM_S
+        work = (callers.run(number, began, began + seconds) for number in range(clients))
+        await asyncio.gather(*work)
+    finally:
+        for link in links:
+            await link.close()
+    latencies = sorted(callers.latencies)
+    return Load(
+        operation=operation,
+        clients=clients,
+        connections=connections,
+        value_bytes=value_bytes,
+        seconds=seconds,
+        completed=len(latencies),
+        failed=callers.failed,
+        per_second=len(latencies) / seconds,
+        p50_ms=_percentile(latencies, 0.5),
+        p99_ms=_percentile(latencies, 0.99),
+    )
+
+
+def _percentile(ordered: list[float], share: float) -> float:
+    return ordered[int(share * (len(ordered) - 1))] * 1000 if ordered else float("nan")

@@ -1,5 +1,0 @@
-"""Checks specifications, with the engine that also searches the states of actors."""
-
-from quorate.check.specs.run import Found, check_spec
-
-__all__ = ["Found", "check_spec"]

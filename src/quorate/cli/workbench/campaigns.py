@@ -1,0 +1,184 @@
+"""Many seeds of `quorate simulate`, of one protocol or of all: run, and reported in tables."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from concurrent.futures import Executor
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.cli.workbench.shrinking import as_data, show, shrunken
+from quorate.kernel import Kind, Noted
+from quorate.workbench import display
+from quorate.workbench.lint.rules import oversights
+from quorate.workbench.sim import Campaign, Run, Shrunk, Task, campaign
+
+FAILURES_SHOWN = 5
+SEEDS_TO_TELL = 20
+"""The least number of seeds after which it is worth reporting what no seed has done."""
+
+
+def run_and_report(
+    tasks: Sequence[Task],
+    total: int,
+    executor: Executor | None,
+    shrinking: bool,
+    path: Path | None,
+    json: bool,
+) -> int:
+    """Divide seeds over tasks, run and report them, and return the exit code."""
+    results: list[tuple[Task, Campaign]] = []
+    shrunk: Shrunk | None = None
+    for number, task in enumerate(tasks):
+        share = (total + len(tasks) - 1 - number) // len(tasks)
+        if not share:
+            continue
+        result = _seeds(task, share, executor, f"{task.protocol}: " if len(tasks) > 1 else "")
+        results.append((task, result))
+        shrunk = shrunk or _shortest(task, result, shrinking, path)
+        if result.interrupted:
+            break
+    if json:
+        rows = [_as_data(task, result) for task, result in results]
+        data = rows[0] if len(tasks) == 1 else {**_sums(results), "rows": rows}
+        terminal.print_json({**data, "shrunk": shrunk and as_data(shrunk)})
+    else:
+        if len(tasks) == 1:
+            _table(*results[0])
+        else:
+            _sum_table(results)
+        if shrunk is not None:
+            print()
+            show(shrunk, path)
+    if path is not None and not any(result.failures for _, result in results):
+        terminal.warn(
+            f"{path} is not written, because no seed fails; --seed N writes the trace of any seed"
+        )
+    return _exit_code(results)
+
+
+def _seeds(task: Task, total: int, executor: Executor | None, what: str) -> Campaign:
+    with terminal.ticker() as tick:
+        result = campaign(
+            task,
+            first=0,
+            count=total,
+            executor=executor,
+            progress=(lambda n: tick.show(f"{what}{n:,} of {total:,} seeds")) if tick else None,
+        )
+    if result.interrupted:
+        terminal.warn(
+            f"interrupted after {result.seeds:,} of {total:,} seeds: {task.protocol}"
+            + ("; a process was killed, maybe for lack of memory: try fewer --jobs" * result.killed)
+        )
+    return result
+
+
+def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) -> Shrunk | None:
+    """The shortest failing run, shrunk and written if asked for. It is the quickest to shrink, and
+    its result is rarely larger than that of others."""
+    if not result.failures or not (shrinking or path):
+        return None
+    first = min(result.failures, key=lambda run: (run.steps, run.seed))
+    trace = task.traced(first.seed)[1]
+    shrunk = shrunken(trace) if shrinking else None
+    if path is not None:
+        display.write_trace(shrunk.trace if shrunk else trace, path)
+    return shrunk
+
+
+def run_as_data(task: Task, run: Run) -> dict[str, Any]:
+    """A run for JSON, without its trace, but with the command that repeats it."""
+    data = msgspec.structs.asdict(run)
+    del data["trace"]
+    return {**data, "command": task.command(run.seed)}
+
+
+def _missed(task: Task, result: Campaign) -> list[str]:
+    wanted = {prop.name for prop in task.build().properties if prop.kind is Kind.SOMETIMES}
+    return sorted(wanted - set(result.reached))
+
+
+def oversights_in(task: Task, noted: Collection[Noted], seeds: int = 1) -> tuple[str, ...]:
+    """Likely mistakes in the world of a task, judged by what its seeds have done. There are none to
+    report if nodes may lie."""
+    return () if task.adversaries else oversights(task.build(), noted, seeds >= SEEDS_TO_TELL)
+
+
+def _as_data(task: Task, result: Campaign) -> dict[str, Any]:
+    data = msgspec.structs.asdict(result)
+    del data["noted"]
+    data["oversights"] = oversights_in(task, result.noted, result.seeds)
+    data["failures"] = [run_as_data(task, run) for run in result.failures]
+    named = {"protocol": task.protocol, "world": task.world, "mutant": task.mutant}
+    return {**named, **data, "missed": _missed(task, result)}
+
+
+def _sums(results: Sequence[tuple[Task, Campaign]]) -> dict[str, Any]:
+    names = ("asked", "seeds", "steps", "deliveries", "bounded", "seconds", "cpu_seconds")
+    sums: dict[str, Any] = {
+        name: sum(getattr(result, name) for _, result in results) for name in names
+    }
+    return {**sums, "failures": sum(len(result.failures) for _, result in results)}
+
+
+def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
+    if any(result.failures for _, result in results):
+        return 1
+    short = (result.bounded or result.interrupted for _, result in results)
+    return 2 if any(short) or any(_missed(*each) for each in results) else 0
+
+
+def _table(task: Task, result: Campaign) -> None:
+    what = f"mutant {task.mutant}" if task.mutant else f"world {task.world}"
+    world = task.build()
+    failing = f", network {world.network.value}, crashes {world.crashes}" if task.is_own else ""
+    cut = f"after {task.steps_max:,} steps, before a verdict"
+    terminal.say(
+        f"{task.protocol}, {what}{failing}: {result.seeds} seeds, {result.steps:,} steps, "
+        f"{result.deliveries:,} deliveries, {result.seconds:.1f} s"
+        + (f"; {result.bounded} seeds cut off {cut}" if result.bounded else "")
+    )
+    print()
+    broken = [run.violated for run in result.failures]
+    rows = []
+    for prop in world.properties:
+        count = broken.count(prop.name)
+        verdict = "violated" if count else "unknown" if result.bounded else "holds"
+        note = f"by {count} seeds" if count else ""
+        if prop.kind is Kind.EVENTUALLY and not count:
+            note = "once faults cease"
+        if prop.kind is Kind.SOMETIMES and prop.name not in result.reached:
+            verdict, note = "unknown", "no seed reached it"
+        rows.append((prop.name, prop.kind.value, verdict, note))
+    terminal.table(("property", "kind", "verdict in these runs", ""), rows)
+    display.caution(oversights_in(task, result.noted, result.seeds))
+    _tell_failures(task, result)
+
+
+def _tell_failures(task: Task, result: Campaign) -> None:
+    for run in result.failures[:FAILURES_SHOWN]:
+        print(f"seed {run.seed} violates {run.violated}: {task.command(run.seed)}")
+    if len(result.failures) > FAILURES_SHOWN:
+        print(f"… and {len(result.failures) - FAILURES_SHOWN} more; --json lists them all")
+
+
+def _sum_table(results: Sequence[tuple[Task, Campaign]]) -> None:
+    rows = []
+    for task, result in results:
+        code = _exit_code([(task, result)])
+        verdict = ("holds", "violated", "unknown")[code]
+        note = f"{len(result.failures)} seeds" if result.failures else ""
+        if code == 2:
+            note = "cut off" if result.bounded or result.interrupted else "a goal is not reached"
+        figures = (f"{result.seeds:,}", f"{result.deliveries:,}", f"{result.cpu_seconds:,.1f}")
+        rows.append((task.protocol, *figures, verdict, note))
+    sums = _sums(results)
+    figures = (f"{sums['seeds']:,}", f"{sums['deliveries']:,}", f"{sums['cpu_seconds']:,.1f}")
+    rows.append(("together", *figures, "", ""))
+    terminal.table(("protocol", "seeds", "deliveries", "CPU s", "verdict", ""), rows)
+    for task, result in results:
+        _tell_failures(task, result)

@@ -1,0 +1,89 @@
+"""Exhaustive checking: `quorate check`."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from quorate._util import terminal
+from quorate.cli.workbench.specs import check_file, spec_in
+from quorate.kernel import Network, UsageError
+from quorate.protocols import find, names
+from quorate.workbench import display
+from quorate.workbench.modelcheck.run import STATES_MAX
+
+MEMORY_MAX_MB = 4_096
+
+Protocol = Annotated[
+    str | None,
+    typer.Argument(metavar="PROTOCOL", help=display.PROTOCOL_HELP, show_default=False),
+]
+WorldName = Annotated[
+    str | None, typer.Option(metavar="NAME", help="Default: small if there is one, or main.")
+]
+Mutants = Annotated[
+    bool,
+    typer.Option("--mutants", help="Check that each mutant of PROTOCOL, or of all, is caught."),
+]
+StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
+DepthMax = Annotated[int, typer.Option(min=0, help="Stop at this depth; 0: no limit.")]
+MemoryMax = Annotated[
+    int, typer.Option("--memory", metavar="MB", min=0, help="The most memory; 0: no limit.")
+]
+Reduce = Annotated[
+    bool, typer.Option("--reduce", help="Skip unobservable differences: far fewer states.")
+]
+Engine = Annotated[str, typer.Option(metavar="NAME", help="numpy: fast; plain: simple; auto.")]
+
+
+def check_command(
+    protocol: Protocol = None,
+    world: WorldName = None,
+    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    network: Annotated[Network | None, typer.Option(help="Default: the world's.")] = None,
+    crashes: Annotated[int | None, typer.Option(min=0, help="Default: the world's.")] = None,
+    symmetry: Annotated[
+        bool, typer.Option("--symmetry", help="Treat interchangeable nodes as the same.")
+    ] = False,
+    reduce: Reduce = False,
+    mutant: display.MutantName = None,
+    mutants: Mutants = False,
+    everything: Annotated[
+        bool, typer.Option("--all", help="Continue after the first violation.")
+    ] = False,
+    engine: Engine = "auto",
+    states_max: StatesMax = STATES_MAX,
+    depth_max: DepthMax = 0,
+    memory_max_mb: MemoryMax = MEMORY_MAX_MB,
+    trace: display.TraceFile = None,
+    json: terminal.Json = False,
+) -> int:
+    """Explore every schedule of a protocol. A violation is shown with a shortest trace.
+
+    With --mutants, the exit code is 0 if each is caught by the expected property, 1 if one survives
+    or breaks another property first, and 2 if a limit leaves one unknown.
+    """
+    how: dict[str, Any] = {
+        "engine": engine,
+        "reduce": reduce,
+        "states_max": states_max,
+        "depth_max": depth_max,
+        "memory_max_bytes": memory_max_mb * 1_000_000,
+    }
+    given = display.parse_settings(settings)
+    if mutants:
+        others = (mutant, world, given, trace, network, everything, symmetry)
+        if any(others) or crashes is not None:
+            raise UsageError("--mutants checks each mutant in its own world: leave out the others")
+        from quorate.cli.workbench.mutants import check_mutants
+
+        return check_mutants((find(protocol).name,) if protocol else names(), how, json)
+    if protocol is None:
+        raise UsageError("name a protocol; quorate protocols lists them")
+    how |= {"network": network, "crashes": crashes, "go_on": everything, "symmetry": symmetry}
+    if (spec := spec_in(protocol)) is not None:
+        return check_file(protocol, spec, given, how, any((world, mutant, trace)), json)
+    from quorate.cli.workbench.worlds import check_world, header_of  # these load the simulator
+
+    return check_world(header_of(protocol, world, mutant, given), how, trace, json)

@@ -1,0 +1,36 @@
+"""The warning for a user's protocol that behaves differently in each process."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from quorate._util import terminal
+from quorate.workbench.sim import Task
+from quorate.workbench.sim.determinism import Leak, compared
+
+
+@contextmanager
+def repeated(task: Task, seed: int = 0) -> Iterator[None]:
+    """Compare a run with other processes while a command works, and warn afterwards. Raises
+    ProtocolBug for a protocol that behaves differently even within this process."""
+    if not task.protocol.endswith(".py") or sys.flags.hash_randomization:
+        yield  # the catalogue has its own tests; with random hashes, every process differs
+        return
+    with compared(task, seed) as leak_of:
+        yield
+        leak = leak_of()
+    if leak is not None:
+        _warn(leak)
+
+
+def _warn(leak: Leak) -> None:
+    terminal.warn(
+        "\nWarning: what a node does depends on the order of a set, which differs in each process. "
+        "The same step, here and in another process:"
+    )
+    for line in (leak.here, leak.elsewhere):
+        print(terminal.wrapped(f"  {line}", "      "), file=sys.stderr)
+    sets = f" This node has {' and '.join(leak.sets)}." if leak.sets else ""
+    terminal.warn(f"Sort a set before going through it, and do not use hash().{sets}")

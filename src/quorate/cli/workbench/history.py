@@ -1,0 +1,343 @@
+"""Checking a recorded history: `quorate check-history`."""
+
+from __future__ import annotations
+
+import contextlib
+import shlex
+import time
+from collections.abc import Sequence
+from json import dumps
+from pathlib import Path
+from types import NoneType
+from typing import Annotated, Any, cast
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.kernel import UsageError, brief
+from quorate.properties.history.edn import Symbol, read_edn
+from quorate.properties.history.isolation import (
+    LEVELS,
+    SHOWN_MAX,
+    STRICTEST,
+    Judgement,
+    Transaction,
+    check_transactions,
+    explain,
+    transactions_of,
+)
+from quorate.properties.history.isolation import MODELS as TRANSACTIONS
+from quorate.properties.history.models import marked
+from quorate.properties.history.parse import of_their_keys, read_entries
+from quorate.properties.history.recorder import Entry, operations_of, written
+from quorate.properties.history.report import LAST
+from quorate.properties.history.sequential import check_sequential
+from quorate.properties.history.times import moments, passed_over
+from quorate.protocols import load_module, unknown
+from quorate.workbench.history import (
+    MODELS,
+    STEPS_MAX,
+    UNKNOWN,
+    Model,
+    Operation,
+    Outcome,
+    Register,
+    check_history,
+    report,
+)
+
+EXIT_CODES = {"holds": 0, "violated": 1, "unknown": 2}
+ADVICE_MAX = 100_000  # steps
+ALSO_CALLED = {"get": "read", "put": "write", "set": "write"}
+
+File = Annotated[
+    Path,
+    typer.Argument(
+        metavar="FILE", help="Jepsen's history.edn or log, or JSON lines; - reads stdin."
+    ),
+]
+ModelName = Annotated[
+    str | None,
+    typer.Option(
+        metavar="NAME", help=", ".join([*MODELS, *TRANSACTIONS]) + ", or your own as FILE.py:Name."
+    ),
+]
+Isolation = Annotated[
+    str | None,
+    typer.Option(
+        metavar="LEVEL", help=f"For transactions: {', '.join(LEVELS)}. Default: {STRICTEST}."
+    ),
+]
+Initial = Annotated[
+    str | None, typer.Option(metavar="VALUE", help="The initial value of registers; default: nil.")
+]
+Independent = Annotated[
+    bool | None, typer.Option(help="Whether each value is [key value]; default: detected.")
+]
+
+
+def history_command(
+    history: File,
+    model: ModelName = None,
+    isolation: Isolation = None,
+    initial: Initial = None,
+    independent: Independent = None,
+    steps_max: Annotated[int, typer.Option(min=1, help="The most search steps.")] = STEPS_MAX,
+    timeout_s: Annotated[
+        float | None, typer.Option(min=0, help="The most seconds to search; default: no limit.")
+    ] = None,
+    everything: Annotated[bool, typer.Option("--all", help="Print everything found.")] = False,
+    sequential: Annotated[
+        bool,
+        typer.Option("--sequential", help="Check only sequential consistency, of a register."),
+    ] = False,
+    json: terminal.Json = False,
+) -> int:
+    """Check whether a history of concurrent clients is linearizable, or its transactions isolated.
+
+    FILE comes from Jepsen, or has a line for the start and the end of each operation: {"process":
+    0, "type": "invoke", "f": "write", "value": 3}, and then the same with "type" ok, fail or info
+    (unknown), and the result as "value". If there are several objects, "key" names one.
+    """
+    began = time.perf_counter()
+    if model in TRANSACTIONS:
+        if sequential or initial is not None:
+            raise UsageError("--sequential and --initial are for registers")
+        transactions = transactions_of(_read(history, independent))
+        return _judge_transactions(transactions, model, isolation or STRICTEST, everything, json)
+    if isolation is not None:
+        raise UsageError(f"--isolation is for --model {' or '.join(TRANSACTIONS)}")
+    known = find_model(model, initial) if model else None
+    entries = _read(history, independent)  # once: it may be a pipe
+    known, operations = _fitting(known, recorded := operations_of(entries))
+    if sequential:
+        if model != Register.name or initial is not None:
+            raise UsageError("--sequential is for --model register, without --initial")
+        outcome = check_sequential(operations, steps_max, timeout_s)
+    else:
+        outcome = check_history(operations, known, steps_max=steps_max, timeout_s=timeout_s)
+    outcome = _of_something(outcome)
+    if json:
+        _print_json(outcome, began)
+    else:
+        print(report(outcome, terminal.width(), None if everything else LAST))
+        ends = None if timeout_s is None else began + timeout_s
+        _advise(outcome, known, recorded, initial, () if independent is not None else entries, ends)
+    return EXIT_CODES[outcome.verdict]
+
+
+def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
+    """The entries of a file. Warns if the order of their times differs from that of the lines."""
+    entries = read_entries(history, independent)
+    timed = [(entry.process, entry.time) for entry in entries]
+    if why := passed_over(timed):
+        terminal.warn(f"quorate: the order of lines counts, not that of their times, because {why}")
+    elif not isinstance(moments(timed), range):
+        terminal.warn(
+            "quorate: the order of times counts, not that of lines: if clients ran on several "
+            "hosts, the verdict is only as reliable as their clocks"
+        )
+    return entries
+
+
+def _fitting(
+    model: Model | None, recorded: Sequence[Operation]
+) -> tuple[Model, Sequence[Operation]]:
+    """The model, and the operations under its names. Raises UsageError if it lacks some."""
+    operations = _in_words_of(model, recorded)
+    if model is None or not {op.name for op in operations} <= set(model.operations):
+        raise _misfit(model, recorded)
+    if model.name in MODELS:
+        _refuse_late(recorded)
+    return model, operations
+
+
+def _in_words_of(model: Model | None, operations: Sequence[Operation]) -> Sequence[Operation]:
+    """The same operations, under the names that the model has for them. Deleting a key means to
+    write the initial value of its register."""
+    names = {
+        other: name
+        for other, name in ALSO_CALLED.items()
+        if model and name in model.operations and other not in model.operations
+    }
+    renamed = [
+        msgspec.structs.replace(op, name=names[op.name]) if op.name in names else op
+        for op in operations
+    ]
+    if not isinstance(model, Register):
+        return renamed
+    first = model.initial[0]
+    return [
+        msgspec.structs.replace(op, name="write", argument=first)
+        if (op.name, op.argument) == ("delete", None)
+        else op
+        for op in renamed
+    ]
+
+
+def _refuse_late(operations: Sequence[Operation]) -> None:
+    """Raise UsageError if only the ends of calls have the written values: then the calls would seem
+    to write nothing, and reads of the values would seem wrong."""
+    for name in ("write", "put", "set", "enqueue"):
+        some = [op for op in operations if op.name == name]
+        ends = {type(op.result) for op in some} - {NoneType, bool, type(UNKNOWN)}
+        if ends and all(op.argument is None for op in some):
+            raise UsageError(
+                f'the value of each {name} must be in its "invoke", not only in its "ok"'
+            )
+
+
+def _of_something(outcome: Outcome) -> Outcome:
+    """The outcome, which is "unknown" if there was nothing to check."""
+    if outcome.verdict != "holds" or outcome.indefinite < outcome.operations:
+        return outcome
+    why = "no operation is known to have happened"
+    return msgspec.structs.replace(outcome, verdict="unknown", reason=why)
+
+
+def _judge_transactions(
+    transactions: Sequence[Transaction], model: str, isolation: str, everything: bool, json: bool
+) -> int:
+    if isolation not in LEVELS:
+        raise unknown("level of isolation", isolation, LEVELS)
+    began = time.perf_counter()
+    judged = check_transactions(transactions, model, isolation)
+    if json:
+        _print_json(judged, began)
+    else:
+        print(explain(judged, terminal.width(), None if everything else SHOWN_MAX))
+    return EXIT_CODES[judged.verdict]
+
+
+def _print_json(outcome: Outcome | Judgement, began: float) -> None:
+    seconds = time.perf_counter() - began
+    data = written(_with_sets_in_order(msgspec.to_builtins(outcome)))
+    terminal.print_json(data | {"seconds": seconds})
+
+
+def _with_sets_in_order(value: Any) -> Any:
+    """The data with sets, which have become lists, in a fixed order."""
+    if isinstance(value, dict):
+        return {name: _with_sets_in_order(each) for name, each in value.items()}
+    if isinstance(value, tuple):
+        return tuple(map(_with_sets_in_order, value))
+    return sorted(map(_with_sets_in_order, value), key=repr) if isinstance(value, list) else value
+
+
+def find_model(name: str, initial: str | None = None) -> Model:
+    """The model of that name, or `Name` in `FILE.py:Name`, with an initial value given as EDN.
+
+    Raises UsageError, with the known names, for any other.
+    """
+    if name not in MODELS and ".py:" not in name:
+        raise unknown("model", name, [*MODELS, *TRANSACTIONS])
+    found = MODELS[name] if name in MODELS else _own_model(*name.rsplit(":", 1))
+    if initial is None:
+        return found
+    if not isinstance(found, Register):
+        raise UsageError("--initial is for registers")
+    try:
+        [(_, value)] = read_edn(initial)
+    except ValueError as error:
+        raise UsageError(f"--initial {initial}: this is not a single EDN value") from error
+    is_word = isinstance(value, Symbol) and not value.text.startswith(":")
+    return type(found)(value.text if is_word else value)
+
+
+def _as_typed(value: Any) -> str:
+    """The argument for --initial that stands for this value, quoted for a shell."""
+    text = dumps(str(value), ensure_ascii=False)
+    for typed in (brief(value), "nil", "true", "false", text):
+        with contextlib.suppress(UsageError):  # not a single EDN value
+            if find_model(Register.name, typed).initial == marked(value):
+                return shlex.quote(typed)
+    return brief(value)
+
+
+def _own_model(file: str, name: str) -> Model:
+    """A subclass of Model in a file, or an instance of one."""
+    module = load_module(Path(file).resolve())
+    found = getattr(module, name, None)
+    if isinstance(found, type) and issubclass(found, Model):
+        try:
+            found = found()
+        except Exception as error:
+            raise UsageError(f"{file}:{name}() fails: {error}") from error
+    lacking = [each for each in ("name", "operations", "initial") if not hasattr(found, each)]
+    if isinstance(found, Model) and lacking:
+        raise UsageError(f"{file}:{name} has no {' and no '.join(lacking)}")
+    if not isinstance(found, Model):
+        models = [key for key, value in vars(module).items() if _is_own(value)]
+        raise UsageError(
+            f"{file} has no model {name}; it has: {', '.join(models) or 'none'} "
+            "(a model is a subclass of quorate.properties.history.Model)"
+        )
+    return found
+
+
+def _is_own(value: object) -> bool:
+    return isinstance(value, type) and issubclass(value, Model) and value is not Model
+
+
+def _misfit(model: Model | None, operations: Sequence[Operation]) -> UsageError:
+    """The error for a model that lacks operations of the history, or is missing. Names others."""
+    names = {operation.name for operation in operations}
+    fitting = [
+        name
+        for name, other in MODELS.items()
+        if {op.name for op in _in_words_of(other, operations)} <= set(other.operations)
+    ]
+    if names & {"txn", ""}:
+        fitting += TRANSACTIONS
+    hint = " or ".join(fitting) or "FILE.py:Name, a model of your own"
+    if model is None:
+        return UsageError(f"--model is missing; try --model {hint}")
+    lacking = min({op.name for op in _in_words_of(model, operations)} - set(model.operations))
+    if not lacking:
+        return UsageError(f'a call has no "f", which names the operation; try --model {hint}')
+    return UsageError(f"{model.name} has no operation {lacking!r}; try --model {hint}")
+
+
+def _advise(
+    outcome: Outcome,
+    model: Model,
+    operations: Sequence[Operation],
+    initial: str | None,
+    entries: Sequence[Entry],
+    ends: float | None,
+) -> None:
+    """Suggest an option if a violated history would hold with it: with another initial value, with
+    values read as [key value], or if calls that failed may have happened. The search stops when the
+    time `ends`."""
+    if outcome.verdict != "violated":
+        return
+
+    def would_hold(operations: Sequence[Operation], model: Model = model) -> bool:
+        steps_max = len(operations) + ADVICE_MAX
+        left_s = None if ends is None else max(0.0, ends - time.perf_counter())
+        operations = _in_words_of(model, operations)
+        found = check_history(operations, model, steps_max=steps_max, timeout_s=left_s)
+        return found.verdict == "holds"
+
+    if initial is None and isinstance(model, Register):
+        needed: dict[Any, None] = {}  # in order
+        for op in outcome.stuck.next if outcome.stuck else ():
+            if op.name in ("read", "cas"):
+                needed[op.result if op.name == "read" else cast("Any", op.argument)[0]] = None
+        for value in needed:
+            with contextlib.suppress(UsageError):  # such as appending text to a number
+                if would_hold(operations, type(model)(value)):
+                    text = _as_typed(value)
+                    print(f"\nIt holds if registers begin with {text}: see --initial")
+    with contextlib.suppress(UsageError):  # the values are not such pairs
+        apart = operations_of(of_their_keys(entries))
+        if apart and would_hold(apart):
+            print("\nIt holds if each value is [key value]: see --independent")
+    unsure = [msgspec.structs.replace(e, type="info") if e.type == "fail" else e for e in entries]
+    with contextlib.suppress(UsageError):  # the model does not know UNKNOWN
+        if any(e.type == "fail" for e in entries) and would_hold(operations_of(unsure)):
+            print(
+                "\nIt holds if operations that ended with fail may have happened: use info if the "
+                "outcome is unknown, such as after a timeout"
+            )

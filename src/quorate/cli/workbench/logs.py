@@ -1,0 +1,119 @@
+"""`quorate replay --model`: checks whether a specification allows the log of a running system."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from json import loads
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.cli.workbench.specs import changes, spec_in
+from quorate.kernel import UsageError
+from quorate.protocols import configured
+from quorate.workbench import display
+
+if TYPE_CHECKING:
+    from quorate.workbench.modelcheck.specs.trace_validation import Followed
+
+MOVES_SHOWN = 5
+SHOWN = 100  # characters of a variable
+
+
+def follow_log(
+    log: Path,
+    target: str,
+    settings: Sequence[str],
+    unlogged: Sequence[str],
+    everything: bool,
+    json: bool,
+) -> int:
+    """Follow a log through the specification `target`, and report. Returns 0 if it allows all
+    lines, 1 if not, 2 if that is unknown."""
+    spec = spec_in(target)
+    if spec is None:
+        raise UsageError(
+            f"--model takes a file with a specification (quorate.workbench.spec), not {target}"
+        )
+    from quorate.workbench.modelcheck.specs.trace_validation import follow  # which loads numpy
+
+    given = display.parse_settings(settings)
+    state: Any = configured(spec, given)  # type: ignore[arg-type]
+    lines = _read(log)  # once: it may be a pipe
+    found = follow(state, _objects(log, lines), unlogged=unlogged)
+    if json:
+        terminal.print_json(
+            {
+                "lines": found.lines,
+                "line": found.line or None,
+                "violated": found.broken or None,
+                "cut": found.cut or None,
+                "possible": [{"step": m.name, "unlike": m.unlike} for m in found.moves],
+                "unread": found.unread,
+            }
+        )
+        return found.exit_code
+    name = f"{target.partition(':')[0]}, {spec.__name__}"
+    if found.line:
+        line = lines[found.line - 1].decode(errors="replace")
+        print(f"{found.line:4}  {_short(line.strip(), terminal.width() - 6)}\n")
+        _leaves(found, name, everything)
+    elif found.cut:
+        terminal.say(f"Unknown: there are more than {found.cut}.")
+    else:
+        terminal.say(f"{name} allows all of {log}: {found.lines:,} lines.")
+    if found.unread:
+        print()
+        terminal.say(f"Not compared, because the specification has no {', '.join(found.unread)}.")
+    return found.exit_code
+
+
+def _read(log: Path) -> list[bytes]:
+    """The lines of a log."""
+    try:
+        return log.read_bytes().splitlines()
+    except OSError as error:
+        raise UsageError(f"cannot read {log}: {error.strerror}") from error
+
+
+def _objects(log: Path, lines: Sequence[bytes]) -> Iterator[tuple[int, dict[str, Any]]]:
+    """The objects in lines, numbered from 1. Raises UsageError if a line is not a JSON object."""
+    for number, line in enumerate(lines, start=1):
+        if line.strip():
+            try:
+                yield number, _object(line)
+            except ValueError as error:  # msgspec's errors are ValueErrors, too
+                raise UsageError(f"{log}, line {number}: not a JSON object ({error})") from error
+
+
+def _object(line: bytes) -> dict[str, Any]:
+    try:
+        return msgspec.json.decode(line, type=dict[str, Any])
+    except msgspec.DecodeError:  # it may contain NaN, or begin with a byte order mark
+        return msgspec.convert(loads(line), dict[str, Any])
+
+
+def _leaves(found: Followed, name: str, everything: bool) -> None:
+    if found.broken:
+        terminal.say(f"After line {found.line}, {found.broken} is violated in {name}. The state:")
+    else:
+        terminal.say(f"Line {found.line} is not possible in {name}. The state before it:")
+    print()
+    assert found.before is not None
+    for change in changes(None, found.before):
+        print(terminal.wrapped(f"  {_short(change, SHOWN)}", "      "))
+    if found.broken:
+        return
+    print("\nWhat could have come next:\n" if found.moves else "\nNothing could have come next.")
+    shown = found.moves if everything else found.moves[:MOVES_SHOWN]
+    for number, move in enumerate(shown, start=1):
+        told = move.unlike or [_short(c, SHOWN) for c in changes(found.before, move.state)]
+        display.step(number, " | ".join((move.name, *told)))
+    if len(shown) < len(found.moves):
+        print(f"      … {len(found.moves) - len(shown)} more; --all prints them")
+
+
+def _short(text: str, most: int) -> str:
+    return text if len(text) <= most else text[: most - 1] + "…"

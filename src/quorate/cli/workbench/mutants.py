@@ -1,0 +1,131 @@
+"""The mutants and what catches them: `quorate check --mutants`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import Mutant, find_mutants
+from quorate.workbench.sim import Task, campaign
+
+SEEDS_MAX = 1_000
+
+
+class Catch(msgspec.Struct, frozen=True, kw_only=True):
+    """The result of the search for one mutant; `violated` is the first property that it broke.
+
+    `by` is the search method: an engine of the checker, or random seeds. The checker reports the
+    length of a shortest counterexample (None for a property that no state satisfies), the number of
+    distinct states, and the limit that ended the search. Seeds report the first that found the
+    mutant.
+    """
+
+    protocol: str
+    mutant: str
+    summary: str
+    breaks: str
+    by: str
+    violated: str | None
+    trace_length: int | None = None
+    distinct: int | None = None
+    seed: int | None = None
+    cut: str | None = None
+
+    @property
+    def exit_code(self) -> int:
+        """0: it broke the expected property; 1: it did not; 2: unknown."""
+        if self.violated == self.breaks:
+            return 0
+        return 2 if self.violated is None and self.cut else 1
+
+    @property
+    def shown_by(self) -> str:
+        """The evidence, for the table."""
+        if self.violated is None:
+            return "–"
+        if self.seed is not None:
+            return f"seed {self.seed}"
+        return "no state" if self.trace_length is None else f"{self.trace_length} steps"
+
+
+def check_mutants(protocols: Iterable[str], how: Mapping[str, Any], json: bool) -> int:
+    """Search for the mutants of some protocols, print the results, and return the exit code."""
+    caught: list[Catch] = []
+    with terminal.ticker() as tick:
+        for mutant in (mutant for protocol in protocols for mutant in find_mutants(protocol)):
+            if tick:
+                tick.show(f"{mutant.protocol}: {mutant.name}")
+            by_seeds = mutant.found_by == "seeds"
+            caught.append(_by_seeds(mutant) if by_seeds else _by_checker(mutant, how))
+    codes = [catch.exit_code for catch in caught]
+    if json:
+        terminal.print_json([msgspec.structs.asdict(catch) for catch in caught])
+    else:
+        _report(caught, codes)
+    return 1 if 1 in codes else max(codes, default=0)
+
+
+def _by_checker(mutant: Mutant, how: Mapping[str, Any]) -> Catch:
+    result = check(mutant.trial(), **how)
+    broken = result.violation
+    return _catch(
+        mutant,
+        by=f"engine {result.engine}",
+        violated=broken.name if broken else None,
+        trace_length=len(broken.trace.records) if broken and broken.trace else None,
+        distinct=result.distinct,
+        cut=None if broken else result.cut,
+    )
+
+
+def _by_seeds(mutant: Mutant) -> Catch:
+    task = Task(protocol=mutant.protocol, mutant=mutant.name)
+    result = campaign(task, first=0, count=SEEDS_MAX, stop_at_failure=True)
+    first = result.failures[0] if result.failures else None
+    return _catch(
+        mutant,
+        by="seeds of the simulator",
+        violated=first.violated if first else None,
+        seed=first.seed if first else None,
+        cut=None if first else f"{SEEDS_MAX:,} seeds",
+    )
+
+
+def _catch(mutant: Mutant, **found: Any) -> Catch:
+    return Catch(
+        protocol=mutant.protocol,
+        mutant=mutant.name,
+        summary=mutant.summary,
+        breaks=mutant.breaks,
+        **found,
+    )
+
+
+def _report(caught: list[Catch], codes: list[int]) -> None:
+    for protocol in dict.fromkeys(catch.protocol for catch in caught):
+        mine = [catch for catch in caught if catch.protocol == protocol]
+        print(f"{protocol}, by {' or '.join(sorted({catch.by for catch in mine}))}")
+        terminal.table(
+            ("mutant", "what is wrong", "caught by", "shown by", "states"),
+            [
+                (
+                    catch.mutant,
+                    catch.summary,
+                    catch.violated or (f"unknown: {catch.cut}" if catch.cut else "nothing"),
+                    catch.shown_by,
+                    "–" if catch.distinct is None else f"{catch.distinct:,}",
+                )
+                for catch in mine
+            ],
+        )
+        print()
+    terminal.say(f"{codes.count(0)} of {len(codes)} caught by the expected property")
+    if 2 in codes:
+        terminal.say(
+            "Unknown: the search was cut short. quorate simulate --mutant searches deeper, but not "
+            "exhaustively."
+        )

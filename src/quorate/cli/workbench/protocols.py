@@ -1,0 +1,153 @@
+"""The catalogue: `quorate protocols`, `quorate show`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Annotated, Any
+
+import typer
+
+from quorate._util import terminal
+from quorate.kernel import Kind, UsageError, WorldMaker
+from quorate.properties.cost import QUANTITIES, formulas, sentence
+from quorate.protocols import (
+    Protocol,
+    all_protocols,
+    find,
+    paragraphs,
+    settings_of,
+    sources,
+)
+from quorate.workbench import display
+from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.studies.cost import expected
+from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.spacetime import SpaceTime
+from quorate.workbench.traces.text import text_diagram
+
+
+def protocols(json: terminal.Json = False) -> None:
+    """List the protocols, each with a summary."""
+    known = all_protocols()
+    if json:
+        return terminal.print_json([_listed(each) for each in known])
+    column = max(len(each.name) for each in known)
+    for each in known:
+        terminal.entry(each.name, each.summary, column)
+    print()
+    terminal.say("Describe one, with its messages, cost and a run: quorate show PROTOCOL")
+
+
+def _listed(protocol: Protocol) -> dict[str, Any]:
+    # Imported here because it takes a while to load, and no other command in this file needs it.
+    from quorate.workbench.studies.lecture import claims
+
+    sections = [claim.section for claim in claims() if protocol.name in claim.protocols]
+    return {
+        "name": protocol.name,
+        "summary": protocol.summary,
+        "lecture": list(dict.fromkeys(sections)),
+        "model": protocol.model,
+        "quorum": protocol.quorum,
+        "cost": sentence(protocol.cost),
+    }
+
+
+def show(
+    protocol: display.ProtocolName,
+    source: Annotated[
+        bool, typer.Option("--source", help="Print the source code instead.")
+    ] = False,
+    json: terminal.Json = False,
+) -> None:
+    """Describe a protocol: roles, messages, guarantees, cost, and a failure-free run."""
+    found = find(protocol)
+    if source and json:
+        raise UsageError("--source and --json cannot be combined")
+    if source:
+        return print(
+            "\n\n".join(path.read_text(encoding="utf-8") for path in sources(found)), end=""
+        )
+    if json:
+        return terminal.print_json(_data(found))
+    for paragraph in found.description:
+        terminal.say(paragraph)
+        print()
+    _entries("", {"Model": found.model, "Quorum": found.quorum, "Cost": sentence(found.cost)})
+    _entries("Roles", _described(found.roles))
+    _entries("Messages", _described(found.messages))
+    if found.stable:
+        print("Stable storage")
+        print(terminal.wrapped(f"  {', '.join(found.stable)}", "  "))
+        print()
+    _entries("Properties", _properties(found))
+    worlds = {name: settings_of(maker).items() for name, maker in found.worlds.items()}
+    _entries(
+        "Worlds", {name: " ".join(f"{k}={v}" for k, v in each) for name, each in worlds.items()}
+    )
+    _entries("Mutants", {mutant.name: mutant.summary for mutant in find_mutants(protocol)})
+    print("A failure-free run")
+    diagram = failure_free_diagram(found)
+    print(text_diagram(diagram, terminal.width()))
+    print()
+    terminal.say(_costs(found, diagram))
+
+
+def _entries(heading: str, entries: dict[str, str]) -> None:
+    """Print names with their descriptions below a heading; nothing if there are none."""
+    if not entries:
+        return
+    if heading:
+        print(heading)
+    for name, text in entries.items():
+        terminal.entry(name, text, max(map(len, entries)))
+    print()
+
+
+def _described(kinds: Iterable[type]) -> dict[str, str]:
+    return {kind.__name__: paragraphs(kind)[0] for kind in kinds}
+
+
+def _settings(maker: WorldMaker) -> str:
+    return " ".join(f"{name}={value}" for name, value in settings_of(maker).items())
+
+
+def _properties(protocol: Protocol) -> dict[str, str]:
+    """The names of its properties, by kind."""
+    return {
+        kind.value: "; ".join(names)
+        for kind in Kind
+        if (names := [prop.name for prop in protocol.properties if prop.kind is kind])
+    }
+
+
+def _costs(protocol: Protocol, diagram: SpaceTime) -> str:
+    """The measured cost of a run, compared with the formula."""
+    formula = expected(protocol, {})
+    measured = measure(diagram, formula.counted)
+    parts = [f"{getattr(measured, name)} {words}" for name, words in QUANTITIES.items()]
+    right = all(getattr(measured, name) == formula.exact(name) for name in QUANTITIES)
+    verdict = "as the formula says" if right else f"but the formula gives {formula}"
+    return f"It costs {', '.join(parts)}, {verdict}."
+
+
+def _data(protocol: Protocol) -> dict[str, Any]:
+    return {
+        "name": protocol.name,
+        "title": protocol.title,
+        "summary": protocol.summary,
+        "description": protocol.description[1:],
+        "model": protocol.model,
+        "quorum": protocol.quorum,
+        "cost": formulas(protocol.cost),
+        "roles": _described(protocol.roles),
+        "messages": _described(protocol.messages),
+        "stable": protocol.stable,
+        "properties": [{"name": p.name, "kind": p.kind.value} for p in protocol.properties],
+        "worlds": {name: settings_of(maker) for name, maker in protocol.worlds.items()},
+        "mutants": [
+            {"name": m.name, "summary": m.summary, "breaks": m.breaks}
+            for m in find_mutants(protocol.name)
+        ],
+    }

@@ -1,0 +1,139 @@
+"""Running a recorded trace again: `quorate replay`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate._util import terminal
+from quorate.cli.workbench.determinism import repeated
+from quorate.cli.workbench.logs import follow_log
+from quorate.kernel import Header, UsageError, messages_of
+from quorate.workbench import display
+from quorate.workbench.sim import Task
+from quorate.workbench.sim.replay import load, replay
+from quorate.workbench.traces.describe import headline
+from quorate.workbench.traces.export import write_trace
+from quorate.workbench.traces.merge import merge
+from quorate.workbench.traces.reading import read, read_header
+from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.text import text_diagram
+
+STEPS_SHOWN = 60
+LINES_DRAWN = 40
+
+Model = Annotated[
+    str | None,
+    typer.Option(metavar="FILE.py", help="Check a log against this specification."),
+]
+Unlogged = Annotated[
+    list[str],
+    typer.Option(metavar="ACTION", help="An action that may be missing in the log; repeatable."),
+]
+
+
+def replay_command(
+    traces: Annotated[
+        list[Path],
+        typer.Argument(metavar="TRACE…", help="A trace, recordings of live nodes, or a log."),
+    ],
+    everything: Annotated[
+        bool, typer.Option("--all", help=f"Print every step, not only the last {STEPS_SHOWN}.")
+    ] = False,
+    written: display.TraceFile = None,
+    model: Model = None,
+    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    unlogged: Unlogged = [],  # noqa: B006
+    json: terminal.Json = False,
+) -> int:
+    """Run a recorded trace again, and find the first step that differs, if any.
+
+    A trace of the simulator or the checker runs again, and every effect is compared. Recordings of
+    live nodes, by quorate.runtime or quorate serve --record, are merged and compared, too.
+
+    With --model, the log of any system, as JSON lines, is checked against a specification. The exit
+    code is 0 if it allows every line, 1 if not, 2 if that is unknown.
+    """
+    if model is not None:
+        if len(traces) > 1 or written is not None:
+            raise UsageError("--model takes one log, in the order in which it happened")
+        return follow_log(traces[0], model, settings, unlogged, everything, json)
+    if settings or unlogged:
+        raise UsageError("--set and --unlogged require --model")
+    headers = [read_header(path) for path in traces]
+    if all(header.executor == "runtime" for header in headers):
+        return _live(traces, everything, written, json)
+    if len(traces) > 1:
+        raise UsageError("several files can be merged only if each is from a live node")
+    return _one(traces[0], headers[0], everything, written, json)
+
+
+def _one(trace: Path, header: Header, everything: bool, written: Path | None, json: bool) -> int:
+    if not header.protocol:
+        raise UsageError(
+            f"{trace} does not say which file it is from: in Python, give check or simulate "
+            f'header=Header(protocol="FILE.py", executor="{header.executor}")'
+        )
+    world = display.world_of(header)
+    recorded = read(trace, messages_of(world.processes))
+    outcome = replay(world, recorded)
+    if outcome.difference:
+        with repeated(Task.of(header)):
+            pass  # this may be the cause
+    # Properties that show only at the end of a run (progress, a state at rest) were checked when it
+    # was recorded; equal steps lead to an equal end.
+    violated = outcome.violated or header.violated
+    if written is not None:
+        display.write_trace(recorded, written)
+    if json:
+        terminal.print_json(
+            {
+                "protocol": header.protocol,
+                "steps": outcome.steps,
+                "difference": outcome.difference,
+                "violated": None if outcome.difference else violated,
+            }
+        )
+    else:
+        if not outcome.difference:
+            display.draw(recorded, 0 if everything else LINES_DRAWN)
+            print()
+        shown = None if everything else STEPS_SHOWN
+        display.narrate(outcome.lines, shown, "--all prints them", header.loop)
+        print()
+        if outcome.difference:
+            terminal.say(f"The replay differs from the trace at {outcome.difference}")
+        else:
+            verdict = f"{violated} is violated" if violated else "nothing is violated"
+            terminal.say(f"All {outcome.steps} steps have the recorded results: {verdict}")
+    if outcome.difference:
+        return 2
+    return 1 if violated else 0
+
+
+def _live(paths: list[Path], everything: bool, written: Path | None, json: bool) -> int:
+    """Replay recordings of live nodes as one run, and draw it as far as possible."""
+    lives = [load(path) for path in paths]
+    nodes = [actor for actor, _ in lives]
+    merged, departure = merge(lives)
+    where = None
+    if departure is not None:
+        event = lives[departure.recording][1].records[departure.step].event
+        what = headline(event, nodes[departure.recording].me)
+        where = f"{paths[departure.recording]}, step {departure.step + 1}: {departure.why} ({what})"
+    if written is not None:
+        write_trace(merged, nodes, written)
+    if json:
+        protocol, steps = merged.header.protocol, len(merged.records)
+        terminal.print_json({"protocol": protocol, "steps": steps, "difference": where})
+        return 1 if where else 0
+    lines = 0 if everything else LINES_DRAWN
+    print(text_diagram(retell(merged, nodes), terminal.width(), lines))
+    print()
+    if where:
+        terminal.say(f"This is not what the actors do. {where}")
+    else:
+        terminal.say(f"All {len(merged.records)} steps are what the actors do.")
+    return 1 if where else 0

@@ -1,0 +1,76 @@
+"""The report on a failing trace that was shrunk."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.kernel import Trace, UsageError
+from quorate.workbench import display
+from quorate.workbench.sim import Shrunk, faults_in, shrink
+from quorate.workbench.traces.export import is_own
+
+STEPS_SHOWN = 30
+"""The most steps to print after the last fault: the run may go on without end."""
+
+
+def shrunken(trace: Trace) -> Shrunk | None:
+    """A small trace that fails in the same way. If there is none, None, with a warning."""
+    with terminal.ticker() as tick:
+        try:
+            return shrink(
+                trace,
+                (lambda runs, steps: tick.show(f"shrinking: {steps} steps left, {runs} runs"))
+                if tick
+                else None,
+            )
+        except (UsageError, KeyboardInterrupt) as error:
+            terminal.warn(f"not shrunk: {str(error) or 'interrupted'}")
+            return None
+
+
+def as_data(shrunk: Shrunk) -> dict[str, Any]:
+    """The report as data for JSON."""
+    trace = shrunk.trace
+    return {
+        "before": shrunk.before,
+        "after": shrunk.after,
+        "runs": shrunk.runs,
+        "settings": trace.header.settings,
+        "faults": faults_in(display.world_of(trace.header), trace),
+        "steps": display.lines_of(trace),
+    }
+
+
+def show(shrunk: Shrunk, path: Path | None) -> None:
+    """Print the small trace, and the faults that are left in it."""
+    trace, header = shrunk.trace, shrunk.trace.header
+    steps = "1 step" if shrunk.after == 1 else f"{shrunk.after} steps"
+    terminal.say(
+        f"{header.violated} is violated in {steps} instead of {shrunk.before:,} "
+        f"(found in {shrunk.runs:,} runs)"
+        + "".join(f"; {name}={value}" for name, value in header.settings.items())
+    )
+    print()
+    first = msgspec.structs.replace(trace, records=trace.records[: shrunk.after + STEPS_SHOWN])
+    display.draw(first)
+    print()
+    lines = display.lines_of(first)
+    display.narrate(lines[: shrunk.after], None, "")
+    if len(lines) > shrunk.after:
+        print("      From here on, there are no faults:")
+        for number, line in enumerate(lines[shrunk.after :], start=shrunk.after + 1):
+            display.step(number, line)
+        if later := len(trace.records) - len(lines):
+            print(f"      … {later:,} later steps; --trace FILE keeps them")
+    print()
+    faults = faults_in(display.world_of(header), trace)
+    print("Faults that matter:" if faults else "No fault is needed.")
+    for fault in faults:
+        print(terminal.wrapped(f"  {fault}", "    "))
+    if path is not None and is_own(path):
+        print(f"Step through it again: quorate replay {shlex.quote(str(path))}")

@@ -1,0 +1,178 @@
+"""`quorate check` for specifications: files with a `Spec` instead of a world of actors."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from quorate._util import terminal
+from quorate.kernel import Map, UsageError, brief
+from quorate.protocols import configured, load_module, unknown
+from quorate.workbench import display
+from quorate.workbench.modelcheck.search import Progress, resident_bytes
+from quorate.workbench.spec import Spec
+
+if TYPE_CHECKING:
+    from quorate.workbench.modelcheck import Result
+    from quorate.workbench.modelcheck.specs.run import Found, Judged
+
+
+def spec_in(target: str) -> type[Spec] | None:
+    """The specification in FILE.py or FILE.py:Name; None if `target` is something else."""
+    path, colon, name = target.partition(".py:")
+    if not colon and not target.endswith(".py"):
+        return None
+    module = load_module(Path(path + ".py" if colon else path).resolve())
+    known = {
+        key: value
+        for key, value in vars(module).items()
+        if isinstance(value, type)
+        and issubclass(value, Spec)
+        and value.__module__ == module.__name__
+    }
+    if colon:
+        if not known:
+            raise UsageError(f"{path}.py has no specification: for its worlds, leave out :{name}")
+        if name not in known:
+            raise unknown("specification", name, known)
+        return known[name]
+    if not known or hasattr(module, "world") or hasattr(module, "WORLDS"):
+        return None
+    if len(known) > 1:
+        raise UsageError(
+            f"{target} has several specifications: name one, as in {target}:{next(iter(known))}; "
+            f"it has {', '.join(known)}"
+        )
+    return next(iter(known.values()))
+
+
+def check_file(
+    target: str,
+    spec: type[Spec],
+    settings: Mapping[str, str],
+    how: dict[str, Any],
+    is_of_actors: bool,
+    json: bool,
+) -> int:
+    """Check a specification, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown.
+
+    `is_of_actors`: whether there are options that only make sense for actors. This is an error.
+    """
+    others = [how.get(name) for name in ("network", "crashes", "reduce")]
+    if is_of_actors or any(others) or how["engine"] != "auto":
+        raise UsageError("a specification takes only --set, --all, --symmetry and the limits")
+    how = {
+        name: how[name]
+        for name in ("states_max", "depth_max", "memory_max_bytes", "go_on", "symmetry")
+    }
+    from quorate.workbench.modelcheck.specs.run import check_spec  # which loads numpy
+
+    state: Any = configured(spec, settings)  # type: ignore[arg-type]
+    with terminal.ticker() as tick:
+        result = check_spec(state, progress=shown_on(tick) if tick else None, **how)
+    if json:
+        terminal.print_json(result.to_json())
+        return result.exit_code
+    path = target.removesuffix(f":{spec.__name__}")
+    folded = " up to symmetry" if how["symmetry"] else ""
+    constants = (f"; {name}={value}" for name, value in settings.items())
+    terminal.say(f"{path}, {spec.__name__}" + "".join(constants))
+    terminal.say(
+        f"{result.distinct:,} distinct states{folded}, {result.generated:,} generated, "
+        f"depth {result.depth}, {result.seconds:.1f} s"
+        + (f"; cut off at {result.cut}" if result.cut else "")
+    )
+    if result.verdicts:
+        print()
+        rows = [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts]
+        terminal.table(("property", "kind", "verdict", ""), rows)
+    tell_doubts(result)
+    broken = result.violation
+    if broken is not None and broken.steps:
+        _show(broken, result)
+    return result.exit_code
+
+
+def tell_doubts(result: Result | Found) -> None:
+    """Print what keeps a search from ending, and likely mistakes."""
+    if result.growing:
+        names = " and ".join(result.growing)
+        piles = any(name.startswith("the messages on") for name in result.growing)
+        grow = "keeps" if len(result.growing) == 1 and not piles else "keep"
+        print()
+        terminal.say(
+            f"{names} {grow} growing. Without a bound, the search never ends: set one. If there "
+            "is one, --depth-max N searches N steps deep."
+            + (" --network set keeps only one copy of repeated messages." if piles else "")
+        )
+    display.caution(result.oversights)
+
+
+def shown_on(tick: terminal.Ticker) -> Progress:
+    """A function that shows the progress of a search."""
+    began = time.monotonic()
+
+    def progress(distinct: int, transitions: int, depth: int, frontier: int) -> None:
+        rate = transitions / (time.monotonic() - began + 1e-9)
+        tick.show(
+            f"{distinct:,} states, {rate:,.0f} transitions/s, depth {depth} with {frontier:,}, "
+            f"{resident_bytes() / 1e6:,.0f} MB"
+        )
+
+    return progress
+
+
+def _show(broken: Judged, result: Found) -> None:
+    count = len(broken.steps) - 1
+    how = f" in as few as {count} steps"
+    if broken.loop is not None:
+        how = f", because steps {broken.loop} to {count} can repeat forever"
+    elif broken.kind in ("eventually", "leads to"):
+        how = f", because nothing has to happen after step {count}"
+    print(f"\n{broken.name} is violated{how}:\n")
+    before: Any = None
+    for number, step in enumerate(broken.steps):
+        if number and number == broken.loop:
+            print("   ↻  from here on, forever")
+        changed = " | ".join(changes(before, step.state))
+        display.step(number, f"{step.action} | {changed}" if step.action else changed)
+        before = step.state
+
+
+def changes(before: Spec | None, after: Spec) -> Iterator[str]:
+    """The differences between two states, entry by entry; all of `after` if it is the first."""
+    for name, now in vars(after).items():
+        if before is None:
+            yield f"{name} {_told(now)}"
+            continue
+        was = getattr(before, name)
+        if was == now:
+            continue
+        if type(was) is type(now) is Map:
+            for key in sorted({*was.keys(), *now.keys()}, key=str):
+                if key not in was or key not in now or was[key] != now[key]:
+                    yield f"{name}[{brief(key)}] {_entry(was, key)}→{_entry(now, key)}"
+        elif type(was) is type(now) is frozenset:
+            signs = (("+", now - was), ("−", was - now))
+            yield f"{name} " + " ".join(
+                sign + each for sign, some in signs for each in sorted(map(brief, some))
+            )
+        elif type(was) is type(now) is tuple and len(was) == len(now):
+            for place, (old, new) in enumerate(zip(was, now, strict=True)):
+                if old != new:
+                    yield f"{name}[{place}] {_told(old)}→{_told(new)}"
+        else:
+            yield f"{name} {_told(was)}→{_told(now)}"
+
+
+def _entry(entries: Map[Any, Any], key: Any) -> str:
+    return _told(entries[key]) if key in entries else "gone"
+
+
+def _told(value: Any) -> str:
+    if isinstance(value, Map):
+        entries = (f"{brief(key)}:{brief(item)}" for key, item in value.items())
+        return "{" + " ".join(entries) + "}"
+    return brief(value)

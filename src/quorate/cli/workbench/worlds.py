@@ -1,0 +1,111 @@
+"""`quorate check` for worlds of actors."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from quorate._util import terminal
+from quorate.cli.workbench.determinism import repeated
+from quorate.cli.workbench.specs import shown_on, tell_doubts
+from quorate.kernel import Header, Kind, Trace
+from quorate.protocols import worlds_of
+from quorate.workbench import display
+from quorate.workbench.modelcheck import Result, Verdict, check
+from quorate.workbench.mutants import build_world
+from quorate.workbench.sim import Task
+from quorate.workbench.traces.export import is_own
+
+
+def header_of(
+    protocol: str, world: str | None, mutant: str | None, settings: Mapping[str, str]
+) -> Header:
+    """The header for the traces of a check."""
+    usual = "small" if mutant is None and "small" in worlds_of(protocol) else "main"
+    return Header(
+        protocol=protocol,
+        world=world or usual,
+        mutant=mutant,
+        settings=dict(settings),
+        executor="check",
+    )
+
+
+def check_world(header: Header, how: Mapping[str, Any], path: Path | None, json: bool) -> int:
+    """Check a world, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
+    world = build_world(header.protocol, header.world, header.settings, header.mutant)
+    with repeated(Task.of(header)), terminal.ticker() as tick:
+        result = check(world, header=header, progress=shown_on(tick) if tick else None, **how)
+    broken = result.violation
+    if path is not None and broken is not None and broken.trace is not None:
+        display.write_trace(broken.trace, path)
+    elif path is not None:
+        terminal.warn(f"{path} is not written, because no run was found that violates anything")
+    if json:
+        terminal.print_json(result.to_json())
+    else:
+        _report(header, result)
+        if broken is not None and broken.trace is not None:
+            _violation(broken, broken.trace, path, result.reduced)
+    return result.exit_code
+
+
+def _report(header: Header, result: Result) -> None:
+    name = (header.mutant and f"mutant {header.mutant}") or f"world {header.world}"
+    terminal.say(
+        f"{header.protocol}, {name}: network {result.network}, crashes {result.crashes}"
+        + "".join(f"; {bound}" for bound in result.bounds)
+    )
+    terminal.say(
+        f"{result.distinct:,} distinct states"
+        + (" up to symmetry" if result.symmetry else "")
+        + (", reduced" if result.reduced else "")
+        + f", {result.transitions:,} transitions, "
+        f"depth {result.depth}, {result.seconds:.1f} s"
+        + (f"; cut off at {result.cut}" if result.cut else "")
+    )
+    print()
+    terminal.table(
+        ("property", "kind", "verdict", ""),
+        [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts],
+    )
+    tell_doubts(result)
+    if _is_too_large(result):
+        print()
+        terminal.say("There are too many states: make the world smaller" + _or_reduce(result) + ".")
+
+
+def _is_too_large(result: Result) -> bool:
+    """Whether a search ended at a limit although nothing keeps growing. A limit on the depth does
+    not count, because there is one only if the user has set it."""
+    cut = result.cut not in (None, f"depth {result.depth}")
+    return cut and result.exit_code == 2 and not result.growing
+
+
+def _or_reduce(result: Result) -> str:
+    """The advice to use --reduce, unless it cannot help: properties of whole runs do not profit."""
+    is_open = any(v.verdict == "unknown" and v.kind != "eventually" for v in result.verdicts)
+    helps = is_open and not (result.reduced or result.symmetry)
+    return ", or add --reduce, which leaves out what nobody can observe" if helps else ""
+
+
+def _violation(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
+    print(f"\n{verdict.name} is violated{_how(verdict, trace, reduced)}:\n")
+    display.draw(trace)
+    print()
+    display.narrate(display.lines_of(trace), None, "", trace.header.loop)
+    if path is None:
+        print("\nTo save this run, add --trace T.json; to repeat it: quorate replay T.json")
+    elif is_own(path):
+        print(f"\nRun it again: quorate replay {shlex.quote(str(path))}")
+
+
+def _how(verdict: Verdict, trace: Trace, reduced: bool) -> str:
+    count, loop = len(trace.records), trace.header.loop
+    if loop is not None:
+        return f", because steps {loop + 1} to {count} can repeat forever"
+    if verdict.kind == Kind.EVENTUALLY.value:
+        return f", because nothing changes after step {count}"
+    return f" in {'' if reduced else 'as few as '}{count} steps"

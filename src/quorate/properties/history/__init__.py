@@ -1,0 +1,1 @@
+"""Linearizability, sequential consistency and isolation of recorded histories."""

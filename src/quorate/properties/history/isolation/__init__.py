@@ -1,0 +1,24 @@
+"""Checks whether recorded transactions are serializable, or meet a weaker isolation level.
+
+Transactions append to lists and read them, or write and read registers. Each value is written only
+once to each key, so reads show which transactions must have come before others. A level forbids
+some cycles of that relation, and some single reads. Such a cycle proves a violation.
+
+Source: Adya, Weak Consistency, MIT 1999 (the levels and their cycles); Kingsbury and Alvaro, Elle,
+VLDB 14(3) 2020 (inference from reads, and the names).
+"""
+
+from quorate.properties.history.isolation.history import (
+    Transaction,
+    read_transactions,
+    transactions_of,
+)
+from quorate.properties.history.isolation.levels import LEVELS, STRICTEST
+from quorate.properties.history.isolation.verdict import (
+    MODELS,
+    SHOWN_MAX,
+    Anomaly,
+    Judgement,
+    check_transactions,
+    explain,
+)

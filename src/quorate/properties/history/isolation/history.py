@@ -1,0 +1,106 @@
+"""The transactions of a history."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from typing import Any, Literal
+
+import msgspec
+
+from quorate.kernel import UsageError
+from quorate.properties.history.models import shown
+from quorate.properties.history.parse import read_entries
+from quorate.properties.history.recorder import Entry, frozen, pair
+from quorate.properties.history.times import moments
+
+VERBS: dict[str | None, Literal["read", "write", "append"]] = {
+    "r": "read",
+    "read": "read",
+    "w": "write",
+    "write": "write",
+    "append": "append",
+}
+LONG = 8
+
+
+class Access(msgspec.Struct, frozen=True):
+    """A read, write or append of a value within a transaction."""
+
+    verb: Literal["read", "write", "append"]
+    key: Any
+    value: Any
+
+    @property
+    def reads(self) -> bool:
+        """Whether it changes nothing."""
+        return self.verb == "read"
+
+    def __str__(self) -> str:
+        return f"{self.verb} {shown(self.key)} {_shortened(self.value)}"
+
+
+class Transaction(msgspec.Struct, frozen=True):
+    """A transaction.
+
+    `end`: committed (ok), aborted (fail) or unknown (info). Its reads are known only if it was
+    committed and its end has a value. `called` and `returned`: positions in the history.
+    """
+
+    number: int
+    process: int | str | None
+    end: Literal["ok", "fail", "info"]
+    accesses: tuple[Access, ...]
+    called: int
+    returned: int | None
+
+    def __str__(self) -> str:
+        return f"process {self.process}: " + ", ".join(map(str, self.accesses))
+
+
+def read_transactions(path: Path | str, independent: bool | None = None) -> tuple[Transaction, ...]:
+    """The transactions in a file, read as by `read_history`; values are lists of [f key value]."""
+    return transactions_of(read_entries(path, independent))
+
+
+def transactions_of(entries: Sequence[Entry]) -> tuple[Transaction, ...]:
+    """The transactions of a log, in order of their calls. Raises UsageError for other entries."""
+    found, at = [], moments([(entry.process, entry.time) for entry in entries])
+    for number, (called, returned) in enumerate(pair(entries)):
+        call = entries[called - 1]
+        end = entries[returned - 1] if returned else None
+        committed = end is not None and end.type == "ok"
+        told = end.value if end and committed else None
+        found.append(
+            Transaction(
+                number=number,
+                process=call.process,
+                end="ok" if committed else "fail" if end and end.type == "fail" else "info",
+                accesses=tuple(
+                    _accesses(call.value if told is None else told, called, told is not None)
+                ),
+                called=at[called - 1],
+                returned=at[returned - 1] if returned and committed else None,
+            )
+        )
+    return tuple(found)
+
+
+def _accesses(value: Any, at: int, with_reads: bool) -> Iterable[Access]:
+    accesses = () if value is None else frozen(value)
+    for each in accesses if isinstance(accesses, tuple) else (accesses,):
+        name = str(each[0]).removeprefix(":") if isinstance(each, tuple) and each else None
+        if name not in VERBS or len(each) not in (2, 3):
+            raise UsageError(
+                f"entry {at}: {shown(each)} is not an access such as [r key value], "
+                "[append key value] or [w key value]; if values are [key value], try --independent"
+            )
+        if with_reads or VERBS[name] != "read":
+            yield Access(VERBS[name], each[1], each[2] if len(each) == 3 else None)
+
+
+def _shortened(value: Any) -> str:
+    """Format a value for people; a long list is shown by its first and last elements."""
+    if isinstance(value, tuple) and len(value) > LONG:
+        return f"({shown(value[0])} {shown(value[1])} … {' '.join(map(shown, value[-4:]))})"
+    return shown(value)

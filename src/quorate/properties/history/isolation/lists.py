@@ -1,0 +1,152 @@
+"""Transactions that append to lists: each read shows the order of all appends before it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from quorate.properties.history.isolation.findings import (
+    Findings,
+    Key,
+    Version,
+    Writers,
+    note_lost_updates,
+    reads_of,
+    writers_of,
+)
+from quorate.properties.history.isolation.graph import RW, WR, WW, Edge, Graph
+from quorate.properties.history.isolation.history import Transaction
+from quorate.properties.history.models import shown
+
+Versions = tuple[Version, ...]
+
+
+def infer(transactions: Sequence[Transaction]) -> Findings:
+    """The edges and anomalies of transactions on lists."""
+    findings = Findings()
+    writers = writers_of(transactions)
+    committed = [each for each in transactions if each.end == "ok"]
+    orders = _orders(findings, committed)
+    doubtful = _doubtful(committed, writers)
+    for each in committed:
+        _judge_within(findings, each)
+        _judge_reads(findings, each, doubtful, writers)
+    _note_dirty_updates(findings, orders, writers)
+    note_lost_updates(findings, committed)
+    _connect(findings.graph, committed, orders, writers)
+    return findings
+
+
+def _connect(
+    graph: Graph, committed: Sequence[Transaction], orders: dict[Key, Versions], writers: Writers
+) -> None:
+    live = {at: w.transaction for at, w in writers.items() if w.transaction.end != "fail"}
+    unseen: dict[Key, list[Version]] = {}  # appended after everything that any read saw
+    seen = {(key, value) for key, order in orders.items() for value in order}
+    for key, value in live:
+        if (key, value) not in seen:
+            unseen.setdefault(key, []).append(value)
+    following: dict[tuple[Key, Version | None], Sequence[Version]] = {}
+    for key in {*orders, *unseen}:
+        order = [value for value in orders.get(key, ()) if (key, value) in live]
+        for value, later in zip([None, *order], order, strict=False):
+            following[key, value] = (later,)
+        following[key, order[-1] if order else None] = unseen.get(key, ())
+        for value in order:
+            for later in following[key, value]:
+                before, after = live[key, value].number, live[key, later].number
+                graph.add(Edge(before, after, WW, key, value, later))
+    for each in committed:
+        for key, read in reads_of(each):
+            last = read[-1] if read else None
+            if (key, last) in live:
+                graph.add(Edge(live[key, last].number, each.number, WR, key, None, last))
+            for later in following.get((key, last), ()):
+                graph.add(Edge(each.number, live[key, later].number, RW, key, last, later))
+
+
+def _orders(findings: Findings, committed: Sequence[Transaction]) -> dict[Key, Versions]:
+    """The longest list read for each key, without repeated elements."""
+    longest: dict[Key, tuple[Versions, Transaction]] = {}
+    reads = [(a.key, a.value or (), t) for t in committed for a in t.accesses if a.reads]
+    for key, value, reader in sorted(reads, key=lambda read: len(read[1]), reverse=True):
+        if len(set(value)) < len(value):
+            why = f"read {shown(key)} as {shown(value)}, with repeated elements"
+            findings.note("duplicate-elements", why, reader)
+            value = tuple(dict.fromkeys(value))
+        known, other = longest.setdefault(key, (value, reader))
+        if known[: len(value)] != value:
+            why = f"read {shown(key)} as {shown(known)} and as {shown(value)}"
+            findings.note("incompatible-order", why, other, reader)
+    return {key: value for key, (value, _) in longest.items()}
+
+
+def _judge_within(findings: Findings, each: Transaction) -> None:
+    """Note reads that contradict what the same transaction has read and appended before."""
+    base: dict[Key, Versions] = {}
+    added: dict[Key, Versions] = {}
+    own: dict[Key, list[Version]] = {}
+    for access in each.accesses:
+        if not access.reads:
+            own.setdefault(access.key, []).append(access.value)
+    for access in each.accesses:
+        key = access.key
+        if not access.reads:
+            added[key] = (*added.get(key, ()), access.value)
+            continue
+        value, mine = access.value or (), added.get(key, ())
+        future = [v for v in own.get(key, ()) if v in value and v not in mine]
+        if future:
+            why = f"read {shown(future[0])} in {shown(key)} before appending it"
+            findings.note("future-read", why, each)
+        elif key in base and value != base[key] + mine:
+            why = f"read {shown(key)} as {shown(value)} after {shown(base[key] + mine)}"
+            findings.note("internal", why, each)
+        elif mine and value[-len(mine) :] != mine:
+            why = f"read {shown(key)} as {shown(value)} after appending {shown(mine)}"
+            findings.note("internal", why, each)
+        base.setdefault(key, value[: max(0, len(value) - len(mine))])
+
+
+def _doubtful(committed: Sequence[Transaction], writers: Writers) -> dict[Key, set[Version]]:
+    """Elements that were read, but that no transaction, or only an aborted one, appended."""
+    seen: dict[Key, set[Version]] = {}
+    for access in (access for each in committed for access in each.accesses if access.reads):
+        seen.setdefault(access.key, set()).update(access.value or ())
+    sure = {at for at, writer in writers.items() if writer.transaction.end != "fail"}
+    found = {key: {v for v in values if (key, v) not in sure} for key, values in seen.items()}
+    return {key: values for key, values in found.items() if values}
+
+
+def _judge_reads(
+    findings: Findings, each: Transaction, doubtful: Mapping[Key, set[Version]], writers: Writers
+) -> None:
+    for access in each.accesses:
+        if not access.reads or access.key not in doubtful:
+            continue
+        for value in doubtful[access.key].intersection(access.value or ()):
+            writer = writers.get((access.key, value))
+            what = f"read {shown(value)} in {shown(access.key)}, which "
+            if writer is None:
+                findings.note("garbage-read", what + "nobody appended", each)
+            else:
+                findings.note("G1a", what + "was aborted", each, writer.transaction)
+    for key, seen in reads_of(each):
+        writer = writers.get((key, seen[-1])) if seen else None
+        if writer and not writer.last and writer.transaction is not each:
+            what = f"read {shown(key)} as {shown(seen)}, between two appends"
+            findings.note("G1b", what, each, writer.transaction)
+
+
+def _note_dirty_updates(findings: Findings, orders: dict[Key, Versions], writers: Writers) -> None:
+    for key, order in orders.items():
+        aborted = None
+        for value in order:
+            writer = writers.get((key, value))
+            if writer is None:
+                continue
+            if writer.transaction.end == "fail":
+                aborted = writer.transaction
+            elif aborted is not None and writer.transaction.end == "ok":
+                why = f"appended {shown(value)} to {shown(key)} after an append that was aborted"
+                findings.note("dirty-update", why, aborted, writer.transaction)
+                break

@@ -1,0 +1,181 @@
+"""Judges a history of transactions, and reports the verdict."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Literal
+
+import msgspec
+
+from quorate.kernel import UsageError
+from quorate.properties.history.isolation import lists, registers
+from quorate.properties.history.isolation.findings import Anomaly, Findings
+from quorate.properties.history.isolation.graph import (
+    PROCESS,
+    REALTIME,
+    RW,
+    WR,
+    WW,
+    Edge,
+    precedence,
+    precedes,
+)
+from quorate.properties.history.isolation.history import Transaction
+from quorate.properties.history.isolation.levels import LEVELS, STRICTEST, Level
+from quorate.properties.history.report import wrapped
+
+MODELS = ("list-append", "rw-register")
+SHOWN_MAX = 5
+MEANT = {
+    "G0": "write cycle",
+    "G1a": "aborted read",
+    "G1b": "intermediate read",
+    "G1c": "circular information flow",
+    "G-single-item": "read skew",
+    "G-nonadjacent-item": "long fork",
+    "G2-item": "write skew",
+}
+"""Other names in the literature."""
+
+
+class Judgement(msgspec.Struct, frozen=True, kw_only=True):
+    """The outcome of a check. `reason`: why the verdict is unknown."""
+
+    verdict: Literal["holds", "violated", "unknown"]
+    model: str
+    level: str
+    transactions: int
+    anomalies: tuple[Anomaly, ...] = ()
+    reason: str = ""
+
+
+def check_transactions(
+    transactions: Sequence[Transaction], model: str, level: str = STRICTEST
+) -> Judgement:
+    """Check whether transactions on a model in MODELS meet an isolation level in LEVELS.
+
+    The verdict is unknown if nothing is known about their order. Raises UsageError if two writes to
+    a key have the same value.
+    """
+    demanded = LEVELS[level]
+    _refuse_others(transactions, model)
+    if model == "list-append":
+        findings = lists.infer(transactions)
+    else:
+        findings = registers.infer(transactions, demanded)
+    told = bool(findings.graph.edges)
+    anomalies = [each for each in findings.anomalies.values() if each.name in demanded.forbids]
+    _add_order(findings, transactions, demanded)
+    anomalies += _cycles(findings, transactions, demanded)
+    return Judgement(
+        verdict="violated" if anomalies else "holds" if told else "unknown",
+        model=model,
+        level=level,
+        transactions=len(transactions),
+        anomalies=tuple(anomalies),
+        reason="" if anomalies or told else "no transaction read a value that another one wrote",
+    )
+
+
+def _refuse_others(transactions: Sequence[Transaction], model: str) -> None:
+    """Raise UsageError for an access that the model does not have."""
+    is_list = model == "list-append"
+    for transaction in transactions:
+        for each in transaction.accesses:
+            fits = each.value is None or isinstance(each.value, tuple) or not is_list
+            if each.verb == ("write" if is_list else "append") or (each.reads and not fits):
+                raise UsageError(
+                    f"{model} has no {each} (process {transaction.process}); "
+                    f"try --model {'rw-register' if is_list else 'list-append'}"
+                )
+
+
+def _add_order(findings: Findings, transactions: Sequence[Transaction], level: Level) -> None:
+    live = [each for each in transactions if each.end != "fail"]
+    for kind in [kind for kind in level.kinds if kind in (PROCESS, REALTIME)]:
+        for before, after in precedence(live, (kind,)):
+            findings.graph.add(Edge(before.number, after.number, kind))
+
+
+def _cycles(
+    findings: Findings, transactions: Sequence[Transaction], level: Level
+) -> Iterator[Anomaly]:
+    """A cycle of the simplest kind for each part of the graph that has one."""
+    if not any(findings.graph.cycles(level.kinds, level.apart)):
+        return
+    order = [kind for kind in (PROCESS, REALTIME) if kind in level.kinds]
+    explained: set[int] = set()
+    for kinds, apart in (
+        ((WW,), False),
+        ((WW, WR), False),
+        ((WW, WR, RW), True),
+        ((WW, WR, RW), level.apart),
+    ):
+        if not set(kinds) <= set(level.kinds):
+            continue
+        for more in range(len(order) + 1):
+            for cycle in findings.graph.cycles((*kinds, *order[:more]), apart):
+                cycle = _cut_short(cycle, transactions, order[:more])
+                numbers = {edge.before for edge in cycle}
+                if not numbers & explained:
+                    explained |= numbers
+                    yield _anomaly(cycle, transactions)
+
+
+def _cut_short(
+    cycle: list[Edge], transactions: Sequence[Transaction], order: Sequence[str]
+) -> list[Edge]:
+    """Shorten a cycle: replace several edges by one of process or real-time order, if possible."""
+    for skipped in range(len(cycle) - 1, 1, -1):
+        for _ in cycle:
+            before, after = transactions[cycle[0].before], transactions[cycle[skipped].before]
+            for kind in order:
+                if precedes(before, after, kind):
+                    edge = Edge(before.number, after.number, kind)
+                    return _cut_short([edge, *cycle[skipped:]], transactions, order)
+            cycle = [*cycle[1:], cycle[0]]
+    return cycle
+
+
+def _anomaly(cycle: Sequence[Edge], transactions: Sequence[Transaction]) -> Anomaly:
+    kinds = [edge.kind for edge in cycle]
+    rw = kinds.count(RW)
+    adjacent = any(a == b == RW for a, b in zip(kinds, [*kinds[1:], kinds[0]], strict=True))
+    if rw:
+        name = "G-single-item" if rw == 1 else "G2-item" if adjacent else "G-nonadjacent-item"
+    else:
+        name = "G1c" if WR in kinds else "G0"
+    name += "-realtime" if REALTIME in kinds else "-process" if PROCESS in kinds else ""
+    place = {edge.before: number for number, edge in enumerate(cycle, start=1)}
+    why = tuple(
+        f"T{place[edge.before]} before T{place[edge.after]}: {edge.why} ({edge.kind})"
+        for edge in cycle
+    )
+    return Anomaly(name, why, tuple(transactions[edge.before] for edge in cycle))
+
+
+def explain(outcome: Judgement, width: int = 80, most: int | None = SHOWN_MAX) -> str:
+    """Describe an outcome, with at most `most` anomalies (None: all).
+
+    Lines have at most `width` columns, unless a word is longer.
+    """
+    return wrapped(_lines(outcome, most), width, 8)
+
+
+def _lines(outcome: Judgement, most: int | None) -> Iterable[str]:
+    count = f"{outcome.transactions:,} transactions"
+    yield f"{outcome.model}, {outcome.level}: {outcome.verdict}; {count}"
+    if outcome.reason:
+        yield f"unknown, because {outcome.reason}"
+    if outcome.verdict == "holds" and outcome.model == "rw-register":
+        yield "register reads show only part of the order of writes; list reads show all of it"
+    for anomaly in outcome.anomalies[:most]:
+        base = anomaly.name.removesuffix("-process").removesuffix("-realtime")
+        yield ""
+        yield anomaly.name + (f" ({MEANT[base]})" if base in MEANT else "")
+        for number, each in enumerate(anomaly.transactions, start=1):
+            yield f"    T{number}  {each}"
+        yield from (f"    {why}" for why in anomaly.why)
+    if most is not None and len(outcome.anomalies) > most:
+        yield ""
+        yield f"… {len(outcome.anomalies) - most:,} more; --all shows them"

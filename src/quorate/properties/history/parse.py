@@ -1,0 +1,228 @@
+"""Reads histories from files: lines of JSON, and Jepsen's history.edn, history.txt and jepsen.log.
+
+Source: jepsen-io/jepsen, `print.clj`, `store.clj` and `independent.clj`. Entries of Jepsen's
+nemesis and unrelated lines of a log are left out.
+"""
+
+from __future__ import annotations
+
+import gzip
+import json
+import re
+import sys
+import zlib
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import UsageError
+from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
+from quorate.properties.history.models import Operation
+from quorate.properties.history.recorder import Entry, operations_of, pair, written
+from quorate.properties.history.times import seconds
+
+NEMESIS = ":nemesis"
+_NO_CLIENTS = (NEMESIS, "nemesis")
+GZIP = b"\x1f\x8b"
+UTF_16 = (b"\xff\xfe", b"\xfe\xff")  # as PowerShell writes it
+
+
+def read_history(path: Path | str, independent: bool | None = None) -> tuple[Operation, ...]:
+    """The history in a file; see `read_entries`."""
+    return operations_of(read_entries(path, independent))
+
+
+def read_entries(path: Path | str, independent: bool | None = None) -> list[Entry]:
+    """The entries of a file, in any of the formats above.
+
+    `independent`: each value is [key value], as jepsen.independent writes it. None: find out, which
+    needs a call with the value `[key nil]`. Raises UsageError, with the line, if the file is not a
+    history.
+    """
+    text = _text(path) + "\n"
+    entries = [
+        each
+        for each in _entries(path, text)
+        if each.process not in _NO_CLIENTS and (each.process, each.type) != (None, "info")
+    ]
+    if not entries:
+        raise UsageError(f"{path} holds no history")
+    _refuse_misnamed(path, text, entries)
+    entries = _by_client(entries)
+    if _looks_independent(entries) if independent is None else independent:
+        return of_their_keys(entries)
+    return entries
+
+
+_MISNAMED = {
+    ("invoke", "value"): "val|values|args?|arguments?|input",
+    ("ok", "value"): "val|values|results?|ret|returned|response|output",
+    ("invoke", "key"): "kye|keys|obj|object",
+}
+
+_TELLS = r'(?!\s|null|true|"ok"|""|\[\s*\]|\{\s*\})'  # a value that says something
+
+
+def _refuse_misnamed(path: Path | str, text: str, entries: Sequence[Entry]) -> None:
+    """Raise UsageError if values or keys have another name in JSON.
+
+    Without them, the verdict on the history would mean nothing.
+    """
+    for (kind, name), others in _MISNAMED.items():
+        if not any(getattr(each, name) is not None for each in entries if each.type == kind):
+            other = re.search(rf'"({others})"\s*:\s*{_TELLS}', text, re.IGNORECASE)
+            if other and repr(other[1]) not in repr([each.value for each in entries]):
+                raise UsageError(f'{path}: no {kind} has a "{name}": rename "{other[1]}" to that')
+
+
+def _by_client(entries: list[Entry]) -> list[Entry]:
+    """The entries, sorted by time for each client if their own order makes no sense.
+
+    The last line may be the oldest, or there may be no order. Without times, the entries stay as
+    they are.
+    """
+    try:
+        pair(entries)
+    except UsageError:
+        times = [seconds(entry.time) for entry in entries]
+        if None not in times:
+            timed = list(zip(entries, times, strict=True))
+            if times == sorted(times, reverse=True):
+                timed.reverse()  # including those with equal times
+            timed.sort(key=lambda each: (str(each[0].process), each[1]))
+            return [entry for entry, _ in timed]
+    return entries
+
+
+def _text(path: Path | str) -> str:
+    """The text of a file, which may be compressed; `-` is stdin."""
+    try:
+        data = sys.stdin.buffer.read() if str(path) == "-" else Path(path).read_bytes()
+        data = gzip.decompress(data) if data.startswith(GZIP) else data
+        return data.decode("utf-16" if data.startswith(UTF_16) else "utf-8-sig")
+    except (OSError, EOFError, zlib.error) as error:
+        raise UsageError(f"cannot read {path}: {getattr(error, 'strerror', 0) or error}") from error
+    except UnicodeDecodeError as error:
+        raise UsageError(f"{path} is not text: {error.reason}") from error
+
+
+_MAPS = re.compile(r"(?:\s|;[^\n]*\n)*(?:[\[(]\s*)?(?:\{\s*:|#\w)")
+"""How maps and records of EDN begin."""
+_LOGGED = re.compile(r"\s*(\d{4}-\d\d-\d\d.*?\s)?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b")
+_KINDS = ":(invoke|ok|fail|info)"
+_OPERATION = re.compile(rf"(?<!\S)(\S+)\t{_KINDS}\t(\S+)(?:\t(.*))?", re.DOTALL)
+_PASTED = re.compile(rf"\s*(\S+)\s+{_KINDS}\s+(\S+)(?:\s+(.*))?", re.DOTALL)
+"""The same with spaces for tabs, as after copy and paste."""
+
+
+def _entries(path: Path | str, text: str) -> Iterator[Entry]:
+    at = 0
+    try:
+        if _MAPS.match(text):
+            for at, form in read_edn(text):  # noqa: B007
+                for each in form if isinstance(form, tuple) else (form,):
+                    yield from _of_map(each)
+            return
+        in_log, opening = False, ("{", "[") if text.lstrip().startswith("[") else "{"
+        while at < len(text):
+            end = text.index("\n", at)
+            line = text[at:end]
+            if line.lstrip().startswith(opening) and not in_log:
+                entries, at = _json(text, at, end)
+                yield from entries
+                continue
+            if line.strip():
+                in_log = in_log or _LOGGED.match(line) is not None
+                yield from _of_line(line, in_log)
+            at = end + 1
+    except ValueError as error:  # including those of msgspec
+        at = error.at if isinstance(error, NotEdn) else at
+        number = text.count("\n", 0, at) + 1
+        raise UsageError(f"{path}, line {number}: not an entry of a history ({error})") from error
+
+
+_entry_of = msgspec.json.Decoder(Entry).decode
+_any_json = json.JSONDecoder().raw_decode
+
+
+def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
+    """The entries of the object or array that begins in this line, and the position after it.
+
+    It may have several lines, and Python's additions to JSON, such as NaN.
+    """
+    try:
+        return [_entry_of(text[at:end])], end + 1
+    except msgspec.DecodeError:
+        value, end = _any_json(text, end - len(text[at:end].lstrip()))
+    return msgspec.convert(written(value if isinstance(value, list) else [value]), list[Entry]), end
+
+
+def _of_line(line: str, in_log: bool) -> Iterator[Entry]:
+    """The entry in a line of a log: process, type, function and value, with tabs between them."""
+    found = _OPERATION.search(line) or (None if in_log else _PASTED.match(line))
+    if found is None:
+        if in_log:
+            return
+        raise ValueError("neither a JSON object nor process, type, function and value with tabs")
+    process, kind, name, rest = found.groups()
+    if process == NEMESIS:
+        return
+    value = None
+    if kind in ("invoke", "ok"):  # others may give a reason, as free text
+        try:
+            values = [each for _, each in read_edn((rest or "").partition("\t")[0])]
+        except NotEdn as error:
+            raise ValueError(str(error)) from None
+        if len(values) != 1:
+            raise ValueError(f"{len(values)} values where there should be one")
+        value = values[0]
+    yield _entry({"process": process, "type": kind, "f": name, "value": value})
+
+
+def _of_map(form: Any) -> Iterator[Entry]:
+    if isinstance(form, Tagged):
+        form = form.value  # a record: #jepsen.history.Op{...}
+    try:
+        fields = {str(key).removeprefix(":"): value for key, value in form}
+    except (TypeError, ValueError):
+        raise ValueError(f"{form!r} is not a map") from None
+    if fields.get("process") != Symbol(NEMESIS):
+        yield _entry(fields)
+
+
+def _entry(fields: dict[str, Any]) -> Entry:
+    names = {
+        name: str(fields.get(name, default)).removeprefix(":")
+        for name, default in (("process", "0"), ("type", "none"), ("f", ""))
+    }
+    process = names["process"]
+    known = {"process": int(process) if process.isdecimal() else process}
+    rest = {name: fields.get(name) for name in ("value", "key", "time")}
+    return msgspec.convert(names | known | rest, Entry)
+
+
+def _looks_independent(entries: Sequence[Entry]) -> bool:
+    """Whether all calls have a pair as value and no `key`, and some have `[key nil]`."""
+    calls = [entry for entry in entries if entry.type == "invoke"]
+    pairs = all(_is_pair(call.value) and call.key is None for call in calls)
+    return pairs and any(call.value[1] is None for call in calls)
+
+
+def _is_pair(value: Any) -> bool:
+    return isinstance(value, tuple | list) and len(value) == 2
+
+
+def of_their_keys(entries: Sequence[Entry]) -> list[Entry]:
+    """Split each value, [key value], into key and value. Raises UsageError for another value."""
+    return [_of_its_key(entry, at) for at, entry in enumerate(entries, start=1)]
+
+
+def _of_its_key(entry: Entry, at: int) -> Entry:
+    if entry.type not in ("invoke", "ok") or (entry.type == "ok" and entry.value is None):
+        return entry
+    if not _is_pair(entry.value):
+        raise UsageError(f"entry {at}: {entry.value!r} is not [key value]; try --no-independent")
+    key, value = entry.value
+    return msgspec.structs.replace(entry, key=key, value=value)

@@ -1,0 +1,181 @@
+"""Sequential consistency: one order of all operations that preserves the order of each process.
+
+Source: Lamport, How to Make a Multiprocessor Computer That Correctly Executes Multiprocess
+Programs, IEEE Trans. Computers 28(9) 1979.
+
+Unlike linearizability, it ignores real time, and cannot be checked separately for each object. So a
+depth-first search covers all registers together, and remembers the points it has visited. Two rules
+shorten it:
+
+Reads    A read that is possible now is placed at once.
+Unknown  A write that never returned may come anywhere after the earlier operations of its process.
+         It matters only to reads of its value, so it is placed right before one, or left out.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from operator import itemgetter
+from typing import Any, Literal, NamedTuple
+
+import msgspec
+
+from quorate.kernel import UsageError
+from quorate.properties.history.models import Operation, Register, marked
+from quorate.properties.history.wgl import Budget, Spent
+from quorate.properties.linearizable import STEPS_MAX, Outcome, check_history
+
+NAME = "sequentially consistent registers"
+ALONE = 1_000  # steps for each register, before the search for an order of all
+
+Contents = tuple[Any, ...]
+"""The values of the registers, in the order of their keys."""
+
+
+class _Point(NamedTuple):
+    """A point of the search: the number of placed operations of each process, the placed writes
+    that never returned, and the values of the registers."""
+
+    done: tuple[int, ...]
+    unknown: frozenset[int]
+    contents: Contents
+
+
+def check_sequential(
+    history: Sequence[Operation], steps_max: int = STEPS_MAX, timeout_s: float | None = None
+) -> Outcome:
+    """Check whether a history of registers, one for each key, is sequentially consistent.
+
+    The verdict is unknown after more than `steps_max` steps of the search, or `timeout_s` seconds.
+    Raises UsageError for operations other than reads and writes.
+    """
+    strange = {op.name for op in history} - set(Register.operations)
+    if strange:
+        raise UsageError(f"a register has no operation {min(strange)!r}")
+    budget, reason = Budget(steps_max, timeout_s), ""
+    # A linearizable history is sequentially consistent, which is usually faster to find out.
+    few = min(steps_max, ALONE + 4 * len(history))
+    found = check_history(history, Register(), steps_max=few, timeout_s=timeout_s)
+    if found.verdict == "holds":
+        return msgspec.structs.replace(found, model=NAME, parts=1)
+    verdict: Literal["holds", "violated", "unknown"] = "holds"
+    try:
+        # If no order explains one register, none explains them all.
+        parts = Register().parts(history).values()
+        wrong = any(_Search(part).run(budget, ALONE) is False for part in parts)
+        if wrong or not _Search(history).run(budget):
+            verdict = "violated"
+    except Spent as spent:
+        verdict, reason = "unknown", str(spent)
+    return Outcome(
+        verdict=verdict,
+        model=NAME,
+        operations=len(history),
+        indefinite=sum(op.returned is None for op in history),
+        parts=1,
+        steps=budget.steps,
+        reason=reason,
+    )
+
+
+class _Late(NamedTuple):
+    """A write that never returned, its process, and the number of operations before it there."""
+
+    write: Operation
+    process: int
+    place: int
+
+
+class _Search:
+    def __init__(self, history: Sequence[Operation]) -> None:
+        keys = sorted({op.key for op in history}, key=repr)
+        self._at = {key: index for index, key in enumerate(keys)}
+        inorder = [
+            msgspec.structs.replace(op, argument=marked(op.argument), result=marked(op.result))
+            for op in sorted(history, key=lambda op: op.called)
+        ]
+        processes: dict[Any, list[Operation]] = {op.process: [] for op in inorder}
+        numbers = {process: number for number, process in enumerate(processes)}
+        self.unknown: list[_Late] = []
+        for op in inorder:
+            line = processes[op.process]
+            if op.returned is not None:
+                line.append(op)
+            elif op.name == "write":
+                self.unknown.append(_Late(op, numbers[op.process], len(line)))
+        self._lines = list(processes.values())
+        self._writes: dict[tuple[Any, Any], list[tuple[int, int]]] = {}
+        for process, line in enumerate(self._lines):
+            for place, op in enumerate(line):
+                if op.name == "write":
+                    self._writes.setdefault((op.key, op.argument), []).append((process, place))
+        self._begin = _Point((0,) * len(self._lines), frozenset(), (marked(None),) * len(keys))
+        self.seen = {self._begin}
+
+    def run(self, budget: Budget, steps_max: float = math.inf) -> bool | None:
+        """Whether there is an order; None after more than `steps_max` steps. Raises Spent."""
+        ends = tuple(map(len, self._lines))
+        way = [self._begin]
+        while way:
+            point = self._read(way.pop())
+            if point.done == ends:
+                return True
+            if len(self.seen) > steps_max:
+                return None
+            budget.spend()
+            fresh = [after for after in self._after(point) if after not in self.seen]
+            self.seen.update(fresh)
+            way += fresh
+        return False
+
+    def _read(self, point: _Point) -> _Point:
+        """Place all reads that are possible now."""
+        done = list(point.done)
+        for process, line in enumerate(self._lines):
+            at = done[process]
+            while at < len(line) and line[at].name == "read":
+                if point.contents[self._at[line[at].key]] != line[at].result:
+                    break
+                at += 1
+            done[process] = at
+        return _Point(tuple(done), point.unknown, point.contents)
+
+    def _after(self, point: _Point) -> Iterator[_Point]:
+        """The points after one more write, or no points if a read needs an overwritten value.
+
+        The write is the next one of a process, or one that never returned and that a read needs.
+        The last point is tried first. Its write was called first, because most orders are close to
+        real time.
+        """
+        writes: list[tuple[int, _Point]] = []
+        for process, (done, line) in enumerate(zip(point.done, self._lines, strict=True)):
+            if done == len(line):
+                continue
+            op = line[done]
+            if op.name == "write":
+                after = (*point.done[:process], done + 1, *point.done[process + 1 :])
+                writes.append((op.called, _Point(after, point.unknown, self._written(point, op))))
+                continue
+            late = [each for each in self._unknown(op) if each not in point.unknown]
+            for number in late:
+                write, writer, place = self.unknown[number]
+                if point.done[writer] >= place:
+                    used = point.unknown | {number}
+                    before = _Point(point.done, used, self._written(point, write))
+                    writes.append((op.called, before))
+            comes = self._writes.get((op.key, op.result), ())
+            if not late and all(place < point.done[writer] for writer, place in comes):
+                return iter(())
+        writes.sort(key=itemgetter(0), reverse=True)
+        return (after for _, after in writes)
+
+    def _unknown(self, read: Operation) -> Iterator[int]:
+        """The writes that never returned and may have written the value of a read."""
+        for number, (write, _, _) in enumerate(self.unknown):
+            if (write.key, write.argument) == (read.key, read.result):
+                yield number
+
+    def _written(self, point: _Point, write: Operation) -> Contents:
+        at = self._at[write.key]
+        return (*point.contents[:at], write.argument, *point.contents[at + 1 :])

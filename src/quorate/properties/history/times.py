@@ -1,0 +1,56 @@
+"""Finds out when the entries of a log happened, even if each client wrote its own part."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from typing import Any
+
+from quorate.properties.history.edn import Tagged
+
+
+def moments(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
+    """The moment of each entry, given as (process, time): its position in the log, from 1 on.
+
+    If all entries have times that are in order only for each process, it is the position by time.
+    Entries with equal times then have the same position, because their order is unknown.
+    """
+    times = [seconds(time) for _, time in entries]
+    if None in times or passed_over(entries) or (inorder := sorted(times)) == times:
+        return range(1, len(entries) + 1)
+    return [bisect_left(inorder, time) + 1 for time in times]
+
+
+def passed_over(entries: Sequence[tuple[Any, Any]]) -> str:
+    """Why the times of entries are ignored although they are out of order; "" if they are not."""
+    times = [seconds(time) for _, time in entries]
+    known = [time for time in times if time is not None]
+    if sorted(known) == known:
+        return ""
+    latest: dict[Any, float] = {}
+    for at, ((process, _), time) in enumerate(zip(entries, times, strict=True), start=1):
+        if time is None:
+            return f"entry {at} has none"
+        if time < latest.get(process, time):
+            return (
+                f"entry {at} is earlier than one before it of the same process, {process}: if "
+                "these are two clients, give each its own name"
+            )
+        latest[process] = time
+    return ""
+
+
+def seconds(time: Any) -> Any:
+    """A time as a number in any unit; None if `time` is not a time."""
+    if isinstance(time, Tagged):
+        time = time.value  # #inst "…"
+    if isinstance(time, str):
+        if time.isdecimal():  # JSON often has 64-bit numbers as text
+            return int(time)
+        try:
+            time = datetime.fromisoformat(time)
+        except ValueError:
+            return None
+        return time.replace(tzinfo=time.tzinfo or UTC).timestamp()
+    return time if type(time) in (int, float) else None

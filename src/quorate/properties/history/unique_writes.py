@@ -1,0 +1,256 @@
+"""Judges histories of registers and queues without a search, if each value was written only once.
+
+Source: Gibbons and Korach, Testing Shared Memories, SIAM J. Comput. 26(4) 1997, for registers;
+Henzinger, Sezgin and Vafeiadis, Aspect-Oriented Linearizability Proofs, CONCUR 2013, for queues.
+A search takes time exponential in the number of concurrent operations; this is fast.
+"""
+
+from __future__ import annotations
+
+import heapq
+import math
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from quorate.properties.history.containers import FifoQueue
+from quorate.properties.history.models import (
+    CasRegister,
+    Model,
+    Operation,
+    Register,
+    TextRegister,
+    marked,
+)
+
+REGISTERS = (Register, CasRegister, TextRegister)
+
+
+def culprits(model: Model, operations: Sequence[Operation]) -> Sequence[Operation] | None:
+    """A few operations that no order explains, whatever the others did.
+
+    Returns an empty sequence if some order explains all operations, and None if only a search can
+    tell.
+    """
+    if type(model) in REGISTERS and (wrong := _too_early(model.initial, operations)):
+        return wrong
+    puts = [op for op in operations if op.name in ("write", "enqueue")]
+    written = {marked(op.argument) for op in puts}
+    if len(written) < len(puts):
+        return None
+    if type(model) is FifoQueue:  # a result of None may be a value, or mean that it was empty
+        return None if marked(None) in written else _of_queue(operations)
+    if type(model) not in REGISTERS or model.initial in written:
+        return None
+    if any(op.name not in Register.operations for op in operations):
+        return None
+    return _of_register(model.initial, operations)
+
+
+def _too_early(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation]:
+    """A read of a value that no call had tried to write yet, with the later writes of it."""
+    sources: dict[Any, list[Operation]] = {}
+    for op in operations:
+        if op.name == "append":
+            return ()  # it leaves any text
+        if op.name == "write":
+            sources.setdefault(marked(op.argument), []).append(op)
+        elif op.name == "cas" and type(op.argument) is tuple:
+            sources.setdefault(marked(op.argument[-1]), []).append(op)
+    since = {value: min(op.called for op in known) for value, known in sources.items()}
+    for op in operations:
+        value = marked(op.result)
+        if op.name == "read" and value != initial and _ends(op) < since.get(value, math.inf):
+            return _inorder([op, *sources.get(value, ())])
+    return ()
+
+
+def _ends(op: Operation) -> float:
+    return math.inf if op.returned is None else op.returned
+
+
+class _Span(NamedTuple):
+    """The operations on one value of a register; no others can come between them.
+
+    The `first` one returned before all others; the `last` one was called after all others.
+    """
+
+    ends: float
+    begins: float
+    write: Sequence[Operation]
+    first: Operation
+    last: Operation
+    operations: Sequence[Operation]
+
+    @property
+    def shown_by(self) -> list[Operation]:
+        return [*self.write, self.first, self.last]
+
+
+def _of_register(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation] | None:
+    writes = {marked(op.argument): op for op in operations if op.name == "write"}
+    reads: dict[Any, list[Operation]] = {}
+    for op in operations:
+        if op.name == "read" and op.returned is not None:
+            reads.setdefault(marked(op.result), []).append(op)
+    spans = []
+    for value in {**writes, **reads}:
+        write, seen = writes.get(value), reads.get(value, [])
+        if write is None and value != initial:
+            return seen[:1]
+        if write is not None and write.returned is None and not seen:
+            continue  # it may never have happened
+        own = [write] if write else []
+        first = min((*own, *seen), key=_ends)
+        last = max((*own, *seen), key=lambda op: op.called)
+        if write and _ends(first) < write.called:
+            return [write, first]
+        ends = _ends(first) if write else -math.inf
+        spans.append(_Span(ends, last.called, own, first, last, [*own, *seen]))
+    longest = None  # of the earlier spans, the one that begins last
+    for span in sorted(spans, key=lambda span: span.ends):
+        if longest and span.ends < longest.begins and longest.ends < span.begins:
+            return _inorder([*longest.shown_by, *span.shown_by])
+        if longest is None or span.begins > longest.begins:
+            longest = span
+    return () if _in_some_order(spans, _at_one_time(operations, spans)) else None
+
+
+def _at_one_time(
+    operations: Sequence[Operation], spans: Sequence[_Span]
+) -> Iterator[tuple[int, int]]:
+    """Pairs of spans, by number, whose order is known although their times do not show it."""
+    number = {id(op): at for at, span in enumerate(spans) for op in span.operations}
+    for before, op in _formers(operations):
+        one, other = number[id(before)], number[id(op)]
+        if one != other or op.name == "write":
+            yield one, other
+
+
+def _formers(operations: Sequence[Operation]) -> Iterator[tuple[Operation, Operation]]:
+    """Pairs of operations of one process, the second called just when the first returned."""
+    former: dict[Any, Operation] = {}
+    for op in operations:
+        if op.returned is not None:
+            before = former.get(op.process)
+            if before is not None and before.returned == op.called:
+                yield before, op
+            former[op.process] = op
+
+
+def _in_some_order(spans: Sequence[_Span], pairs: Iterable[tuple[int, int]]) -> bool:
+    """Whether the spans can be put in an order that respects their times and these pairs.
+
+    No span may begin after a later one ends. Source: Kahn, CACM 5(11) 1962.
+    """
+    later: dict[int, list[int]] = {}
+    waits = [0] * len(spans)
+    for one, other in pairs:
+        later.setdefault(one, []).append(other)
+        waits[other] += 1
+    if not later:
+        return True  # no two spans conflict, which is sufficient
+    ends = [(span.ends, at) for at, span in enumerate(spans)]
+    heapq.heapify(ends)
+    begins = sorted(range(len(spans)), key=lambda at: spans[at].begins, reverse=True)
+    placed, begun = set[int](), set[int]()
+    while len(placed) < len(spans):
+        while ends[0][1] in placed:
+            heapq.heappop(ends)
+        end, first = heapq.heappop(ends)
+        while ends and ends[0][1] in placed:
+            heapq.heappop(ends)
+        if not ends or spans[first].begins <= ends[0][0]:
+            begun.add(first)
+        heapq.heappush(ends, (end, first))
+        while begins and spans[begins[-1]].begins <= end:
+            if (at := begins.pop()) not in placed:
+                begun.add(at)
+        free = next((at for at in begun if not waits[at]), None)
+        if free is None:
+            return False
+        placed.add(free)
+        begun.discard(free)
+        for other in later.get(free, ()):
+            waits[other] -= 1
+    return True
+
+
+def _of_queue(operations: Sequence[Operation]) -> Sequence[Operation] | None:
+    """See culprits. If a dequeue never returned, the result is never an empty sequence."""
+    entered = {marked(op.argument): op for op in operations if op.name == "enqueue"}
+    left: dict[Any, Operation] = {}
+    took = [op for op in operations if op.name == "dequeue"]
+    for op in took:
+        value = marked(op.result)
+        if op.returned is None or op.result is None:
+            continue
+        if value not in entered:
+            return [op]
+        if value in left or op.returned < entered[value].called:
+            return _inorder([entered[value], op, left.get(value, op)])
+        left[value] = op
+    all_told = all(op.returned is not None for op in took)
+    stays = [
+        op
+        for value, op in entered.items()
+        if all_told and value not in left and op.returned is not None
+    ]
+    through = [_Stay(entered[value], op) for value, op in left.items()]
+    through += [_Stay(op, None) for op in stays]
+    wrong = _overtaken(through) or _not_empty(through, [op for op in took if op.result is None])
+    return wrong or (() if all_told and not any(_formers(operations)) else None)
+
+
+class _Stay(NamedTuple):
+    """A value of a queue: the operation that put it in, and the one that took it out, if any."""
+
+    put: Operation
+    take: Operation | None
+
+    @property
+    def until(self) -> float:
+        """The earliest time at which it may have left."""
+        return self.take.called if self.take else math.inf
+
+    @property
+    def shown_by(self) -> Sequence[Operation]:
+        return [self.put, self.take] if self.take else [self.put]
+
+
+def _overtaken(through: Sequence[_Stay]) -> Sequence[Operation]:
+    """The operations on two values that did not leave in the order in which they entered."""
+    waiting = sorted(through, key=lambda stay: _ends(stay.put), reverse=True)
+    latest = None
+    for stay in sorted(through, key=lambda stay: stay.put.called):
+        while waiting and _ends(waiting[-1].put) < stay.put.called:
+            latest = max(filter(None, (latest, waiting.pop())), key=lambda each: each.until)
+        if latest and stay.take and latest.until > _ends(stay.take):
+            return _inorder([*latest.shown_by, *stay.shown_by])
+    return ()
+
+
+def _not_empty(through: Sequence[_Stay], empty: Sequence[Operation]) -> Sequence[Operation]:
+    """A dequeue that found the queue empty although it surely was not, and what proves that."""
+    chains: list[list[_Stay]] = []  # each value of a chain entered before the previous one left
+    for stay in sorted(through, key=lambda stay: _ends(stay.put)):
+        since = _ends(stay.put)
+        if since >= stay.until:
+            continue  # it may have left at once
+        if not chains or chains[-1][-1].until <= since:
+            chains.append([stay])
+        elif stay.until > chains[-1][-1].until:
+            chains[-1].append(stay)
+    begins = [_ends(chain[0].put) for chain in chains]
+    for op in empty:
+        at = bisect_left(begins, op.called) - 1
+        if at >= 0 and chains[at][-1].until > _ends(op):
+            there = [stay for stay in chains[at] if stay.until >= op.called]
+            there = [stay for stay in there if _ends(stay.put) <= _ends(op)]
+            return _inorder([op, *(each for stay in there for each in stay.shown_by)])
+    return ()
+
+
+def _inorder(operations: Iterable[Operation]) -> Sequence[Operation]:
+    """The operations in order of their calls, without duplicates."""
+    return sorted({id(op): op for op in operations}.values(), key=lambda op: op.called)

@@ -1,0 +1,315 @@
+"""The search for a sequential order of concurrent operations, for one object.
+
+Three rules shorten it:
+
+Reads    An operation that is possible now and only reads (see Model) is placed at once. In any
+         order of the rest, it can be moved to the front.
+Twins    Of two equal operations that never returned, the one called first is placed first, because
+         they are interchangeable.
+Open     If a state was reached with some of the operations that never returned, it is not searched
+         again with these and others. Whatever can follow can also follow without the others.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import UsageError, brief
+from quorate.properties.history.models import UNKNOWN, Model, Operation, marked
+from quorate.properties.history.unique_writes import culprits
+
+CLOCK_EVERY = 1_024
+COMPARED_MAX = 50  # for each step: sets of operations that never returned
+
+
+class Stuck(msgspec.Struct, frozen=True):
+    """The reason for a violation: the longest `order` found, and the `state` after it.
+
+    `next`: the operations of which one would have to come next, but none can. `key`: the part of
+    the history. It has `total` completed operations, of which `left` are not in the order. `alone`:
+    these operations are wrong whatever the others did, so the others are left out.
+    """
+
+    key: Any
+    order: tuple[Operation, ...]
+    state: str
+    next: tuple[Operation, ...]
+    left: int
+    total: int
+    alone: bool = False
+
+
+class Spent(Exception):
+    """The search has exceeded the limit named in the message."""
+
+
+class Budget:
+    """The number of steps, and the time, that several searches may take together."""
+
+    def __init__(self, steps_max: int, timeout_s: float | None) -> None:
+        self.steps, self._steps_max, self.compared = 0, steps_max, 0
+        self._timeout_s, self._began = timeout_s, time.monotonic()
+
+    def spend(self) -> None:
+        """Count a step. Raises Spent if a limit is exceeded."""
+        if self.steps >= self._steps_max or self.compared > COMPARED_MAX * self._steps_max:
+            raise Spent(f"{self._steps_max:,} steps were not enough")
+        self.steps += 1
+        if self._timeout_s is None or self.steps % CLOCK_EVERY:
+            return
+        if time.monotonic() - self._began > self._timeout_s:
+            raise Spent(f"{self._timeout_s:g} s were not enough")
+
+
+_Option = tuple[int, Any]
+"""An operation by number, and the state after it."""
+_Placed = tuple[int, Any, tuple[int, int, int], list[_Option]]
+"""An operation by number, and the position of the search before it."""
+_Point = tuple[Any, list[_Option], list[_Placed]]
+"""The position of a search: the state, the options, and the operations placed."""
+
+
+class Search:
+    """The search for an order of one part of a history.
+
+    Operations are numbered in the order of their calls, first those that returned, then the others.
+    A linked list holds the calls and returns of the operations not yet placed, in order of time.
+    Operations called before its first return may be placed next. Entry 0 is the head. Operation i
+    has its call at entry `calls[i]` and its return at `returns[i]`.
+    """
+
+    def __init__(
+        self,
+        model: Model,
+        key: Any,
+        operations: Sequence[Operation],
+        budget: Budget,
+        alone: bool = False,
+    ) -> None:
+        self._model, self._key, self._budget = model.informed(operations), key, budget
+        self._alone = alone
+        inorder = sorted(operations, key=lambda op: (op.returned is None, op.called))
+        self._ops = inorder
+        self._definite = sum(op.returned is not None for op in inorder)
+        self._left = self._definite
+        self._reads = [model.only_reads(op.name, op.argument, op.result) for op in inorder]
+        # An operation called at the time at which another returns is concurrent with it.
+        marks = [(op.called, 0, i) for i, op in enumerate(inorder)]
+        marks += [(op.returned, 1, i) for i, op in enumerate(inorder) if op.returned is not None]
+        marks.sort()
+        self._entry = [-1, *(~i if end else i for _, end, i in marks), -1]
+        self._calls, self._returns = [0] * len(inorder), [0] * len(inorder)
+        for at, (_, end, i) in enumerate(marks, start=1):
+            (self._returns if end else self._calls)[i] = at
+        self._next = [*range(1, len(marks) + 2), 0]
+        self._prev = [0, *range(len(marks) + 1)]
+        self._end = len(marks) + 1
+        self._twin = self._twins()
+        self._low = 0  # operations below `low` that returned are placed; bit i stands for low + i
+        self._bits = 0
+        self._open = 0  # the placed operations that never returned
+        self._seen: dict[tuple[int, int, Any], list[int]] = {}
+        self._order: list[int] = []  # the longest found; then: number left, state, next ones
+        self._longest: tuple[int, Any, list[int]] | None = None
+        self._shared = 0  # how many of its first operations the current order shares
+        self.stuck: Stuck | None = None
+        self._point: _Point = model.initial, self._options(model.initial), []
+
+    def eased(self) -> Search | None:
+        """A simpler search: among a few operations that are surely wrong, or with a pruned model.
+
+        Returns None if there surely is an order, and this search if it cannot be simplified.
+        """
+        few = culprits(self._model, self._ops)
+        if few is not None:
+            return Search(self._model, self._key, few, self._budget, alone=True) if few else None
+        pruned = self._model.pruned(self._ops)
+        if pruned is self._model:
+            return self
+        return Search(pruned, self._key, self._ops, self._budget)
+
+    def _twins(self) -> list[int]:
+        """For each operation, the one that must be placed before it, or -1.
+
+        This is a twin, or the previous operation of its process if that returned just at the time
+        of the call.
+        """
+        last: dict[Any, int] = {}
+        twin = [-1] * len(self._ops)
+        for i, op in enumerate(self._ops[: self._definite]):
+            former = last.get(op.process, -1)
+            if former >= 0 and (self._ops[former].returned or 0) >= op.called:
+                twin[i] = former
+            last[op.process] = i
+        last = {}
+        for i in range(self._definite, len(self._ops)):
+            same = (self._ops[i].name, marked(self._ops[i].argument))
+            twin[i] = last.get(same, -1)
+            last[same] = i
+        return twin
+
+    def run(self, steps: int) -> bool:
+        """Continue the search for at most so many steps. Returns whether it has ended.
+
+        It ends with an order, or with the longest one found in `stuck`. Raises Spent.
+        """
+        state, options, way = self._point
+        while self._left:
+            while options:
+                i, after = options.pop()
+                before = self._low, self._bits, self._open
+                self._mark(i)
+                if i < self._definite and not self._is_new(after, self._open):
+                    self._low, self._bits, self._open = before
+                    continue
+                self._budget.spend()
+                way.append((i, state, before, options))
+                self._lift(i)
+                state = after
+                options = self._options(state)
+                break
+            else:
+                self._note(way, state)
+                if not way:
+                    self.stuck = self._explained()
+                    return True
+                i, state, (self._low, self._bits, self._open), options = way.pop()
+                self._shared = min(self._shared, len(way))
+                self._unlift(i)
+            steps -= 1
+            if steps < 0:
+                self._point = state, options, way
+                return False
+        return True
+
+    def _is_new(self, state: Any, placed: int) -> bool:
+        """Whether this state is new, and record it.
+
+        It is known if it was reached with the same operations that returned and with the same, or
+        fewer, of the others.
+        """
+        reached = self._seen.setdefault((self._low, self._bits, state), [])
+        self._budget.compared += len(reached)
+        for fewer in reached:
+            if fewer & placed == fewer:
+                return False
+        reached.append(placed)
+        return True
+
+    def _candidates(self) -> list[int]:
+        """The operations called before any unplaced one returned."""
+        found, entry, following = [], self._next[0], self._next
+        while entry != self._end and (i := self._entry[entry]) >= 0:
+            found.append(i)
+            entry = following[entry]
+        return found
+
+    def _options(self, state: Any) -> list[_Option]:
+        """The operations that may be placed next; the last one is tried first."""
+        step, ops = self._model.step, self._ops
+        options: list[_Option] = []
+        for i in self._candidates():
+            twin = self._twin[i]
+            if twin >= 0 and not self._is_placed(twin):
+                continue
+            op = ops[i]
+            try:
+                after = step(state, op.name, op.argument, op.result)
+                hash(after)
+            except Exception as error:
+                raise self._misfit(op, state, error) from error
+            if after is None:
+                continue
+            same = after == state
+            if same and op.returned is None:
+                continue  # it may never take effect
+            if self._reads[i] and (same or op.returned is None):
+                return [(i, after)]
+            options.append((i, after))
+        first = self._definite
+        options = [
+            (i, after)
+            for i, after in options
+            if i < first or self._is_new(after, self._open | 1 << i - first)
+        ]
+        # Operations that returned first are tried first; those that never returned need not be
+        # placed.
+        last = self._end
+        options.sort(key=lambda option: self._returns[option[0]] or last, reverse=True)
+        if len(options) > 1 and options[-1][0] >= first:
+            options.sort(key=lambda option: self._permits(option[1]))
+        return options
+
+    def _permits(self, state: Any) -> bool:
+        """Whether an operation that returned may be placed next in this state."""
+        for op in [self._ops[i] for i in self._candidates() if i < self._definite]:
+            try:
+                if self._model.step(state, op.name, op.argument, op.result) is not None:
+                    return True
+            except Exception as error:
+                raise self._misfit(op, state, error) from error
+        return False
+
+    def _misfit(self, op: Operation, state: Any, error: Exception) -> UsageError:
+        result = "an unknown result" if op.result is UNKNOWN else f"result {brief(op.result)}"
+        return UsageError(
+            f"{self._model.name} cannot take {op.name} {brief(op.argument)} of process "
+            f"{op.process} with {result}, in state {self._model.shown(state)}: "
+            f"{type(error).__name__}: {error}"
+        )
+
+    def _is_placed(self, i: int) -> bool:
+        if i >= self._definite:
+            return bool(self._open >> i - self._definite & 1)
+        return i < self._low or bool(self._bits >> i - self._low & 1)
+
+    def _mark(self, i: int) -> None:
+        if i >= self._definite:
+            self._open |= 1 << i - self._definite
+            return
+        self._bits |= 1 << i - self._low
+        while self._bits & 1:
+            self._bits >>= 1
+            self._low += 1
+
+    def _lift(self, i: int) -> None:
+        following, prev = self._next, self._prev
+        for entry in (self._calls[i], self._returns[i]):
+            if entry:
+                before, after = prev[entry], following[entry]
+                following[before], prev[after] = after, before
+        self._left -= i < self._definite
+
+    def _unlift(self, i: int) -> None:
+        following, prev = self._next, self._prev
+        for entry in (self._returns[i], self._calls[i]):
+            if entry:
+                following[prev[entry]] = prev[following[entry]] = entry
+        self._left += i < self._definite
+
+    def _note(self, way: Sequence[_Placed], state: Any) -> None:
+        """Keep the order found if it is the longest. Only the changed part is copied."""
+        if self._longest is None or self._left < self._longest[0]:
+            self._order[self._shared :] = [step[0] for step in way[self._shared :]]
+            self._shared = len(way)
+            waiting = [i for i in self._candidates() if i < self._definite]
+            self._longest = self._left, state, waiting
+
+    def _explained(self) -> Stuck | None:
+        """The longest order found."""
+        if self._longest is None:
+            return None
+        left, state, waiting = self._longest
+        return Stuck(
+            key=self._key,
+            order=tuple([self._ops[i] for i in self._order]),
+            state=self._model.shown(state),
+            next=tuple([self._ops[i] for i in waiting]),
+            left=left,
+            total=self._definite,
+            alone=self._alone,
+        )

@@ -1,0 +1,1 @@
+"""Tools for operators: create, run, grow and salvage clusters."""

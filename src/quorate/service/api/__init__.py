@@ -1,0 +1,1 @@
+"""The contract between clients and replicas: messages, errors, values and paths."""

@@ -1,0 +1,1 @@
+"""Fences, by which databases, files and servers refuse a former holder of a lock."""

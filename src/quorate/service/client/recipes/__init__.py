@@ -1,0 +1,1 @@
+"""Locks, singletons, jobs, groups, mirrors and transactions, built on keys and leases."""

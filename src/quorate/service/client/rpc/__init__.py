@@ -1,0 +1,1 @@
+"""The way from a client to the replicas: connections, sessions, requests and watches."""

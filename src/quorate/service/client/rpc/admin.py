@@ -1,0 +1,133 @@
+"""Requests outside of sessions: for the status of replicas, and to change the members."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from quorate.errors import QuorateError, UsageError
+from quorate.service.api import messages as wire
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.rpc.connection import Link, connect, other_version
+from quorate.service.config import Address, Where, place, refuse_other
+
+
+class Answer(msgspec.Struct, frozen=True):
+    """The status of the replica at `endpoint`, or why there is none.
+
+    `via` is the replica that relayed the request, if this one was not reached directly. `ahead_s`
+    is how far its clock is ahead of the one here, give or take `error_s`.
+    """
+
+    endpoint: str
+    report: wire.Report | None = None
+    why: QuorateError | None = None
+    via: str = ""
+    ahead_s: float = 0.0
+    error_s: float = 0.0
+
+
+async def status(endpoint: str, timeout_s: float = 2.0) -> wire.Report:
+    """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
+    report = await ask(endpoint, wire.Status(), timeout_s)
+    assert isinstance(report, wire.Report)
+    return report
+
+
+async def reports_of(endpoints: Iterable[str], timeout_s: float) -> list[wire.Report]:
+    """The status of each of these replicas that answers."""
+    asked = (status(endpoint, timeout_s) for endpoint in endpoints)
+    answers = await asyncio.gather(*asked, return_exceptions=True)
+    return [answer for answer in answers if isinstance(answer, wire.Report)]
+
+
+async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]:
+    """The answers of these replicas, and of all others that they know.
+
+    `named` is the file or folder of the cluster, if there is one: then replicas of other clusters
+    count as not answering. Raises UsageError if an endpoint is not an address.
+    """
+    found: dict[Address, Answer] = {}
+    reports: list[wire.Report] = []
+    todo = list(endpoints)
+    while todo:
+        answers = await asyncio.gather(*(_answer(endpoint, named) for endpoint in todo))
+        found |= {place(answer.endpoint): answer for answer in answers}
+        reports = [answer.report for answer in found.values() if answer.report]
+        # Do not ask a replica again under another address: containers have their own.
+        there = {(report.cluster, report.node) for report in reports}
+        known = {
+            at
+            for report in reports
+            for node, at in report.endpoints.items()
+            if (report.cluster, node) not in there
+        }
+        todo = sorted(at for at in known if place(at) not in found)
+    if not any(report.leads for report in reports):
+        leader = await _leader_through([it.endpoint for it in found.values() if it.report])
+        if leader is not None:
+            former = found.get(place(leader.endpoint), leader)
+            found[place(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
+    return list(found.values())
+
+
+async def _answer(endpoint: str, named: Where) -> Answer:
+    before, asked = time.time(), time.monotonic()
+    try:
+        report = await status(endpoint)
+        refuse_other(named, report.cluster)
+    except (Unavailable, UsageError) as error:
+        return Answer(endpoint, why=error)
+    half_s = (time.monotonic() - asked) / 2
+    return Answer(endpoint, report, ahead_s=report.clock - before - half_s, error_s=half_s)
+
+
+async def _leader_through(others: Sequence[str]) -> Answer | None:
+    """The answer of a leader that can be reached only through other replicas."""
+    asked = (ask(via, wire.Status(), 2.0, onward=True) for via in others)
+    answers = await asyncio.gather(*asked, return_exceptions=True)
+    for via, report in zip(others, answers, strict=True):
+        if isinstance(report, wire.Report) and report.leads:
+            at = report.endpoints.get(report.node, report.node)  # it may have just been removed
+            return Answer(at, report, via=via, error_s=math.inf)
+    return None
+
+
+async def ask(
+    endpoint: str,
+    message: wire.Status | wire.Reconfigure,
+    timeout_s: float,
+    onward: bool = False,
+) -> wire.Report | wire.Done | wire.Refused:
+    """The answer of one replica to a request outside of sessions. With `onward`, the replica relays
+    the connection to the leader, which answers. Raises Unavailable, such as OtherVersion."""
+    loop = asyncio.get_running_loop()
+    answer: asyncio.Future[Any] = loop.create_future()
+
+    def received(_: Link, message: Any) -> None:
+        if not answer.done():
+            answer.set_result(message)
+
+    try:
+        link = await connect(received, place(endpoint), timeout_s)
+    except (OSError, UnicodeError, RuntimeError) as error:  # see quorate._util.net.join
+        raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
+    try:
+        if onward and not await link.relayed(timeout_s):
+            raise Unavailable(f"{endpoint} cannot reach the leader")
+        if (other := other_version(link.hello, place(endpoint))) is not None:
+            raise other
+        link.write(message)
+        lost = loop.create_task(link.lost.wait())
+        await asyncio.wait((answer, lost), timeout=timeout_s, return_when="FIRST_COMPLETED")
+    finally:  # even if this task is cancelled
+        link.close()
+    if not answer.done():
+        raise Unavailable(f"{endpoint} does not answer")
+    return answer.result()  # type: ignore[no-any-return]

@@ -1,0 +1,341 @@
+"""The session of a client: its writes are numbered, and each takes effect at most once.
+
+A number belongs to one command, and is never reused. If a call ends before its result is known,
+`Nothing` takes the place of its command. So when the client sends everything again, over any
+connection, it may get more results, but causes no late effects. Source: Ongaro, Consensus (thesis)
+2014, section 6.3.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import secrets
+from collections import deque
+from collections.abc import Iterator
+
+import msgspec
+
+from quorate.service.api import messages as wire
+from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.client.rpc.connection import Link
+
+COMMANDS_PER_FRAME_MAX = 512
+FRAME_BYTES = 1 << 18
+"""The size at which a frame takes no more commands. After as many bytes, the client also sends a
+ping."""
+WINDOW_BYTES = 2 << 20
+"""The most bytes that are sent before they are answered. With more, the renewal of a lease might
+wait behind them for longer than the lease lasts."""
+SLOW_BYTES_PER_S = 1 << 19
+"""The slowest connection that is allowed for: during a long upload, no answers arrive."""
+FRESH_S = 30.0
+"""How long a frame is valid. Replicas refuse later ones, and the client sends their commands again.
+By then they may have forgotten a closed session, and would apply a command of it twice."""
+FORGOTTEN_S = 300.0
+"""How long the client uses a session without contact; replicas keep it for twice as long."""
+
+
+class Call(msgspec.Struct, eq=False):
+    """A command, and the future of its result.
+
+    `flights` counts how often it was sent without being refused: at 0, it certainly has not
+    happened. `fate` is the result of a call that was given up. `frame_size` is that of the frame in
+    which it was last sent; sizes are in bytes.
+    """
+
+    command: wire.Command
+    future: asyncio.Future[int]
+    deadline: float
+    flights: int = 0
+    fate: asyncio.Future[int | None] | None = None
+    size: int = 0
+    frame_size: int = 0
+
+    def __post_init__(self) -> None:
+        self.size = wire.size_of(self.command)
+
+    def settle(self, result: int) -> None:
+        """Take the result."""
+        if self.fate is not None:
+            if not self.fate.done():
+                self.fate.set_result(result if result >= 0 else None)
+        elif not self.future.done():
+            if result >= 0:
+                self.future.set_result(result)
+            else:
+                full = "the store is full: delete something first"
+                why = full if result == wire.FULL else "it was given up"
+                self.future.set_exception(Unavailable(why))
+
+    def give_up(self, why: str) -> None:
+        """End a call that timed out or was cancelled: its command must not take effect later."""
+        if self.fate is None:
+            self.command = wire.Nothing()
+            self.fate = self.future.get_loop().create_future()
+            if not self.future.done():
+                uncertain = self.flights > 0
+                error = OutcomeUnknown(why, self.resolve) if uncertain else Unavailable(why)
+                self.future.set_exception(error)
+
+    def fail(self, error: ServiceError) -> None:
+        """End the call for good: no result will come."""
+        if self.fate is not None and not self.fate.done():
+            self.fate.cancel()
+        if not self.future.done():
+            self.future.set_exception(error)
+
+    async def resolve(self, timeout: float | None) -> int | None:
+        """Wait for the fate of a call that was given up."""
+        assert self.fate is not None
+        if not self.fate.done() and self.fate.get_loop() is not asyncio.get_running_loop():
+            raise OutcomeUnknown("only the event loop that wrote it can find out", self.resolve)
+        why = f"it is still unknown after {timeout} s"
+        try:
+            async with asyncio.timeout(timeout):
+                return await asyncio.shield(self.fate)
+        except TimeoutError:
+            pass
+        except asyncio.CancelledError:
+            if not self.fate.cancelled():
+                raise
+            why = "its client was closed, or the service no longer knows what became of it"
+        raise OutcomeUnknown(why, self.resolve) from None
+
+
+class Session:
+    """The pending writes, in the order of the calls. `contact` is when a leader last answered."""
+
+    def __init__(self, now: float) -> None:
+        self.waiting: deque[Call] = deque()  # not sent yet, and so without a number
+        self._sent: dict[int, Call] = {}  # by number, ascending
+        self._since_ping = 0  # bytes
+        self._begin(now)
+
+    def _begin(self, now: float) -> None:
+        self.id = secrets.randbits(62) + 1
+        self._next = 1
+        self._unanswered = 0  # bytes
+        self.contact = now
+
+    def ask(
+        self, command: wire.Command, future: asyncio.Future[int], deadline: float
+    ) -> asyncio.Future[int]:
+        """Queue a command: the renewal of a lease goes first, and all others in order."""
+        call = Call(command, future, deadline)
+        if type(command) is wire.KeepAlive:
+            self.waiting.appendleft(call)
+        else:
+            self.waiting.append(call)
+        return future
+
+    @property
+    def upload_s(self) -> float:
+        """How long the upload of the largest pending frame may delay the next answer."""
+        longest = max((call.frame_size for call in self._sent.values()), default=0)
+        return longest / SLOW_BYTES_PER_S
+
+    @property
+    def is_ready(self) -> bool:
+        """Whether the next command can be sent."""
+        if not self.waiting:
+            return False
+        return self._unanswered < WINDOW_BYTES or type(self.waiting[0].command) is wire.KeepAlive
+
+    def __bool__(self) -> bool:
+        """Whether anything waits for a result."""
+        return bool(self.waiting or self._sent)
+
+    @property
+    def has_given_up(self) -> bool:
+        """Whether a call was given up whose fate is still unknown."""
+        return any(call.fate is not None for call in self._sent.values())
+
+    @property
+    def is_open(self) -> bool:
+        """Whether replicas may know the session."""
+        return self._next > 1
+
+    @property
+    def begins(self) -> bool:
+        """Whether the command that opens the session has no answer yet."""
+        return 1 in self._sent
+
+    def frames(self, now: float, clock_ms: int) -> Iterator[wire.Write]:
+        """Frames with the commands that were not sent yet. `clock_ms`: the leader's clock now."""
+        if now - self.contact > FORGOTTEN_S and not self._sent:
+            self._begin(now)
+        while self.is_ready:
+            first, size = self._next, 0
+            calls: list[Call] = []
+            while self.is_ready and len(calls) < COMMANDS_PER_FRAME_MAX and size < FRAME_BYTES:
+                call = self.waiting.popleft()
+                if call.future.done():
+                    continue  # cancelled before it was sent
+                if 0 < call.deadline <= now:  # this loop was blocked
+                    call.fail(Unavailable("it was not sent in time"))
+                    continue
+                if self._next == 1:
+                    opened: asyncio.Future[int] = asyncio.get_running_loop().create_future()
+                    opened.set_result(0)  # nobody waits for it
+                    calls.append(self._add(Call(wire.OpenSession(), opened, 0.0)))
+                calls.append(self._add(call))
+                size += call.size
+            if calls:
+                yield self._frame(first, calls, size, now, clock_ms)
+
+    def again(self, now: float, clock_ms: int, among: range | None = None) -> Iterator[wire.Write]:
+        """Frames with the commands that were sent but have no result: all, or those `among`."""
+        if now - self.contact > FORGOTTEN_S:
+            self.lost(now)
+            return (yield from self.frames(now, clock_ms))
+        first = size = 0
+        calls: list[Call] = []
+        for number in list(self._sent) if among is None else among:
+            if (call := self._sent.get(number)) is None:
+                continue
+            if call.deadline and call.future.done():
+                call.give_up("its caller has gone")  # since the last call of `expire`
+            full = len(calls) >= COMMANDS_PER_FRAME_MAX or size >= FRAME_BYTES
+            if calls and (full or number != first + len(calls)):
+                yield self._frame(first, calls, size, now, clock_ms)
+                calls, size = [], 0
+            first = first if calls else number
+            calls.append(call)
+            size += wire.size_of(call.command)
+        if calls:
+            yield self._frame(first, calls, size, now, clock_ms)
+
+    def send(self, link: Link, frames: Iterator[wire.Write]) -> None:
+        """Send frames, with pings in between: a frame may have arrived long before the replicas
+        agree on it, and only the answer to a ping shows that the leader is there."""
+        for frame in frames:
+            link.write(frame)
+            self._since_ping += self._sent[frame.first].frame_size
+            if self._since_ping >= FRAME_BYTES:
+                self._since_ping = 0
+                link.write(wire.Ping())
+
+    def leave(self, link: Link) -> None:
+        """Close the connection, and end the session unless a call is pending. Leases whose release
+        still waits are released first; otherwise their locks would stay taken until they end."""
+        if link.lost.is_set():
+            return
+        waiting = self.waiting
+        self.waiting = deque(call for call in waiting if type(call.command) is wire.Revoke)
+        for call in self.waiting:
+            call.deadline = 0.0
+        self._unanswered = 0  # nothing will have to wait behind them, so ignore the window
+        for frame in self.frames(self.contact, 0):
+            link.write(frame)
+        self.waiting = waiting
+        if self.is_open and not self:
+            link.write(wire.Write(self.id, self._next, self._next, 0, [wire.CloseSession()]))
+        link.close()
+
+    def written(self, message: wire.Written, now: float) -> None:
+        """Take results."""
+        if message.session == self.id:
+            self.contact = now
+            for number, result in enumerate(message.results, message.first):
+                call = self._sent.pop(number, None)
+                if call is not None:
+                    self._unanswered -= call.size
+                    call.settle(result)
+
+    def refused(self, message: wire.Refused) -> list[Call]:
+        """Note that a frame was refused and had no effect. Returns its calls."""
+        calls = [
+            self._sent[number]
+            for number in range(message.id, message.id + message.count)
+            if number in self._sent
+        ]
+        for call in calls:
+            call.flights -= 1
+        return calls
+
+    def unfit(self, message: wire.Refused) -> None:
+        """End calls whose commands the leader will never accept. `Nothing` takes their place."""
+        for call in self.refused(message):
+            if call.flights <= 0 and type(call.command) is not wire.OpenSession:
+                if call.fate is None:
+                    call.fail(Unavailable(message.reason))
+                else:
+                    call.settle(wire.VOID)
+                call.command = wire.Nothing()
+
+    def lost(self, now: float) -> None:
+        """Begin a new session, because replicas have forgotten this one. It takes over the calls
+        that certainly had no effect."""
+        unknown = "the session expired before an answer came"
+        certain = []
+        for call in self._sent.values():
+            if type(call.command) is wire.OpenSession:
+                continue
+            if call.flights <= 0 and call.fate is None and not call.future.done():
+                certain.append(call)
+            else:
+                call.fail(_lost(call, unknown))
+        self._sent.clear()
+        self.waiting.extendleft(reversed(certain))
+        self._begin(now)
+
+    def expire(self, now: float, why: str) -> float:
+        """End the calls that timed out or were cancelled. Returns the next deadline."""
+        calls, self.waiting = self.waiting, deque()
+        earliest = math.inf
+        for call in calls:
+            if call.deadline <= now or call.future.done():
+                known = "it was not sent yet" if self._sent else "no leader was reached"
+                call.fail(Unavailable(f"{known}: {why}"))
+            else:
+                self.waiting.append(call)
+                earliest = min(earliest, call.deadline)
+        for call in self._sent.values():
+            if call.fate is None and call.deadline:
+                if call.deadline <= now or call.future.done():
+                    call.give_up(why)
+                else:
+                    earliest = min(earliest, call.deadline)
+        return earliest
+
+    def fail(self, why: str) -> None:
+        """End every call: the client is closed."""
+        for call in self.waiting:
+            call.fail(Unavailable(why))
+        for call in self._sent.values():
+            call.fail(_lost(call, why))
+        self.waiting.clear()
+        self._sent.clear()
+
+    def _add(self, call: Call) -> Call:
+        self._sent[self._next] = call
+        self._unanswered += call.size
+        self._next += 1
+        return call
+
+    def _frame(
+        self, first: int, calls: list[Call], size: int, now: float, clock_ms: int
+    ) -> wire.Write:
+        earliest = math.inf
+        commands: list[wire.Command] = []
+        for call in calls:
+            call.flights += 1
+            call.frame_size = size
+            commands.append(call.command)
+            if call.fate is None and 0 < call.deadline < earliest:
+                earliest = call.deadline
+        fresh_s = min(earliest - now, FRESH_S)
+        expires_ms = 0 if earliest == math.inf else clock_ms + int(fresh_s * 1000)
+        return wire.Write(self.id, first, next(iter(self._sent)), expires_ms, commands)
+
+
+def _lost(call: Call, why: str) -> ServiceError:
+    """The error for a call whose result will never come."""
+    if call.fate is not None:
+        return OutcomeUnknown(why, call.resolve)
+    if call.flights <= 0:
+        return Unavailable(why)
+    call.fate = call.future.get_loop().create_future()
+    call.fate.cancel()
+    return OutcomeUnknown(why, call.resolve)

@@ -1,0 +1,1 @@
+"""The deterministic state of a replica: a function of the log alone."""

@@ -1,0 +1,64 @@
+"""The protocol workbench: write a protocol as actors, then model-check and simulate it.
+
+Names are imported on first use, so that the simulator runs without numpy.
+"""
+
+from __future__ import annotations
+
+from quorate._util.exports import lazy
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from quorate.errors import ProtocolBug as ProtocolBug
+    from quorate.kernel.actor import Actor as Actor
+    from quorate.kernel.actor import Context as Context
+    from quorate.kernel.maps import Map as Map
+    from quorate.kernel.property import Observer as Observer
+    from quorate.kernel.property import Property as Property
+    from quorate.kernel.property import View as View
+    from quorate.kernel.property import always as always
+    from quorate.kernel.property import at_rest as at_rest
+    from quorate.kernel.property import eventually as eventually
+    from quorate.kernel.property import sometimes as sometimes
+    from quorate.kernel.quorum import Majority as Majority
+    from quorate.kernel.trace import Trace as Trace
+    from quorate.kernel.values import Ballot as Ballot
+    from quorate.kernel.values import Lazy as Lazy
+    from quorate.kernel.values import Message as Message
+    from quorate.kernel.values import NodeId as NodeId
+    from quorate.kernel.values import Output as Output
+    from quorate.kernel.values import Request as Request
+    from quorate.kernel.values import Stable as Stable
+    from quorate.kernel.world import Clocks as Clocks
+    from quorate.kernel.world import Network as Network
+    from quorate.kernel.world import World as World
+    from quorate.workbench.modelcheck.run import check as check
+    from quorate.workbench.sim.faults import Faults as Faults
+    from quorate.workbench.sim.run import simulate as simulate
+
+_EXPORTS = {
+    "quorate.workbench.modelcheck.run": ("check",),
+    "quorate.errors": ("ProtocolBug",),
+    "quorate.kernel.actor": ("Actor", "Context"),
+    "quorate.kernel.property": (
+        "Observer",
+        "Property",
+        "View",
+        "always",
+        "at_rest",
+        "eventually",
+        "sometimes",
+    ),
+    "quorate.kernel.quorum": ("Majority",),
+    "quorate.kernel.trace": ("Trace",),
+    "quorate.kernel.values": ("Ballot", "Lazy", "Message", "NodeId", "Output", "Request", "Stable"),
+    "quorate.kernel.world": ("Clocks", "Network", "World"),
+    "quorate.kernel.maps": ("Map",),
+    "quorate.workbench.sim.faults": ("Faults",),
+    "quorate.workbench.sim.run": ("simulate",),
+}
+
+__all__ = [name for names in _EXPORTS.values() for name in names]
+
+if not TYPE_CHECKING:  # otherwise type checkers would accept any name
+    __getattr__, __dir__ = lazy(__name__, _EXPORTS)

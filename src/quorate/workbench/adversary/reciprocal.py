@@ -1,0 +1,54 @@
+"""Reciprocity: an incentive for rational nodes to send their messages.
+
+Unlike a signed lie, an omission cannot be proven to third parties. So each node itself enforces
+what it is owed, by counting messages. This works in protocols whose nodes send each other as many
+messages as they receive.
+
+Source: Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005, section 3 (balanced
+costs, predictable communication).
+"""
+
+from __future__ import annotations
+
+from quorate.kernel import Effect, Event, Map, NodeId, Receive, Timeout, core
+from quorate.workbench.adversary.strategy import Letter, Strategy, letter_of
+
+CREDIT = 3
+HELD_MAX = 200
+
+
+class Reciprocal(Strategy, gc=False):
+    """A faithful node that sends to each similar node at most `CREDIT` messages more than it has
+    received from it, and holds back the others. Since messages may be lost, debts shrink by one
+    whenever a timer fires."""
+
+    faithful = True
+
+    def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
+        inner = core(event)
+        if type(inner) is Receive and inner.src in self.alike:
+            self.accounts = self.accounts.put(inner.src, self.debt(inner.src) - 1)
+        elif type(inner) is Timeout:
+            self.accounts = forgiven(self.accounts)
+        letters = [letter_of(self.me, effect) for effect in effects]
+        mine = [letter is None or letter[1] not in self.alike for letter in letters]
+        waiting = [x for x, free in zip(letters, mine, strict=True) if x is not None and not free]
+        held: list[Letter] = []
+        left = [effect for effect, free in zip(effects, mine, strict=True) if free]
+        for letter in (*self.mail, *waiting):
+            if self.debt(letter[1]) < CREDIT:
+                self.accounts = self.accounts.put(letter[1], self.debt(letter[1]) + 1)
+                left.append(self.posted(letter))
+            else:
+                held.append(letter)
+        self.mail = tuple(held[-HELD_MAX:])
+        return tuple(left)
+
+    def debt(self, node: NodeId) -> int:
+        """The number of messages sent to a node minus those received from it."""
+        return self.accounts.get(node) or 0
+
+
+def forgiven(accounts: Map[NodeId, int]) -> Map[NodeId, int]:
+    """The same accounts, with each debt reduced by one."""
+    return accounts.update({node: owed - 1 for node, owed in accounts.items() if owed > 0})

@@ -1,0 +1,13 @@
+"""Silence: a node that receives messages and sends none."""
+
+from __future__ import annotations
+
+from quorate.kernel import Effect, Event, Send, unwrapped
+from quorate.workbench.adversary.strategy import Strategy
+
+
+class Silent(Strategy, gc=False):
+    """Sends nothing: to the others it seems to have crashed, but it learns the outcome."""
+
+    def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
+        return tuple(effect for effect in effects if type(unwrapped(effect)) is not Send)

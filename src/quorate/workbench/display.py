@@ -1,0 +1,138 @@
+"""Traces, worlds and their options on a terminal."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Sequence
+from functools import reduce
+from operator import or_
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+import msgspec
+import typer
+
+from quorate._util.terminal import warn, width, wrapped
+from quorate.errors import UsageError
+from quorate.kernel.parameters import unquoted
+
+if TYPE_CHECKING:
+    from quorate.kernel import Header, Trace, World
+
+PROTOCOL_HELP = "One of quorate protocols, or your own FILE.py."
+
+ProtocolName = Annotated[str, typer.Argument(metavar="PROTOCOL", help="See: quorate protocols.")]
+
+ProtocolOrFile = Annotated[str, typer.Argument(metavar="PROTOCOL", help=PROTOCOL_HELP)]
+
+Settings = Annotated[
+    list[str], typer.Option("--set", metavar="NAME=VALUE", help="Change a setting; repeatable.")
+]
+
+MutantName = Annotated[
+    str | None, typer.Option("--mutant", metavar="NAME", help="Run this broken variant instead.")
+]
+
+
+def _trace_file(path: Path | None) -> Path | None:
+    if path is None:
+        return None
+    from quorate.workbench.traces.export import check_name
+
+    # Fail now, not after hours of search, whose result would be lost.
+    if path.is_dir() or not os.access(path if path.exists() else path.parent, os.W_OK):
+        raise UsageError(f"cannot write {path}: name a file in a directory that you may write to")
+    return check_name(path)
+
+
+TraceFile = Annotated[
+    Path | None,
+    typer.Option(
+        "--trace",
+        metavar="FILE",
+        callback=_trace_file,
+        help="Write the trace to this file. Its name sets the format: .html, .txt, .shiviz, .edn, "
+        ".history.jsonl, .chrome.json, .mmd, or .json, which can be replayed.",
+    ),
+]
+
+
+def parse_settings(pairs: Sequence[str]) -> dict[str, str]:
+    """`name=value` pairs as a mapping. Raises UsageError for an invalid or repeated one."""
+    settings: dict[str, str] = {}
+    for pair in pairs:
+        name, equals, value = map(unquoted, unquoted(pair).partition("="))
+        if not (name and equals):
+            raise UsageError(f"--set takes NAME=VALUE, not {pair!r}")
+        if name in settings:
+            raise UsageError(f"--set {name} is given twice")
+        settings[name] = value
+    return settings
+
+
+def narrate(lines: Sequence[str], last: int | None, hint: str, loop: int | None = None) -> None:
+    """Print all steps, or only the last ones; `hint` says how to see the others. From step `loop`
+    on, counted from 0, they repeat forever."""
+    first = 0 if last is None else max(0, len(lines) - last)
+    if first:
+        print(f"      … {first} earlier steps; {hint}")
+    for number, line in enumerate(lines[first:], start=first + 1):
+        if number - 1 == loop:
+            print("   ↻  from here on, forever")
+        step(number, line)
+
+
+def step(number: int, line: str) -> None:
+    """Print one step of a narration."""
+    print(wrapped(f"{number:4}  {line}", " " * 8))
+
+
+def caution(oversights: Iterable[str]) -> None:
+    """Print likely mistakes in a world, below a report on stdout."""
+    for number, each in enumerate(oversights):
+        print(("" if number else "\n") + wrapped(f"Warning: {each}", "  "))
+
+
+def lines_of(trace: Trace) -> tuple[str, ...]:
+    """The steps of a trace, one line each."""
+    return tuple(record.line for record in trace.records)
+
+
+def world_of(header: Header) -> World:
+    """The world of a trace, including its traitors."""
+    from quorate.kernel import decode_hook, messages_of
+    from quorate.workbench.adversary import arm, embodied
+    from quorate.workbench.mutants import build_world
+
+    world = build_world(header.protocol, header.world, header.settings, header.mutant)
+    if header.lies:
+        kinds: Any = reduce(or_, messages_of(world.processes))
+        lies = {
+            name: tuple((to, msgspec.convert(raw, kinds, dec_hook=decode_hook)) for to, raw in each)
+            for name, each in header.lies.items()
+        }
+        world = msgspec.structs.replace(world, byzantine=lies, symmetry=())
+    return embodied(arm(world, header.adversaries))
+
+
+def draw(trace: Trace, lines_max: int = 0) -> None:
+    """Print a space-time diagram on stdout; with `lines_max`, only its first and last lines."""
+    from quorate.workbench.traces.spacetime import retell
+    from quorate.workbench.traces.text import text_diagram
+
+    diagram = retell(trace, world_of(trace.header).processes)
+    print(text_diagram(diagram, width(), lines_max))
+
+
+def write_trace(trace: Trace, path: Path) -> None:
+    """Write a trace file in the format that its name sets. Warns if it cannot be replayed."""
+    from quorate.kernel import messages_of
+    from quorate.workbench.traces import export, reading
+
+    processes = world_of(trace.header).processes
+    export.write_trace(trace, processes, path)
+    if export.is_own(path):
+        try:
+            reading.any_of(messages_of(processes))
+        except UsageError as error:
+            warn(f"quorate: {path} cannot be replayed, because {error}")

@@ -1,0 +1,49 @@
+"""Checks whether a recorded history of concurrent operations is linearizable.
+
+Record a history with `Recorder`, or read a log with `read_history`. Then
+`check_history(history, CasRegister())` gives the verdict and, for a violation, the longest order
+that explains part of the history. For other kinds of object, write a `Model`. In a world, clients
+output `Called` and `Returned`, the observer `History` records them, and `linearizable(model)`
+judges them.
+"""
+
+from quorate.properties.history.containers import FifoQueue, Set, UnorderedQueue
+from quorate.properties.history.locks import Lock, Mutex
+from quorate.properties.history.models import (
+    UNKNOWN,
+    CasRegister,
+    Counter,
+    KeyValue,
+    Model,
+    Operation,
+    Register,
+    TextRegister,
+)
+from quorate.properties.history.parse import read_history
+from quorate.properties.history.recorder import Entry, Recorder, operations_of
+from quorate.properties.history.report import report
+from quorate.properties.linearizable import (
+    STEPS_MAX,
+    Called,
+    History,
+    Outcome,
+    Returned,
+    Stuck,
+    check_history,
+    linearizable,
+)
+
+MODELS: dict[str, Model] = {
+    model.name: model
+    for model in (
+        Register(), CasRegister(), TextRegister(), KeyValue(), Lock(), Mutex(), Counter(), Set(),
+        FifoQueue(), UnorderedQueue(),
+    )
+}  # fmt: skip
+
+__all__ = [
+    "MODELS", "STEPS_MAX", "UNKNOWN", "Called", "CasRegister", "Counter", "Entry", "FifoQueue",
+    "History", "KeyValue", "Lock", "Model", "Mutex", "Operation", "Outcome", "Recorder", "Register",
+    "Returned", "Set", "Stuck", "TextRegister", "UnorderedQueue", "check_history", "linearizable",
+    "operations_of", "read_history", "report",
+]  # fmt: skip

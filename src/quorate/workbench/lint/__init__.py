@@ -1,0 +1,1 @@
+"""Finds likely mistakes in a user's protocol that violate no property."""

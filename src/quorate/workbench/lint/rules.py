@@ -1,0 +1,303 @@
+"""Finds likely mistakes in a world that violate no property.
+
+Examples are a message to an unknown node, a handler that is never called, and a property that reads
+nothing. A warning suggests the name that was probably meant.
+"""
+
+from __future__ import annotations
+
+import difflib
+import inspect
+import time
+from collections.abc import Collection, Iterable, Iterator
+from datetime import date, datetime
+from itertools import combinations
+from pathlib import Path
+from types import BuiltinFunctionType, CodeType, FunctionType, ModuleType
+from typing import Any, cast
+
+from quorate.kernel import (
+    Actor,
+    Kind,
+    NodeId,
+    Noted,
+    Observer,
+    Output,
+    Property,
+    View,
+    World,
+    noted,
+    plan_of,
+    roles_of,
+    truth,
+)
+from quorate.workbench.lint.bytecode import LOOKUPS, first_arguments, looked_up, operations
+from quorate.workbench.lint.own import is_own
+from quorate.workbench.lint.shared_state import remembered
+
+_CLOCKS = (
+    time.time, time.time_ns, time.monotonic, time.monotonic_ns, time.perf_counter,
+    time.perf_counter_ns, datetime.now, datetime.utcnow, datetime.today, date.today,
+)  # fmt: skip
+
+
+def oversights(world: World, noted: Collection[Noted], whole: bool) -> tuple[str, ...]:
+    """Warnings about a world, based on what was noted while it ran.
+
+    `whole`: enough was run to say what never happens. Raises UsageError if a property gives no
+    answer.
+    """
+    roles = {type(role) for process in world.processes for role in roles_of(process)}
+    own = sorted((r for r in roles if is_own(r.__module__)), key=lambda role: role.__name__)
+    found = [*_lost(world, noted), *_refused(own, noted), *_counted(world, noted)]
+    found += [*remembered(world), *_alike(world), *_clocks(own)]
+    if not world.properties and own:
+        found.append("the world has no properties: the only check is that no step fails")
+    blind = [*_blind(world, noted)]  # always, because this refuses properties that give no answer
+    if whole:
+        found += [*_never_called(own, noted), *_timers(own, noted), *blind]
+    return tuple(dict.fromkeys(found))
+
+
+def stated(
+    world: World, outputs: tuple[tuple[NodeId, Output], ...], new: tuple[NodeId, Output]
+) -> tuple[tuple[NodeId, Output], ...]:
+    """Add an output to those of a node, unless it is among them already."""
+    if new not in outputs:
+        return (*outputs, new)
+    restated(world, new)
+    return outputs
+
+
+def restated(world: World, output: tuple[NodeId, Output]) -> None:
+    """Note the properties that would break if they saw a repeated output; they never see one."""
+    kind = type(output[1]).__name__
+    if ("again", kind) in noted:
+        return
+    noted.add(("again", kind))
+    actors = {role.me: role for process in world.processes for role in roles_of(process)}
+    for prop in (prop for prop in world.properties if prop.kind is Kind.ALWAYS):
+        once, twice = (_answer(prop, View(actors, (output,) * times)) for times in (1, 2))
+        if once and twice is False:
+            noted.add(("counts", prop.name, kind))
+
+
+def _counted(world: World, noted: Collection[Noted]) -> Iterator[str]:
+    own = {prop.name for prop in world.properties if is_own(getattr(prop.holds, "__module__", ""))}
+    for _, name, kind in sorted(each for each in noted if each[0] == "counts"):
+        if name in own:
+            yield (
+                f"{name!r} counts {kind}, but an output that a node repeats is seen only once: "
+                "if that matters, count in a field of the node"
+            )
+
+
+def _clocks(roles: Iterable[type[Actor]]) -> Iterator[str]:
+    for role in roles:
+        methods = dict(inspect.getmembers(role, inspect.isfunction))
+        called = [name for name in methods if name.startswith("on_")]
+        for name in called:  # others may be for the program that runs the actor
+            names = looked_up(methods[name].__code__, *LOOKUPS)
+            called += [each for each in names if each in methods and each not in called]
+            if _reads_clock(methods[name]):
+                yield (
+                    f"{role.__name__}.{name} reads the clock of this machine, which does not show "
+                    "virtual time: set a timer, or make the actor Timed and read ctx.at_ms"
+                )
+
+
+def _reads_clock(function: FunctionType) -> bool:
+    found: Any = None
+    for kind, name in operations(function.__code__):
+        if kind == "LOAD_GLOBAL":
+            found = function.__globals__.get(str(name))
+        elif kind in LOOKUPS and isinstance(found, ModuleType | type):
+            found = getattr(found, str(name), None)
+        else:
+            found = None
+        if isinstance(found, BuiltinFunctionType) and found in _CLOCKS:
+            return True
+    return False
+
+
+def _alike(world: World) -> Iterator[str]:
+    """Find properties with equal predicates, such as functions made in a loop.
+
+    Each of those sees the last value of the loop's variable.
+    """
+    for one, other in combinations(world.properties, 2):
+        if one.kind is other.kind and _asked(one) == _asked(other) is not None:
+            yield (
+                f"{one.name!r} and {other.name!r} ask the same: a function made in a loop sees the "
+                "last value of its variable, unless it is bound, as in lambda view, node=node: …"
+            )
+            return  # one warning is enough
+
+
+def _asked(prop: Property) -> tuple[object, ...] | None:
+    """The code and variables of a predicate; None if unknown, or if it is not the user's own."""
+    holds: Any = inspect.unwrap(
+        prop.holds, stop=lambda each: is_own(getattr(each, "__globals__", {}).get("__name__"))
+    )
+    if not (is_own(getattr(holds, "__module__", "")) and hasattr(holds, "__code__")):
+        return None
+    around = *(holds.__closure__ or ()), *(holds.__defaults__ or ()), holds.__kwdefaults__
+    # Compared by identity, because a function's variables may not support comparison.
+    return holds.__code__, *map(id, (*around, getattr(holds, "__self__", None), prop.per))
+
+
+def _meant(name: str | None, known: Iterable[str]) -> str:
+    others = [each for each in known if each != name]
+    near = difflib.get_close_matches(name, others, 1, 0.5) if isinstance(name, str) else ()
+    return f"; did you mean {near[0]}?" if near else ""
+
+
+def _lost(world: World, noted: Collection[Noted]) -> Iterator[str]:
+    nodes = {*world.hosts(), *(process.me for process in world.processes)}
+    for _, sender, to, message in sorted((n for n in noted if n[0] == "lost"), key=str):
+        if to not in nodes:  # as traitors are
+            yield f"{sender} sends {message} to {to!r}, which does not exist{_meant(to, nodes)}"
+
+
+def _refused(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
+    for role in roles:
+        handled = {kind.__name__ for kind in plan_of(role).handlers}
+        for kind, owner, message in sorted(each for each in noted if len(each) == 3):
+            if kind == "refused" and owner == role.__name__:
+                unused = {name for name in handled if ("took", owner, name) not in noted}
+                meant = _meant(message, unused)
+                yield f"{owner} has no handler for {message}, which it receives{meant}"
+
+
+def _never_called(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
+    astray = {each[-1] for each in noted if each[0] == "lost"}
+    for role in roles:
+        for kind, function in plan_of(role).handlers.items():
+            name = kind.__name__
+            if name not in astray and ("took", role.__name__, name) not in noted:
+                yield f"{role.__name__}.{function.__name__} is never called: no {name} arrives"
+
+
+def _timers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
+    for role in roles:
+        yield from _called_off(role)
+        rang = {each[2] for each in noted if each[:2] == ("rang", role.__name__)}
+        if role.on_timer is Actor.on_timer:
+            yield from (
+                f"{role.__name__} has no on_timer for its timer {n!r}" for n in sorted(rang)
+            )
+            continue
+        on_timer = cast("Any", role.on_timer)
+        if not rang and on_timer not in plan_of(role).handlers.values():
+            yield f"{role.__name__}.on_timer is never called: no timer expires"
+            continue
+        words = _words(on_timer.__code__)
+        for name in sorted(rang - words):
+            near = difflib.get_close_matches(name, words - rang, 1, 0.7)
+            if near:
+                handler = f"{role.__name__}.on_timer"
+                yield f"{handler} knows {near[0]!r}, but the timer is called {name!r}"
+
+
+def _called_off(role: type[Actor]) -> Iterator[str]:
+    """Find timers that are cancelled by a name that no timer has, if all names are known."""
+    codes = [each.__code__ for _, each in inspect.getmembers(role, inspect.isfunction)]
+    armed, called_off = (
+        {name for code in codes for name in first_arguments(code, method)}
+        for method in ("set_timer", "cancel_timer")
+    )
+    names = {name for name in armed - called_off if name}
+    for name in sorted(name for name in called_off - armed if name and None not in armed):
+        if near := difflib.get_close_matches(name, names, 1, 0.7):
+            yield f"{role.__name__} cancels {name!r}, but the timer is called {near[0]!r}"
+
+
+def _words(code: CodeType) -> set[str]:
+    """The texts that a function mentions."""
+    found: set[str] = set()
+    for each in code.co_consts:
+        found |= {each} if isinstance(each, str) else set()
+        found |= {word for word in each if isinstance(word, str)} if type(each) is tuple else set()
+    return found
+
+
+class _Probe:
+    """A View without outputs, or with only those in `there`; it notes what is read."""
+
+    def __init__(self, world: World, *there: tuple[NodeId, Any]) -> None:
+        live = {role.me: role for process in world.processes for role in roles_of(process)}
+        self.view = View({**live, **{one.me: one for one in world.observers}}, there)
+        self.asked: list[type] = []
+        self.sees = False
+        self._there = there
+
+    def __getattr__(self, name: str) -> Any:
+        self.sees = True
+        return getattr(self.view, name)
+
+    def outputs(self, kind: type) -> list[tuple[NodeId, Any]]:
+        self.asked.append(kind)
+        return [*self._there]
+
+    def roles(self, kind: type) -> list[Any]:
+        found: list[Any] = [*self.view.roles(kind)]
+        self.asked.append(kind)
+        self.sees |= bool(found)
+        return found
+
+
+def _blind(world: World, noted: Collection[Noted]) -> Iterator[str]:
+    """Find properties that hold because what they read does not exist.
+
+    Properties that require just that are left out.
+    """
+    roles = {type(role) for process in world.processes for role in roles_of(process)}
+    there = {(each[1], each[2]) for each in noted if each[0] == "output"} | {*map(_place, roles)}
+    of_user = any(is_own(role.__module__) for role in roles)
+    for prop in world.properties:
+        own = is_own(getattr(prop.holds, "__module__", ""))
+        if not (of_user or own):
+            continue
+        if own and prop.per and not prop.reads_actors and ("judged", prop.name) not in noted:
+            if not _forbids(prop, world):
+                yield f"{prop.name!r} judges nothing: its `per` returns None for all outputs"
+            continue
+        probe = _Probe(world)
+        if prop.kind is Kind.SOMETIMES or _answer(prop, probe) is None or probe.sees:
+            continue
+        if not probe.asked:
+            yield f"{prop.name!r} reads nothing"
+        elif not any(_places(kind) & there for kind in probe.asked) and (
+            not issubclass(probe.asked[0], Output | Actor | Observer)  # such a thing cannot exist
+            or not _forbids(prop, world)
+        ):
+            name, home = _place(probe.asked[0])
+            known = dict(there)
+            if name in known:
+                name, other = f"{name} of {home}", Path(known[name]).name
+                yield f"{prop.name!r} looks for {name}, but there is only that of {other}"
+            else:
+                yield f"{prop.name!r} looks for {name}, but there is none{_meant(name, known)}"
+
+
+def _forbids(prop: Property, world: World) -> bool:
+    """Whether a property requires that what it reads does not exist."""
+    return all(_answer(prop, _Probe(world, (me, None))) is False for me in world.hosts())
+
+
+def _answer(prop: Property, probe: _Probe | View) -> bool | None:
+    """The answer of a property for a probe; None if it raises an error. Raises UsageError."""
+    try:
+        answer: object = prop.holds(cast("View", probe))
+    except Exception:
+        return None
+    return truth(prop.name, answer)
+
+
+def _place(kind: type) -> tuple[str, str]:
+    return kind.__name__, kind.__module__
+
+
+def _places(kind: type) -> set[tuple[str, str]]:
+    """The names of a class and of all its subclasses, each with that of its module."""
+    return {_place(kind)}.union(*map(_places, kind.__subclasses__()))

@@ -1,0 +1,129 @@
+"""Finds state that actors and predicates keep outside of fields, shared by all nodes and runs."""
+
+from __future__ import annotations
+
+import inspect
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from types import CodeType, FunctionType, ModuleType
+from typing import Any
+
+from quorate.kernel import ProtocolBug, UsageError, World, roles_of
+from quorate.workbench.lint.bytecode import looked_up
+from quorate.workbench.lint.own import is_own
+
+Place = tuple[type | CodeType, str]
+"""A role class and one of its attributes, or a function and a variable from outside of it."""
+
+LARGE = 10_000
+"""Collections larger than this are compared by length only."""
+
+_changed: set[Place] = set()
+"""The places that have changed while worlds ran in this Python process."""
+
+_NO_FIELD = (
+    "{} changes, and all nodes and runs share it: make it a field, by giving it a type, as "
+    "{}: tuple[int, ...] = (), frozenset[str] = frozenset() or Map[str, int] = Map(); "
+    "a mere cache can be a ClassVar"
+)
+_AROUND_ROLES = (
+    "{} uses {}, which changes and is shared by all nodes and runs: keep what a node knows in its "
+    "fields, and use functools.cache for a mere cache"
+)
+_AROUND_PROPERTIES = (
+    "{!r} remembers {} from other states and runs: it may judge only the state that it is given; "
+    "use functools.cache for a mere cache"
+)
+
+
+@contextmanager
+def unshared(world: World) -> Iterator[None]:
+    """Note what changes outside of fields while a world runs.
+
+    Raises UsageError if a class attribute without a type changes: it looks like a field, but is
+    not.
+    """
+    before = {place: _shown(value) for place, value, _ in _used(world)}
+    try:
+        yield
+    except ProtocolBug:  # shared state may be the reason
+        _compare(world, before)
+        raise
+    _compare(world, before)
+
+
+def _compare(world: World, before: dict[Place, str]) -> None:
+    for place, value, said in _used(world):
+        if before.get(place) != _shown(value):
+            _changed.add(place)
+        if place in _changed and isinstance(place[0], type) and not _is_typed(*place):
+            raise UsageError(said)
+
+
+def _shown(value: Any) -> str:
+    """The content of a value as text, as far as possible."""
+    if isinstance(value, dict | list | set | tuple | frozenset) and len(value) > LARGE:
+        return str(len(value))
+    try:
+        return repr(value)
+    except Exception:  # from the __repr__ of any class
+        return ""
+
+
+def _is_typed(kind: Any, name: str) -> bool:
+    """Whether a class attribute has a type; if it is not a field, it is then a ClassVar."""
+    return name in inspect.get_annotations(kind)
+
+
+def remembered(world: World) -> Iterator[str]:
+    """Warnings about changed state outside of fields that a world uses."""
+    return (said for place, _, said in _used(world) if place in _changed)
+
+
+def _used(world: World) -> Iterator[tuple[Place, Any, str]]:
+    """State outside of fields that the user's roles and properties use, each with a warning."""
+    roles = {type(role): None for process in world.processes for role in roles_of(process)}
+    for kind in dict.fromkeys(kind for role in roles for kind in role.__mro__):
+        for name, value in list(vars(kind).items()) if is_own(kind.__module__) else ():
+            member = f"{kind.__name__}.{name}"
+            if isinstance(value, FunctionType):
+                for place, each in _variables(value):
+                    yield place, each, _AROUND_ROLES.format(member, place[1])
+            elif not name.startswith("__"):
+                said = _NO_FIELD.format(member, name)
+                if _is_typed(kind, name):
+                    said = _AROUND_ROLES.format(kind.__name__, name)
+                yield (kind, name), value, said
+    for prop in world.properties:
+        for place, each in _variables(prop.holds):
+            yield place, each, _AROUND_PROPERTIES.format(prop.name, place[1])
+
+
+def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
+    """The outside variables of a user's function, and of the functions that it calls by name."""
+    ahead, seen = [inspect.unwrap(function)], set()
+    for each in ahead:
+        if not isinstance(each, FunctionType) or each in seen or _is_of_library(each):
+            continue
+        seen.add(each)
+        names = looked_up(each.__code__, "LOAD_GLOBAL")
+        around = {name: each.__globals__[name] for name in names if name in each.__globals__}
+        for name, cell in zip(each.__code__.co_freevars, each.__closure__ or (), strict=True):
+            with suppress(ValueError):  # it has no value yet
+                around[name] = cell.cell_contents
+        for name, value in around.items():
+            if callable(value):
+                ahead.append(value)
+            elif not isinstance(value, ModuleType):
+                yield (each.__code__, name), value
+
+
+def _is_of_library(function: FunctionType) -> bool:
+    """Whether a function is from a library, which may keep a cache, as `re` does for patterns."""
+    home = function.__module__
+    return (
+        not is_own(home)
+        or home.partition(".")[0] in sys.stdlib_module_names
+        or "-packages" in function.__code__.co_filename
+    )

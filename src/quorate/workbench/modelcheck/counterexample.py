@@ -1,0 +1,64 @@
+"""Converts the path to a state into the records of a trace."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from quorate.kernel import (
+    Event,
+    Message,
+    NodeId,
+    Record,
+    Timeout,
+    TraceEvent,
+    address,
+    digest,
+)
+from quorate.workbench.lint.own import line_of
+from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.state_vector import Path
+from quorate.workbench.traces.describe import arrival_of, describe, handled
+
+
+def retrace(model: Model, path: Path) -> tuple[Record, ...]:
+    """Repeat every event of a path from the initial states, as a replay will."""
+    here = [Local(initial) for initial in model.initials]
+    records: list[Record] = []
+    for process, trace_event in _in_full(model, path):
+        me, before = model.initials[process].me, here[process]
+        after, effects, _ = model.happen(process, before, trace_event)
+        line = describe(before.actor, trace_event, after.actor, effects)
+        if after.failure:
+            line += f" | raised {after.failure}{_line(before, trace_event)}"
+        records.append(Record(len(records), me, trace_event, digest(effects), line))
+        here[process] = after
+    return tuple(records)
+
+
+def _line(before: Local, event: Any) -> str:
+    """The line of code at which a handler fails."""
+    try:
+        before.actor.step(event)
+    except Exception as error:
+        return line_of(error)
+    return ""
+
+
+def _in_full(model: Model, path: Path) -> Iterator[tuple[int, TraceEvent]]:
+    """The events one by one; Byzantine processes send a message just before it arrives."""
+    for process, trace_events in path:
+        for trace_event in trace_events:
+            arrival = arrival_of(handled(trace_event), model.initials[process].me)
+            if arrival is not None:
+                yield from _said(model, *arrival)
+            yield process, trace_event
+
+
+def _said(model: Model, src: NodeId, to: NodeId, msg: Message) -> Iterator[tuple[int, Event]]:
+    universe = model.world.byzantine.get(src, ())
+    if (to, msg) in universe:
+        traitor = model.world.hosts()[src]
+        timer = Timeout(str(universe.index((to, msg))))
+        yield traitor, address(model.initials[traitor], src, timer)

@@ -1,0 +1,125 @@
+"""Finds the fields that keep growing, so that a search never ends.
+
+States are found level by level. So an unbounded counter keeps rising along the list of local states
+and messages, while a bounded one soon stops.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
+from itertools import chain, pairwise
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import Map, roles_of
+from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.state_vector import View, Views
+
+PARTS = 16
+"""A field grows if its maximum rose in each of this many equal parts of the values found."""
+Measure = tuple[tuple[str, int], int]
+"""A field, the index of one of its measures, and the size by that measure."""
+SAMPLED = 64
+"""How many values of each part are measured."""
+_NUMBER = re.compile(r"[0-9]{1,18}")
+
+
+def growing(views: Views) -> tuple[str, ...]:
+    """What keeps growing: fields of roles or messages, or the messages on their way to a node."""
+    model = views.model
+    found = [*chain(*(rising(local, _of_local) for local in model.locals))]
+    found += rising([message for _, _, message in model.envelopes], fields_of)
+    for process, column in enumerate(views.columns[: views.processes]):
+        name = f"the messages on their way to {model.initials[process].me}"
+        if model.reliable and any(rising(column.values, partial(_flight, views, name))):
+            found.append(name)
+    return tuple(dict.fromkeys(found))
+
+
+def _flight(views: Views, name: str, view: View) -> Iterator[Measure]:
+    yield (name, 0), sum(1 for _ in views.inbox.flight(view[1]))
+
+
+def rising(values: Sequence[Any], measures: Callable[[Any], Iterator[Measure]]) -> Iterator[str]:
+    """The names of measures that keep rising along a list of values, in the order found."""
+    if len(values) < PARTS * 2:
+        return
+    size = len(values) // PARTS
+    parts = (values[part * size : (part + 1) * size] for part in range(PARTS))
+    yield from risen((some[-1 :: -max(1, size // SAMPLED)] for some in parts), measures)
+
+
+def risen(
+    parts: Iterable[Iterable[Any]], measures: Callable[[Any], Iterator[Measure]]
+) -> Iterator[str]:
+    """The names of measures whose maximum is greater in each part than in the one before."""
+    tops = []
+    for some in parts:
+        top: dict[tuple[str, int], int] = {}
+        for value in some:
+            for name, height in measures(value):
+                top[name] = max(height, top.get(name, height))
+        tops.append(top)
+    if not tops:
+        return
+    for name in tops[-1]:
+        if all(name in top for top in tops) and all(a[name] < b[name] for a, b in pairwise(tops)):
+            yield name[0]
+
+
+def of_locals(locals: Iterable[Local]) -> Iterator[Measure]:
+    """The fields of all roles in a state, each with its size."""
+    return chain.from_iterable(map(_of_local, locals))
+
+
+def _of_local(local: Local) -> Iterator[Measure]:
+    for role in roles_of(local.actor):
+        yield from fields_of(role)
+    yield (f"the outputs of {local.actor.me}", 0), len(local.outputs)
+    yield (f"the timers of {local.actor.me}", 0), len(local.timers)
+    name = f"the name of a timer of {local.actor.me}"
+    yield (name, 0), _heights(tuple(timer for _, timer in local.timers))[-1]
+
+
+def fields_of(value: Any) -> Iterator[Measure]:
+    """The fields of an object, each with its size."""
+    kind = type(value).__name__
+    fields: Iterable[str] = getattr(value, "__struct_fields__", ()) or getattr(
+        value, "__dict__", ()
+    )
+    for field in fields:
+        for number, height in enumerate(_heights(getattr(value, field))):
+            yield (f"{kind}.{field}", number), height
+
+
+def _heights(value: Any) -> tuple[int, ...]:
+    """Measures of the size of a value.
+
+    They are its length, its nesting depth, the greatest length within it, the greatest absolute
+    number, and the greatest number in a name, such as 12 in "x12".
+    """
+    length = len(value) if isinstance(value, str | bytes | tuple | frozenset | Map) else 0
+    deepest = longest = number = named = 0
+    level: list[Any] = [value]
+    while level:
+        inner: list[Any] = []
+        for each in level:
+            if isinstance(each, int):
+                number = max(number, abs(each))
+            elif isinstance(each, float):
+                number = max(number, int(min(sys.maxsize, abs(each))))
+            elif isinstance(each, str | bytes):
+                longest = max(longest, len(each))
+                if isinstance(each, str) and not each.isalpha():
+                    named = max(named, *map(int, _NUMBER.findall(each)), 0)
+            elif isinstance(each, msgspec.Struct):
+                inner += (getattr(each, field) for field in each.__struct_fields__)
+            elif isinstance(each, tuple | frozenset | Map):
+                longest = max(longest, len(each))
+                inner += each.items() if isinstance(each, Map) else each
+        level, deepest = inner, deepest + 1
+    return length, deepest, longest, number, named

@@ -1,0 +1,127 @@
+"""Infinite runs with growing ballots: folds states that differ only by the height of their rounds.
+
+Soundness does not depend on the folding. Any result is a run of the world itself. It returns to an
+earlier state, except that a number is added to every round. `confirm` repeats the last lap with
+that number added, and with a much higher one; each transition must have the same result. So the lap
+can be repeated forever, and each repetition serves the same deliveries, timers and choices. If
+nothing is found, that proves nothing, because only states with few messages in flight are searched.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+from itertools import chain
+from typing import Any
+
+from quorate.kernel import Network, UsageError
+from quorate.properties.ballot_cycles import round_range, with_rounds
+from quorate.workbench.modelcheck.liveness.graph import Graph
+from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.state_vector import Row, Views
+
+SPREAD_MAX = 2
+LAPS_AHEAD = (1, 1_000_000)
+
+
+class Ballots:
+    """Folds states, and leaves out those beyond its limits.
+
+    At most `flight_max` messages may be in flight, and rounds may differ by at most SPREAD_MAX.
+    """
+
+    def __init__(self, views: Views, flight_max: int) -> None:
+        self._views, self._model, self._flight_max = views, views.model, flight_max
+        self._fields = views.model.world.rounds
+        self._folded: dict[Row, tuple[Row | None, int]] = {}
+        self._ranges: dict[Any, tuple[int, int]] = {}
+
+    def fold(self, row: Row) -> Row | None:
+        """The state in which the lowest round is 1; None beyond the limits."""
+        known = self._folded.get(row)
+        if known is None:
+            known = self._folded[row] = self._fold(row)
+        return known[0]
+
+    def _fold(self, row: Row) -> tuple[Row | None, int]:
+        """The same, with the number that was added to every round."""
+        model, views = self._model, self._views
+        values = [views.columns[p].values[row[p]] for p in range(views.processes)]
+        flights = [list(views.inbox.flight(inbox)) for _, inbox in values]
+        if sum(map(len, flights)) > self._flight_max:
+            return None, 0
+        locals = [model.locals[p][local] for p, (local, _) in enumerate(values)]
+        envelopes = (model.envelopes[envelope] for envelope in chain(*flights))
+        low, high = self._range([*locals, *envelopes])
+        if high - low > SPREAD_MAX:
+            return None, 0
+        by = 1 - low if low else 0
+        if not by:
+            return row, 0
+        new = list(row)
+        for process, (local, flight) in enumerate(zip(locals, flights, strict=True)):
+            sent = tuple(model.envelope(self.moved(model.envelopes[each], by)) for each in flight)
+            inbox = views.inbox.put(views.inbox.empty, sent)
+            view = model.intern(process, self.moved(local, by)), inbox
+            new[process] = views.columns[process].number(view)
+        return tuple(new), by
+
+    def moved(self, value: Any, by: int) -> Any:
+        """`value` with a number added to every round."""
+        return with_rounds(value, self._fields, partial(_add, by)) if by else value
+
+    def added(self, graph: Graph, number: int) -> int:
+        """The number that was added to every round after a transition."""
+        row = graph.row(graph.source(number))
+        after = self._views.after(row, *graph.transition(number))
+        return 0 if after is None else self._folded[after][1]
+
+    def labels(self, graph: Graph, labels: frozenset[int], number: int) -> frozenset[int]:
+        """The labels that some classes of events have after a transition."""
+        by = self.added(graph, number)
+        if not by:
+            return labels
+        classes = graph.classes
+        return frozenset(graph.label_of(self.moved(classes[label], by)) for label in labels)
+
+    def _range(self, values: Iterable[Any]) -> tuple[int, int]:
+        low, high = 0, 0
+        for value in values:
+            known = self._ranges.get(value)
+            if known is None:
+                known = self._ranges[value] = round_range(value, self._fields)
+            if known[0]:
+                low, high = min(low or known[0], known[0]), max(high, known[1])
+        return low, high
+
+    def confirm(self, before: tuple[Local, ...], lap: Iterable[tuple[int, Any]]) -> None:
+        """Repeat the transitions of a lap, which begins in `before`, with higher rounds.
+
+        Raises UsageError if that makes a difference.
+        """
+        here = list(before)
+        for process, trace_event in lap:
+            after, _, sent = self._model.happen(process, here[process], trace_event)
+            for by in LAPS_AHEAD:
+                again, _, others = self._model.happen(
+                    process, self.moved(here[process], by), self.moved(trace_event, by)
+                )
+                moved = [self.moved(envelope, by) for envelope in sent]
+                if (again, others) != (self.moved(after, by), moved):
+                    raise UsageError(
+                        f"{after.actor.me} behaves differently when {by} is added to every "
+                        f"round; World.rounds is {sorted(self._fields)}"
+                    )
+            here[process] = after
+
+
+def _add(by: int, round: int) -> int:
+    return round + by
+
+
+def ballots_grow(model: Model) -> bool:
+    """Whether the ballots of a world can grow forever, and its states can be folded."""
+    world = model.world
+    other = world.bounds or world.observers or world.byzantine
+    return bool(world.rounds) and model.network is Network.MULTISET and not other

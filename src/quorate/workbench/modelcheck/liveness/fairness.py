@@ -1,0 +1,190 @@
+"""Judges Eventually: whether there is a fair run in which a property never comes to hold for good.
+
+Fairness is weak, and applies to each class of events (the delivery of an envelope, a timer, a
+choice): an event that stays enabled from some point on does happen. If messages may be lost, only
+those sent over and over must arrive, as in the simulator. Deliveries that change nothing, crashes
+and messages of Byzantine nodes do not count as enabled. Crashed nodes restart. Runs in which one
+does not, or in which a handler raises an error, are not judged.
+
+So `Eventually` is violated exactly if a fair component of the graph of all states has a state in
+which the property fails. A component does not count if, in all of its states, a bound of the world
+keeps some role from going on. Without the bound, the run might continue.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Iterator, Sequence
+
+import msgspec
+import numpy as np
+
+from quorate.kernel import Header, Property, Trace
+from quorate.workbench.lint.predicates import ActorsRead
+from quorate.workbench.modelcheck.counterexample import retrace
+from quorate.workbench.modelcheck.liveness.ballots import Ballots
+from quorate.workbench.modelcheck.liveness.graph import Graph
+from quorate.workbench.modelcheck.liveness.scc import Components, Lasso
+from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.numpy_engine import ArraySearch
+from quorate.workbench.modelcheck.python_engine import PlainSearch
+from quorate.workbench.modelcheck.search import Limits, Progress, Search
+from quorate.workbench.modelcheck.state_table import Numbers
+from quorate.workbench.modelcheck.state_vector import Path, Views
+from quorate.workbench.modelcheck.verdict import Judge, Verdict
+
+FOLDED = ((15_000, (2, 4, 6)), (120_000, (4, 6, 8)))
+"""For growing ballots: the most states to explore, with several limits on messages in flight."""
+
+
+def judge_runs(
+    runs: Iterable[Runs], properties: Sequence[Property], header: Header
+) -> list[Verdict]:
+    """Verdicts on Eventually properties; for each, the first that is not "unknown"."""
+    verdicts: dict[str, Verdict] = {}
+    for some in runs:
+        for prop in properties:
+            verdicts[prop.name] = some.judge(prop, header)
+        properties = [prop for prop in properties if verdicts[prop.name].verdict == "unknown"]
+        if not properties:
+            break
+    return list(verdicts.values())
+
+
+def runs_of(search: Search) -> list[Runs]:
+    """The runs in a search that found all states and kept all transitions."""
+    return [Runs(Graph(search, None))]
+
+
+def explore(model: Model, limits: Limits, progress: Progress | None = None) -> Runs:
+    """The runs of a model."""
+    views = Views(model, by_event=True)
+    search = ArraySearch(views, Judge(model, ()), go_on=True, keep_max=sys.maxsize)
+    found = search.run(limits, progress)
+    return Runs(Graph(search, found.cut))
+
+
+def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Runs]:
+    """The runs of a model whose ballots grow forever, in larger and larger searches."""
+    for states_max, flights in FOLDED:
+        for flight_max in flights:
+            model = Model(of.world, of.network, of.crashes)
+            model.queues = True  # take off messages that change nothing, or they would pile up
+            views = Views(model, by_event=True)
+            search = PlainSearch(views, Judge(model, ()), go_on=True, keep_max=sys.maxsize)
+            ballots = Ballots(views, flight_max)
+            search.fold = ballots.fold
+            found = search.run(Limits(states_max), progress)
+            yield Runs(Graph(search, found.cut), ballots)
+
+
+class Runs:
+    """The runs in a graph of states, and verdicts on them. `whole`: the states where all nodes run.
+
+    `ballots`: given if the graph is folded; some states are then left out on purpose.
+    """
+
+    def __init__(self, graph: Graph, ballots: Ballots | None = None) -> None:
+        self.graph, self.ballots = graph, ballots
+        self.components = Components(graph, ballots)
+        self.whole = graph.all_up()
+
+    @property
+    def fairness(self) -> str:
+        """The assumption about links that may lose messages."""
+        return "if what is sent again and again arrives" if self.graph.losable.any() else ""
+
+    def judge(self, prop: Property, header: Header) -> Verdict:
+        """The verdict on one Eventually property."""
+        fair = np.flatnonzero(self.whole & self.components.fair[self.components.of])
+        try:
+            holds = self.graph.where(prop.holds_in, prop.reads_actors, fair)
+        except ActorsRead:
+            holds = self.graph.where(prop.holds_in, True, fair)
+        fails = fair[~holds]
+        lasso, is_bounded = self.run_in(fails)
+        if lasso is not None:
+            trace = self.trace(lasso, msgspec.structs.replace(header, violated=prop.name))
+            return Verdict(prop.name, prop.kind.value, "violated", self.fairness, trace)
+        unknown = self._why_unknown(is_bounded)
+        bounds = "; ".join(self.graph.model.world.bounds)
+        reason = unknown or (f"within the bounds: {bounds}" if bounds else self.fairness)
+        return Verdict(prop.name, prop.kind.value, "unknown" if unknown else "holds", reason)
+
+    def _why_unknown(self, is_bounded: bool) -> str:
+        """Why the verdict is unknown although no run was found; "" if it is known."""
+        if is_bounded:
+            bounds = "; ".join(self.graph.model.world.bounds)
+            return f"it fails only where a bound holds: {bounds}"
+        if self.ballots is not None:
+            return "no run that repeats itself was found"
+        if self.graph.cut is not None:
+            return f"the search for runs ended at {self.graph.cut}"
+        return ""
+
+    def run_in(self, states: Numbers) -> tuple[Lasso | None, bool]:
+        """A fair run that returns to one of `states` forever, if there is one.
+
+        Also returns whether there are runs that may be due to a bound.
+        """
+        of = self.components.of
+        starts = states[self.components.fair[of[states]]]
+        free = starts[self._free(starts)]
+        tried: set[int] = set()
+        for start in free.tolist():
+            # The first state of a component is the nearest; without folding, it is sufficient.
+            if of[start] not in tried:
+                tried.add(int(of[start]))
+                lasso = self.components.lasso(start)
+                if lasso is not None:
+                    return lasso, False
+        return None, len(starts) > len(free)
+
+    def _free(self, starts: Numbers) -> Numbers | slice:
+        """The places of states whose component has a state in which no bound stops a role."""
+        world, of = self.graph.model.world, self.components.of
+        if not (world.bounds or world.bounded) or not starts.size:
+            return slice(None)
+        free = np.zeros(self.components.count, dtype=bool)
+        if world.bounded:
+            free[of[starts]] = True
+            members = np.flatnonzero(free[of])
+            bounded = self.graph.where(world.bounded, among=members)
+            free[:] = False
+            free[of[members[~bounded]]] = True
+        return np.flatnonzero(free[of[starts]])
+
+    def trace(self, lasso: Lasso, header: Header) -> Trace:
+        """An infinite run as a trace: the steps that lead to its loop, and one lap of it."""
+        model = self.graph.model
+        start, _ = self.graph.path(lasso.at)
+        stem, by = self._events(lasso.stem, 0)
+        lap, _ = self._events(lasso.cycle, by)
+        if self.ballots is not None:
+            before = self._locals([*start, *stem])
+            self.ballots.confirm(before, [(p, event) for p, events in lap for event in events])
+        records = retrace(model, [*start, *stem, *lap])
+        loop = len(retrace(model, [*start, *stem])) if lap else None
+        return Trace(msgspec.structs.replace(header, loop=loop), records)
+
+    def _events(self, transitions: Sequence[int], by: int) -> tuple[Path, int]:
+        """The events of transitions in the world itself, that is, without folding.
+
+        `by`: the number added to every round so far; its new value is returned too.
+        """
+        path: Path = []
+        for number in transitions:
+            process, trace_events = self.graph.event(number)
+            if self.ballots is not None:
+                trace_events = self.ballots.moved(trace_events, -by)
+                by += self.ballots.added(self.graph, number)
+            path.append((process, trace_events))
+        return path, by
+
+    def _locals(self, path: Path) -> tuple[Local, ...]:
+        here = [Local(initial) for initial in self.graph.model.initials]
+        for process, trace_events in path:
+            for trace_event in trace_events:
+                here[process], _, _ = self.graph.model.happen(process, here[process], trace_event)
+        return tuple(here)

@@ -1,0 +1,227 @@
+"""The graph of the states and transitions that a search found, for judging whole runs.
+
+Fairness is about classes of events: the delivery of an envelope, a timer, a choice. Each transition
+is labelled with the class of its event, or with OFF for a crash or a lie, which is never required.
+An event that only waits for its node to make a choice counts as enabled.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from itertools import pairwise
+from typing import Any
+
+import numpy as np
+import numpy.typing as npt
+
+from quorate.kernel import Choice, Receive, Timeout, TraceEvent, View, address, core
+from quorate.workbench.lint.predicates import Withheld
+from quorate.workbench.modelcheck.search import BEYOND, Search
+from quorate.workbench.modelcheck.state_table import BLOCK, Fields, Numbers, RowSet
+from quorate.workbench.modelcheck.state_vector import Path, Row, Transition
+from quorate.workbench.modelcheck.verdict import view_of
+
+OFF = -1
+Mask = npt.NDArray[np.bool_]
+Short = npt.NDArray[np.int32]
+
+
+class Graph:
+    """A graph in arrays; states are numbered level by level.
+
+    The transitions of state i are those from `first[i]` up to, but not including, `first[i + 1]`.
+    `target`: the state that each leads to, or BEYOND if that was not explored. `label`: its class.
+    `cut`: what ended the search early, if anything.
+    """
+
+    def __init__(self, search: Search, cut: str | None) -> None:
+        assert search.kept is not None
+        self.views, self.model, self.cut = search.views, search.views.model, cut
+        model = self.model  # None for a specification
+        self._lossy = bool(model and not (model.reliable or model.world.delivers))
+        self._search = search
+        counts, targets, taken = (
+            np.concatenate(
+                [np.empty(0, np.int32), *(np.asarray(kept[n], np.int32) for kept in search.kept)]
+            )
+            for n in range(3)
+        )
+        search.kept = None  # frees as much memory as the arrays take
+        self.first: Numbers = np.concatenate([[0], np.cumsum(counts, dtype=np.int64)])
+        targets[targets >= len(counts)] = BEYOND  # found, but not expanded
+        self.target: Short = targets
+        self._taken: Short = taken
+        self._classes: dict[tuple[Hashable, ...], int] = {}
+        labels = [self._class_of(*each) for each in self.views.taken]
+        self.label: Short = np.array(labels, np.int32).take(taken)
+        # By number in `taken`: the classes of deliveries of messages sent, if these may be lost.
+        self._resends = [self._arrivals(each) for _, each in self.views.taken]
+        # By label: whether it is the delivery of a message that may be lost; False for OFF.
+        lossy = self._lossy
+        losable = [lossy and isinstance(core(each[-1]), Receive) for each in self._classes]
+        self.losable = np.array([*losable, False], bool)
+        # By label: whether a state has at most one transition of it, unlike choices; False for OFF.
+        self.is_single = np.array([*(len(each) == 2 for each in self._classes), False])
+        # Events that only wait for a choice of their node: states, in order, and labels.
+        self.waiting = self._waiting()
+
+    def __len__(self) -> int:
+        return len(self.first) - 1
+
+    @property
+    def classes(self) -> list[tuple[Hashable, ...]]:
+        """The classes of events, by label."""
+        return list(self._classes)
+
+    def label_of(self, events: tuple[Hashable, ...]) -> int:
+        """The label of a class of events."""
+        return self._classes.setdefault(events, len(self._classes))
+
+    def leaving(self, at: int) -> list[tuple[int, int, int]]:
+        """The transitions of a state: their numbers, targets and labels."""
+        first, end = self.first[at : at + 2].tolist()
+        targets, labels = self.target[first:end].tolist(), self.label[first:end].tolist()
+        return list(zip(range(first, end), targets, labels, strict=True))
+
+    def sources(self) -> Short:
+        """The state that each transition leaves."""
+        return np.repeat(np.arange(len(self), dtype=np.int32), np.diff(self.first))
+
+    def source(self, number: int) -> int:
+        """The state that a transition leaves."""
+        return int(np.searchsorted(self.first, number, "right")) - 1
+
+    def path(self, at: int) -> tuple[Path, list[int]]:
+        """A shortest path to a state: how every process started, and the transitions from there."""
+        states = self._search.ancestry(at)
+        numbers = [
+            next(number for number, target, _ in self.leaving(before) if target == after)
+            for before, after in pairwise(states)
+        ]
+        return self._search.initials[self.row(states[0])], numbers
+
+    def event(self, number: int) -> tuple[int, tuple[TraceEvent, ...]]:
+        """The process of a transition, and its events."""
+        process, transition = self.transition(number)
+        return process, transition.trace_events
+
+    def transition(self, number: int) -> tuple[int, Transition]:
+        """A transition, with its process."""
+        return self.views.taken[int(self._taken[number])]
+
+    def row(self, at: int) -> Row:
+        """A state."""
+        return self._search.rows([at])[0]
+
+    def view(self, at: int, reads_actors: bool = True) -> View:
+        """The view of a state for a property."""
+        row = self.row(at)
+        view = view_of(self.model, self.views.locals(row), self.views.observers(row))
+        return view if reads_actors else View(Withheld(""), view.emitted)
+
+    def where(
+        self,
+        holds: Any,
+        reads_actors: bool = True,
+        among: Numbers | None = None,
+    ) -> Mask:
+        """Whether a predicate on views holds in each state, or in each of some.
+
+        It is called once for all states that look the same to it.
+        """
+        among = np.arange(len(self)) if among is None else among
+        processes = range(self.views.processes)
+        tables = [self._locals(process, reads_actors) for process in processes]
+        known = RowSet(Fields([1] * (len(tables) + (self.views.observers_at is not None))))
+        answers: list[bool] = []
+        seen = [np.empty(0, np.int64)]
+        for start in range(0, among.size, BLOCK):
+            some = among[start : start + BLOCK]
+            columns = self._search.columns(some)
+            kinds = [table.take(c) for table, c in zip(tables, columns, strict=False)]
+            if self.views.observers_at is not None:
+                kinds.append(columns[self.views.observers_at] * reads_actors)
+            found, places = known.add_columns(kinds)
+            views = (self.view(at, reads_actors) for at in some.take(places).tolist())
+            answers += [bool(holds(view)) for view in views]
+            seen.append(found)
+        return np.array(answers, bool).take(np.concatenate(seen))
+
+    def all_up(self) -> Mask:
+        """The states in which every node runs, traitors aside."""
+        up = np.ones(len(self), bool)
+        columns = self._search.columns(np.arange(len(self)))
+        for process in set(range(self.views.processes)) - self.model.traitors:
+            local_up = np.array([local.up for local in self.model.locals[process]])
+            up &= local_up.take(self._locals(process, True)).take(columns[process])
+        return up
+
+    def _locals(self, process: int, reads_actors: bool) -> Numbers:
+        """For each view of a process: its local state, or only its outputs."""
+        values = self.views.columns[process].values
+        locals = np.array([local for local, _ in values], np.int64)
+        outputs = np.array(self.model.outputs[process], np.int64)
+        return locals if reads_actors else outputs.take(locals)
+
+    def _waiting(self) -> tuple[Numbers, Short]:
+        states, labels = [np.empty(0, np.int64)], [np.empty(0, np.int32)]
+        for process, known in enumerate(self.model.locals if self.model else ()):
+            if not any(local.offers for local in known):
+                continue
+            by_state = self._search.columns(np.arange(len(self)))[process]
+            views: dict[int, list[int]] = {}
+            for view in range(len(self.views.columns[process].values)):
+                for label in self._behind_choice(process, view):
+                    views.setdefault(label, []).append(view)
+            for label, some in views.items():
+                states.append(np.flatnonzero(np.isin(by_state, some)))
+                labels.append(np.full(states[-1].size, label, np.int32))
+        order = np.argsort(np.concatenate(states), kind="stable")
+        return np.concatenate(states)[order], np.concatenate(labels)[order]
+
+    def _behind_choice(self, process: int, view: int) -> list[int]:
+        """The classes of messages and timers that wait for a choice of a process."""
+        local, inbox = self.views.columns[process].values[view]
+        before = self.model.locals[process][local]
+        if not (before.up and before.offers):
+            return []
+        events = [self.model.arrival(each) for each in self.views.inbox.waiting(inbox)]
+        events += [address(before.actor, role, Timeout(timer)) for role, timer in before.armed()]
+        classes = [(process, event) for event in events if not before.takes(event)]
+        return [self._classes[each] for each in classes if each in self._classes]
+
+    def sent_within(self, of: Short) -> Numbers:
+        """The messages that are sent over and over by runs that stay in one component.
+
+        `of`: the component of each state. The result is sorted; its numbers have the form
+        component · classes + label of the delivery.
+        """
+        sends = np.array([bool(labels) for labels in self._resends], bool)
+        found: set[int] = set()
+        for start in range(0, len(self), BLOCK):
+            first = self.first[start : start + BLOCK + 1]
+            part = slice(first[0], first[-1])
+            here = of[start + np.repeat(np.arange(first.size - 1), np.diff(first))]
+            target, taken = self.target[part], self._taken[part]
+            stays = (target >= 0) & (of.take(target) == here) & sends.take(taken)
+            pairs = np.unique(here[stays].astype(np.int64) * len(sends) + taken[stays])
+            for component, number in (divmod(pair, len(sends)) for pair in pairs.tolist()):
+                base = component * len(self._classes)
+                found.update(base + label for label in self._resends[number])
+        return np.array(sorted(found), np.int64)
+
+    def _arrivals(self, transition: Transition) -> tuple[int, ...]:
+        """The classes of deliveries of a transition's messages, if messages may be lost."""
+        if not self._lossy:
+            return ()
+        target, event = self.model.target, self.model.arrival
+        return tuple(self.label_of((target[each], event(each))) for each in transition.sent)
+
+    def _class_of(self, process: int, transition: Transition) -> int:
+        if not transition.due:
+            return OFF
+        event = transition.trace_events[0]
+        inner = core(event)
+        if isinstance(inner, Choice):  # all options are one class
+            return self.label_of((process, getattr(event, "role", None), inner.key))
+        return self.label_of((process, event))

@@ -1,0 +1,202 @@
+"""Strongly connected components of a graph of states, and the fair runs that stay in them.
+
+Consider a run that visits every state and transition of a component over and over. It is fair if
+each class of events either happens somewhere in the component, or is impossible somewhere in it.
+Otherwise, no run that stays in the component is fair. A state without successors is a component
+like any other.
+Source: Manna and Pnueli, Temporal Verification of Reactive Systems: Safety, 1995, section 5.5.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import Any
+
+import msgspec
+import numpy as np
+from scipy.sparse import csr_array
+from scipy.sparse.csgraph import connected_components
+
+from quorate.workbench.modelcheck.liveness.ballots import Ballots
+from quorate.workbench.modelcheck.liveness.graph import OFF, Graph, Mask, Short
+from quorate.workbench.modelcheck.state_table import BLOCK, Numbers
+
+FOLDED_SEARCH_MAX = 100_000  # pairs (state, obligations) for each part of a lap
+
+
+class Lasso(msgspec.Struct, frozen=True):
+    """An infinite run, as transitions of a graph.
+
+    `stem` leads to the state `at`; `cycle` leads from there back to it, forever. If `cycle` is
+    empty, the run stays in that state.
+    """
+
+    at: int
+    stem: tuple[int, ...]
+    cycle: tuple[int, ...]
+
+
+class Components:
+    """The strongly connected components of a graph, and which of them are fair.
+
+    In a folded graph, a class of events has many names. So every component is assumed to be fair,
+    and only the search for a lap decides.
+    """
+
+    def __init__(self, graph: Graph, ballots: Ballots | None = None) -> None:
+        self.graph, self._ballots = graph, ballots
+        self.of, self.count = _components(graph)
+        self.fair: Mask = np.ones(self.count, dtype=bool)
+        self._resent = graph.sent_within(self.of) if graph.losable.any() else np.empty(0, np.int64)
+        if ballots is None:
+            self._judge_fairness()
+        self._enabled: dict[int, frozenset[int]] = {}
+
+    def _obliged(self, here: Short, label: Short) -> Mask:
+        """Whether fairness requires these events in a run that stays in these components.
+
+        A delivery that may be lost is required only if the message is sent over and over.
+        """
+        obliged: Mask = label != OFF
+        losable = np.flatnonzero(self.graph.losable.take(label))
+        sent = here[losable].astype(np.int64) * len(self.graph.classes) + label[losable]
+        obliged[losable] = np.isin(sent, self._resent)
+        return obliged
+
+    def _judge_fairness(self) -> None:
+        graph, classes = self.graph, len(self.graph.classes) or 1
+        size = np.bincount(self.of, minlength=self.count)
+        states, labels = graph.waiting
+        owed = self._obliged(self.of.take(states), labels)
+        able, served = [states[owed] * classes + labels[owed]], [np.empty(0, np.int64)]
+        for start in range(0, len(graph), BLOCK):
+            first = graph.first[start : start + BLOCK + 1]
+            part = slice(first[0], first[-1])
+            place = np.repeat(np.arange(first.size - 1), np.diff(first))
+            here, target, label = self.of.take(start + place), graph.target[part], graph.label[part]
+            obliged = self._obliged(here, label)
+            stays = obliged & (target >= 0) & (self.of.take(target) == here)
+            # Most components are single states that some event must leave; handle these first.
+            alone = size.take(self.of[start : start + BLOCK]) == 1
+            leaves = obliged & ~stays & alone.take(place) & graph.is_single.take(label)
+            self.fair[here[leaves]] = False
+            settled = np.zeros(alone.size, bool)
+            settled[place[leaves]] = True
+            obliged &= ~settled.take(place)
+            stays &= obliged
+            able.append(_distinct((start + place[obliged]) * classes + label[obliged]))
+            served.append(_distinct(here[stays].astype(np.int64) * classes + label[stays]))
+        enabled = np.concatenate(able)
+        pair, states = np.unique(
+            self.of[enabled // classes].astype(np.int64) * classes + enabled % classes,
+            return_counts=True,
+        )
+        always = pair[states == size[pair // classes]]
+        self.fair[always[~np.isin(always, np.concatenate(served))] // classes] = False
+
+    def lasso(self, start: int) -> Lasso | None:
+        """A fair run that returns to `start` forever; None if none was found."""
+        cycle = self.lap(start)
+        return None if cycle is None else Lasso(start, tuple(self.graph.path(start)[1]), cycle)
+
+    def lap(self, start: int) -> tuple[int, ...] | None:
+        """Transitions from a state back to it that serve every class that is always enabled."""
+        at, obligations = start, self._able(start)
+        lap: list[int] = []
+        while obligations:
+            found = self._towards(at, obligations)
+            if found is None:
+                return None
+            part, at, obligations = found
+            lap += part
+        back = self._back(at, start)
+        return None if back is None else (*lap, *back)
+
+    def _towards(
+        self, at: int, obligations: frozenset[int]
+    ) -> tuple[list[int], int, frozenset[int]] | None:
+        """The shortest path that meets an obligation, its end, and the remaining obligations."""
+        came: dict[Any, tuple[Any, int]] = {}
+        queue = deque([(at, obligations)])
+        seen = {(at, obligations)}
+        while queue and (self._ballots is None or len(seen) < FOLDED_SEARCH_MAX):
+            here = queue.popleft()
+            for number, target, label in self._within(here[0]):
+                there = target, self._left(number, target, label, here[1])
+                if len(there[1]) < len(here[1]):
+                    return [*_trail(came, here), number], *there
+                if there not in seen:
+                    seen.add(there)
+                    came[there] = here, number
+                    queue.append(there)
+        return None
+
+    def _back(self, at: int, start: int) -> list[int] | None:
+        came: dict[Any, tuple[Any, int]] = {}
+        queue, seen = deque([at]), {at}
+        while queue:
+            here = queue.popleft()
+            if here == start:
+                return _trail(came, here)
+            for number, target, _ in self._within(here):
+                if target not in seen:
+                    seen.add(target)
+                    came[target] = here, number
+                    queue.append(target)
+        return None
+
+    def _within(self, at: int) -> list[tuple[int, int, int]]:
+        """The transitions of a state that stay in its component."""
+        of = self.of
+        return [each for each in self.graph.leaving(at) if each[1] >= 0 and of[each[1]] == of[at]]
+
+    def _left(
+        self, number: int, target: int, label: int, obligations: frozenset[int]
+    ) -> frozenset[int]:
+        """The obligations that remain after a transition."""
+        left = obligations - {label}
+        if self._ballots is not None:
+            left = self._ballots.labels(self.graph, left, number)
+        return left & self._able(target)
+
+    def _able(self, at: int) -> frozenset[int]:
+        """The classes that can happen in a state."""
+        known = self._enabled.get(at)
+        if known is None:
+            states, waiting = self.graph.waiting
+            waits = waiting[slice(*np.searchsorted(states, (at, at + 1)))].tolist()
+            leaves = [label for _, _, label in self.graph.leaving(at)]
+            labels = np.array(leaves + waits, np.int32)
+            owed = labels[self._obliged(np.full(labels.size, self.of[at], np.int32), labels)]
+            known = self._enabled[at] = frozenset(owed.tolist())
+        return known
+
+
+def _components(graph: Graph) -> tuple[Short, int]:
+    """The component of each state, and the number of components."""
+    inside = graph.target >= 0
+    first, target = graph.first, graph.target[inside]
+    if target.size < inside.size:
+        first = np.concatenate([[0], np.cumsum(inside)])[first]
+    links = csr_array(
+        (np.ones(target.size, bool), target, first.astype(np.int32)), shape=(len(graph),) * 2
+    )
+    links.sum_duplicates()  # with duplicates, scipy 1.17 never returns
+    count, of = connected_components(links, connection="strong")
+    return of, int(count)
+
+
+def _distinct(numbers: Numbers) -> Numbers:
+    """The distinct numbers, in order; np.unique hashes them, which is slow for millions."""
+    inorder = np.sort(numbers)
+    first = np.ones(len(inorder), dtype=bool)
+    first[1:] = inorder[1:] != inorder[:-1]
+    return inorder[first]
+
+
+def _trail(came: dict[Any, tuple[Any, int]], at: Any) -> list[int]:
+    path = []
+    while at in came:
+        at, number = came[at]
+        path.append(number)
+    return path[::-1]

@@ -1,0 +1,129 @@
+"""The parts of a model: processes between two steps, and their possible moves."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from quorate.kernel import (
+    Actor,
+    At,
+    Choice,
+    Crash,
+    Effect,
+    Event,
+    NodeId,
+    Output,
+    ProtocolBug,
+    Receive,
+    Timeout,
+    Timer,
+    TraceEvent,
+    UsageError,
+    core,
+    roles_of,
+)
+from quorate.workbench.modelcheck.observers import Emitted
+
+Offer = tuple[NodeId, str, tuple[int | str, ...]]
+Outputs = tuple[tuple[NodeId, Output], ...]
+Envelope = tuple[NodeId, NodeId, Any]
+"""Sender, receiver, message."""
+
+
+class Clock(NamedTuple):
+    """The time on a node's clock, and how far it advances with each tick."""
+
+    at_ms: int
+    pace_ms: int
+
+
+class Local(NamedTuple):
+    """A process between two steps, with everything that determines its next moves."""
+
+    actor: Actor
+    timers: frozenset[tuple[NodeId, Timer]] = frozenset()
+    offers: tuple[Offer, ...] = ()
+    outputs: Outputs = ()
+    unforced: tuple[Any, ...] = ()
+    up: bool = True
+    failure: str = ""
+    rounds: int = 0  # timers that have expired, in lock-step
+    clock: Clock | None = None  # of a node with a Timed role
+
+    def armed(self) -> list[tuple[NodeId, Timer]]:
+        """The armed timers, each with its role, in the order of their names."""
+        return sorted(self.timers, key=lambda t: (t[0], t[1] if type(t[1]) is tuple else (t[1],)))
+
+    def takes(self, event: Event) -> bool:
+        """Whether an event may happen now: the node is up and has no choice to make first."""
+        if not self.offers:
+            return self.up
+        what = core(event)
+        names = [role.me for role in roles_of(self.actor)]
+        return type(what) is Choice or (type(what) is Receive and what.src in names)
+
+    def dated(self, event: Event) -> Event:
+        """An event as it reaches this process: with the time on its clock, if it has one."""
+        return event if self.clock is None else At(self.clock.at_ms, event)
+
+
+class Move(NamedTuple):
+    """One possible move of a process, with numbers for its parts.
+
+    `local`: the next local state. `sent`: envelopes. `emitted`: the outputs for observers; 0 is
+    none. `crashes` counts towards the budget. `trace_events`: the events for a trace. An `idle`
+    move only emits outputs, so it counts only if an observer changes. A `tick` ends a lock-step
+    round.
+    """
+
+    local: int
+    sent: tuple[int, ...]
+    emitted: int
+    crashes: int
+    trace_events: tuple[TraceEvent, ...]
+    idle: bool = False
+    tick: bool = False
+
+
+class Way(NamedTuple):
+    """A move before its parts are replaced by numbers."""
+
+    trace_events: tuple[TraceEvent, ...]
+    local: Local
+    sent: list[Envelope]
+    emitted: Emitted
+    crashes: int
+
+
+def ends_round(trace_event: TraceEvent) -> bool:
+    """Whether a timer expires, even if the node crashes while it handles that."""
+    during = trace_event.during if isinstance(trace_event, Crash) else trace_event
+    return type(core(during)) is Timeout
+
+
+def hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tuple[Effect, ...]]:
+    """Return `step`. Raises UsageError if it sends or outputs a mutable value, such as a list."""
+    for effect in step[1]:
+        try:
+            hash(effect)
+        except TypeError as error:
+            raise UsageError(
+                f"{step[0].me}: {effect!r}: {error}; use tuple, frozenset or Map"
+            ) from error
+    return step
+
+
+def taken(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
+    """The actor after an event, its effects, and the text of the error if it failed."""
+    was = hash(actor)
+    try:
+        first, again = hashable(actor.step(event)), actor.step(event)
+    except UsageError:
+        raise
+    except Exception as error:
+        return actor, (), f"{type(error).__name__}: {error}"
+    if first != again:
+        raise ProtocolBug(f"{actor.me} does not handle {event!r} the same way twice")
+    if hash(actor) != was:
+        raise ProtocolBug(f"{actor.me} changed a value in place while handling {event!r}")
+    return *first, ""

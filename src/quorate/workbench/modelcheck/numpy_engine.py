@@ -1,0 +1,135 @@
+"""The numpy engine: states are expanded many at a time, as packed rows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+import numpy as np
+
+from quorate.workbench.modelcheck.search import Reached, Search
+from quorate.workbench.modelcheck.state_table import Fields, Numbers, RowSet, Words
+from quorate.workbench.modelcheck.state_vector import Row, Views
+from quorate.workbench.modelcheck.successors import Successors, Wider
+from quorate.workbench.modelcheck.symmetry.canonical import Folding
+from quorate.workbench.modelcheck.verdict import Locals
+
+Look = Callable[[Reached, Locals, int], None]
+
+
+class ArraySearch(Search):
+    """One search."""
+
+    chunk = 1 << 15  # few enough for the processor's cache
+
+    def __len__(self) -> int:
+        return len(self._states)
+
+    def rows(self, numbers: list[int]) -> list[Row]:
+        found: list[Row] = self._successors.fields.rows(self._states.words.take(numbers, axis=1))
+        return found
+
+    def columns(self, numbers: Numbers) -> list[Numbers]:
+        words, fields = self._states.words.take(numbers, axis=1), self._successors.fields
+        return [fields.get(words, column) for column in range(len(self.views.columns))]
+
+    def _prepare(self) -> None:
+        """Set up the transitions, and the views of new states and of states at rest."""
+        self._successors: Any = Successors(self.views, self.judge.judges_rest)
+        self._folding = None if self._orbits is None else Folding(self._orbits)
+        shown = partial(_Shown, self.views, self._successors)
+        self._everywhere: Any = shown(self.judge.see, self.judge.reads_actors)
+        self._resting: Any = shown(self.judge.rest, self.judge.rest_reads_states)
+
+    def _start(self) -> None:
+        self._prepare()
+        self._states = RowSet(self._successors.fields)
+        self._parents = np.empty(0, np.int32)
+        columns = [np.array(values, np.int64) for values in zip(*self.initials, strict=True)]
+        if self._folding is not None:
+            columns = self._folding.canonical(columns)
+        self._states.lay_out(self._successors.lay_out())
+        self._add(self._successors.fields.pack(columns), np.arange(len(self.initials)))
+        self._parents[: len(self)] = np.arange(len(self))  # numbers are not in this order
+
+    def _expand(self, start: int, end: int) -> None:
+        while not self._fits(start, end):
+            self._states.lay_out(self._successors.lay_out())
+
+    def _fits(self, start: int, end: int) -> bool:
+        """Expand some states. Returns False, and does nothing, if a new value needs more bits."""
+        rows = self._states.words[:, start:end]
+        try:
+            new, source, taken = self._successors.of(rows)
+            new = self._folded(new)
+            if self.judge.judges_rest:
+                resting, places = self._successors.resting(rows)
+        except Wider:
+            return False
+        if self.judge.judges_rest:
+            self._resting.show(resting, start + places)
+        self._transitions += self._successors.count(taken)
+        targets = self._add(new, start + source)
+        if self.kept is not None:
+            targets, source, taken = self._every(targets, source, taken)
+            order = source.astype(np.uint16).argsort(kind="stable")
+            counts = np.bincount(source, minlength=end - start)
+            targets, taken = targets.take(order), taken.take(order)
+            self.kept.append((counts, targets.astype(np.int32), taken.astype(np.int32)))
+        return True
+
+    def _every(self, targets: Numbers, source: Numbers, taken: Numbers) -> tuple[Numbers, ...]:
+        """All transitions of the states just expanded, including any that lead BEYOND."""
+        return targets, source, taken
+
+    def _folded(self, rows: Words) -> Words:
+        """The representatives of the rows' orbits. Raises Wider."""
+        if self._folding is None:
+            return rows
+        fields = self._successors.fields
+        columns = [fields.get(rows, column) for column in range(len(self.views.columns))]
+        columns = self._folding.canonical(columns)
+        self._refuse_wider()
+        packed: Words = fields.pack(columns)
+        return packed
+
+    def _refuse_wider(self) -> None:
+        if not self._successors.fields.hold(self.views.sizes()):
+            raise Wider
+
+    def parent(self, number: int) -> int:
+        return int(self._parents[number])
+
+    def _add(self, rows: Words, source: Numbers) -> Numbers:
+        size = len(self)
+        found, places = self._states.add(rows)
+        new = np.arange(size, len(self))
+        if len(self) > self._parents.size:
+            parents = np.empty(self._states.words.shape[1], np.int32)
+            parents[:size] = self._parents[:size]
+            self._parents = parents
+        self._parents[new] = source.take(places)
+        self._everywhere.show(self._states.words[:, size : len(self)], new)
+        return found
+
+
+class _Shown:
+    """Shows states to the judge, but only one of each set that it cannot distinguish."""
+
+    def __init__(
+        self, views: Views, successors: Successors, look: Look, reads_actors: bool
+    ) -> None:
+        self._views, self._successors = views, successors
+        self._look, self._reads_actors = look, reads_actors
+        observed = reads_actors and views.observers_at is not None
+        self._kinds = RowSet(Fields([1] * (views.processes + observed)))
+
+    def show(self, rows: Words, numbers: Numbers) -> None:
+        """Show some states to the judge, each named by a number and its row."""
+        if not numbers.size:
+            return
+        _, places = self._kinds.add_columns(self._successors.kinds(rows, self._reads_actors))
+        new = self._successors.fields.rows(rows.take(places, axis=1))
+        for number, row in zip(numbers.take(places).tolist(), new, strict=True):
+            self._look(Reached(number, row), self._views.locals(row), self._views.observers(row))

@@ -1,0 +1,216 @@
+"""State-space reduction: merges invisible transitions and drops dead messages.
+
+ADR 13 argues that this misses nothing.
+
+Invisible  A transition is invisible if its process sends nothing to others, outputs nothing new and
+           does not crash, and if no property reads what it changes. It only takes messages from its
+           own inbox, to which other processes only add, so it can be postponed past all of their
+           transitions. A reduced search takes invisible transitions right before a visible one of
+           the same process, and only if the visible one would differ without them. Any that are
+           left over at the end matter only to states at rest.
+Dead       A message in an inbox is dead if its receiver ignores it in its current local state and
+           in every later one. States that differ only in dead messages behave the same, so these
+           messages are dropped. Which local states a process can reach is not known until all have
+           been seen. The search guesses from those seen so far, and is repeated until the guess was
+           right. A search that drops too much may miss a violation, but never invents one, because
+           a run in which messages are lost is still a run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import chain
+from typing import Any
+
+from quorate.kernel import TraceEvent
+from quorate.workbench.modelcheck.inbox import bits_of
+from quorate.workbench.modelcheck.local import Move
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.state_vector import Arrival, Transition, View, Views
+
+INVISIBLE_MAX = 1_000
+"""The most views that a search follows through invisible transitions, which may be endless."""
+
+
+class Reduction:
+    """Knows which local transitions are invisible and, as far as seen, which messages are dead.
+
+    `reads_actors`: whether some property judged in every state reads local states, not just
+    outputs.
+    """
+
+    def __init__(self, model: Model, reads_actors: bool) -> None:
+        self._model, self._reads_actors = model, reads_actors
+        # By process and local state, the next ones: as of the last search, and seen in this one.
+        self._next: list[dict[int, set[int]]] = [{} for _ in model.initials]
+        self._seen: list[dict[int, set[int]]] = [{} for _ in model.initials]
+        self._dead: dict[tuple[int, int], bool] = {}
+        self._bits: list[dict[int, tuple[int, int]]] = [{} for _ in model.initials]
+
+    def is_invisible(self, process: int, local: int, after: int) -> bool:
+        """Whether a change of local state is invisible to properties."""
+        if self._reads_actors:
+            return after == local
+        outputs = self._model.outputs[process]
+        return outputs[after] == outputs[local]
+
+    def saw(self, process: int, local: int, after: int) -> None:
+        """Record that a process may go from one local state to another."""
+        self._seen[process].setdefault(local, set()).add(after)
+
+    def dead(self, process: int, local: int, envelopes: int) -> int:
+        """The dead ones among some envelopes, as bits. The answer is constant during a search."""
+        asked, dead = self._bits[process].get(local, (0, 0))
+        new = envelopes & ~asked
+        if new:
+            for envelope in bits_of(new):
+                dead |= self._is_dead(envelope, local) << envelope
+            self._bits[process][local] = asked | new, dead
+        return dead & envelopes
+
+    def is_settled(self) -> bool:
+        """Whether everything that the last search dropped is dead by what it saw.
+
+        Call this after each search. If the answer is False, the next search knows better.
+        """
+        believed, self._dead = self._dead, {}
+        self._bits = [{} for _ in self._bits]
+        for known, seen in zip(self._next, self._seen, strict=True):
+            for local, after in seen.items():
+                known.setdefault(local, set()).update(after)
+        return all(self._is_dead(*key) for key, dead in believed.items() if dead)
+
+    def _is_dead(self, envelope: int, local: int) -> bool:
+        key = (envelope, local)
+        known = self._dead.get(key)
+        if known is None:
+            known = self._dead[key] = self._has_no_use(envelope, local)
+        return known
+
+    def _has_no_use(self, envelope: int, local: int) -> bool:
+        following = self._next[self._model.target[envelope]]
+        todo, met = [local], {local}
+        for here in todo:
+            if not self._ignores(here, envelope):
+                return False
+            new = following.get(here, set()) - met
+            met |= new
+            todo += new
+        return True
+
+    def _ignores(self, local: int, envelope: int) -> bool:
+        model = self._model
+        process = model.target[envelope]
+        if model.take(envelope, local) is not None:
+            return False
+        if not (model.crashes and model.crashable[process]):
+            return True
+        crashes = {move[:4] for move in model.crash(process, local)}
+        return all(move[:4] in crashes for move in model.crash_taking(envelope, local))
+
+
+class ReducedViews(Views):
+    """Views without dead messages; transitions include the invisible ones that they need."""
+
+    def __init__(self, model: Model, reduction: Reduction) -> None:
+        super().__init__(model)
+        self._reduction = reduction
+        self._alike: dict[tuple[int, int], dict[Any, list[Transition]]] = {}
+
+    def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
+        return Invisible(self, process, before).path(after)
+
+    def ends(self, process: int, view: int) -> list[int]:
+        """The views at rest that invisible transitions lead to."""
+        views = Invisible(self, process, view).views
+        return [end for each in views for end in super(ReducedViews, self).ends(process, each)]
+
+    def alike(self, process: int, view: int, transition: Transition) -> list[Transition]:
+        """The transitions from a view that have the same events."""
+        known = self._alike.get((process, view))
+        if known is None:
+            known = self._alike[process, view] = {}
+            for each in self.local_transitions(process, view):
+                known.setdefault(each.trace_events, []).append(each)
+        return known.get(transition.trace_events, [])
+
+    def _to_take(self, process: int, view: int) -> Iterable[Transition]:
+        found: dict[tuple[Any, ...], Transition] = {}
+        for transition in Invisible(self, process, view).followed():
+            found.setdefault(transition[:3], transition)
+        return found.values()
+
+    def _transition(self, process: int, view: int, inbox: Any, move: Move) -> Transition:
+        transition = super()._transition(process, view, inbox, move)
+        local = self.local(process, view)
+        self._reduction.saw(process, local, move.local)
+        if transition.actions or self.model.lockstep or process in self.model.timed:
+            return transition
+        invisible = self._reduction.is_invisible(process, local, move.local)
+        return transition._replace(invisible=invisible)
+
+    def _view(self, process: int, local: int, inbox: Any) -> View:
+        dead = self._reduction.dead(process, local, self.inbox.bits(inbox))
+        return local, self.inbox.drop(inbox, dead) if dead else inbox
+
+    def _arrive(self, process: int, view: View, arrival: Arrival) -> View | None:
+        after = super()._arrive(process, view, arrival)
+        if after is not None and after[0] != view[0]:  # time has passed
+            self._reduction.saw(process, view[0], after[0])
+        return after
+
+
+class Invisible:
+    """The `views` that a process reaches by invisible transitions from `start`, nearest first."""
+
+    def __init__(self, all_views: ReducedViews, process: int, start: int) -> None:
+        self._all, self._process = all_views, process
+        # By view, the last transition of each shortest path to it, with the view before that.
+        self._last: dict[int, list[tuple[int, Transition]]] = {start: []}
+        levels = {start: 0}
+        self.views = [start]
+        self._expanded = 0
+        for here in self.views:
+            if len(self.views) > INVISIBLE_MAX:
+                break
+            self._expanded += 1
+            for transition in all_views.local_transitions(process, here):
+                to = transition.to
+                if not transition.invisible:
+                    continue
+                if to not in levels:
+                    levels[to] = levels[here] + 1
+                    self._last[to] = []
+                    self.views.append(to)
+                if levels[to] == levels[here] + 1:
+                    self._last[to].append((here, transition))
+
+    def path(self, view: int) -> tuple[TraceEvent, ...]:
+        """The events on a shortest path to a view."""
+        path: list[tuple[TraceEvent, ...]] = []
+        while self._last[view]:
+            view, transition = self._last[view][0]
+            path.append(transition.trace_events)
+        return tuple(chain.from_iterable(reversed(path)))
+
+    def followed(self) -> Iterator[Transition]:
+        """Each visible transition, with the invisible ones that it needs before it."""
+        for here in self.views[: self._expanded]:
+            path, last = self.path(here), self._last[here]
+            for transition in self._all.local_transitions(self._process, here):
+                if transition.invisible or any(self._can_wait(*each, transition) for each in last):
+                    continue
+                yield transition._replace(trace_events=path + transition.trace_events)
+        for here in self.views[self._expanded :]:
+            yield Transition(here, (), True, False, False, self.path(here))
+
+    def _can_wait(self, before: int, invisible: Transition, then: Transition) -> bool:
+        """Whether an invisible transition could also be taken after the one that follows it."""
+        return any(
+            first[1:] == then[1:]
+            and any(
+                after.invisible and after.to == then.to
+                for after in self._all.alike(self._process, first.to, invisible)
+            )
+            for first in self._all.alike(self._process, before, then)
+        )

@@ -1,0 +1,295 @@
+"""Checks a world: runs an engine on it and gives a verdict on each property."""
+
+from __future__ import annotations
+
+import contextlib
+import gc
+import time
+from collections.abc import Iterator
+from importlib.util import find_spec
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import (
+    Header,
+    Kind,
+    Network,
+    Trace,
+    UsageError,
+    World,
+    forget,
+    messages_of,
+    noted,
+)
+from quorate.workbench.lint.predicates import beginning_anew
+from quorate.workbench.lint.rules import oversights
+from quorate.workbench.lint.shared_state import unshared
+from quorate.workbench.modelcheck.counterexample import retrace
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.python_engine import PlainSearch
+from quorate.workbench.modelcheck.reduction import ReducedViews, Reduction
+from quorate.workbench.modelcheck.search import Extent, Limits, Progress, Search
+from quorate.workbench.modelcheck.state_vector import Views
+from quorate.workbench.modelcheck.symmetry.model import OrbitJudge, SymmetricModel
+from quorate.workbench.modelcheck.symmetry.orbits import Orbits
+from quorate.workbench.modelcheck.verdict import Judge, Verdict, fared
+
+STATES_MAX = 20_000_000
+FIRST_LOOK = 4_096
+"""The size of the first reduced search, in states; each further one is four times as large."""
+ENGINES = ("auto", "numpy", "plain")
+HEADER = Header(protocol="", executor="check")
+GRAPH_MAX = 10_000_000
+CRASHES_MAX = 255
+
+
+class Result(msgspec.Struct, frozen=True, kw_only=True):
+    """The result of a search.
+
+    `bounds`: the limits of the world's own actors, on which the verdicts depend. `cut`: what ended
+    the search early, if anything did. `steps`: how often a handler ran. With `symmetry`, states are
+    counted once for each orbit, and transitions from one state of each.
+    """
+
+    distinct: int
+    transitions: int
+    depth: int
+    seconds: float
+    steps: int
+    engine: str
+    network: str
+    crashes: int
+    symmetry: bool
+    reduced: bool
+    bounds: tuple[str, ...]
+    cut: str | None
+    growing: tuple[str, ...]
+    verdicts: tuple[Verdict, ...]
+    oversights: tuple[str, ...] = ()
+
+    @property
+    def violation(self) -> Verdict | None:
+        """The first violated property."""
+        return next((v for v in self.verdicts if v.verdict == "violated"), None)
+
+    @property
+    def exit_code(self) -> int:
+        """0: all hold; 1: one is violated; 2: one is unknown.
+
+        An unknown Eventually property counts only if a limit is the reason.
+        """
+        if self.violation is not None:
+            return 1
+        judged = [v for v in self.verdicts if v.limited or v.kind != Kind.EVENTUALLY.value]
+        unknown = any(v.verdict == "unknown" for v in judged)
+        return 2 if unknown or (self.cut and not judged) else 0
+
+    def to_json(self) -> dict[str, Any]:
+        """The result as plain data."""
+        data = msgspec.structs.asdict(self)
+        data["properties"] = [
+            {
+                "name": v.name,
+                "kind": v.kind,
+                "verdict": v.verdict,
+                "reason": v.reason,
+                "trace_length": len(v.trace.records) if v.trace else None,
+            }
+            for v in data.pop("verdicts")
+        ]
+        return data
+
+
+@beginning_anew
+def check(
+    world: World,
+    *,
+    engine: str = "auto",
+    network: Network | None = None,
+    crashes: int | None = None,
+    symmetry: bool = False,
+    reduce: bool = False,
+    states_max: int = STATES_MAX,
+    depth_max: int = 0,
+    memory_max_bytes: int = 0,
+    go_on: bool = False,
+    header: Header | None = None,
+    progress: Progress | None = None,
+    graph_max: int = GRAPH_MAX,
+) -> Result:
+    """Explore every schedule of a world. `network` and `crashes` replace the world's own.
+
+    `engine`: numpy is fast, plain is simple; both give the same counts. `symmetry`: one state
+    represents its orbit under `World.symmetry`; raises UsageError for an asymmetric transition.
+    `reduce`: leave out what no property can observe (ADR 13). `go_on`: look for all violations, not
+    just the first. `graph_max`: the most states for which Eventually properties are judged. Raises
+    ProtocolBug for a handler that is not deterministic.
+    """
+    network, crashes = network or world.network, world.crashes if crashes is None else crashes
+    _refuse(world, engine, crashes, symmetry, reduce)
+    engine, header = "plain" if engine == "plain" else "numpy", header or HEADER
+    began = time.perf_counter()
+    forget()
+    model = (SymmetricModel if symmetry else Model)(world, network, crashes)
+    why_not, limits = _why_no_runs(model, reduce), Limits(states_max, depth_max, memory_max_bytes)
+    with _no_collecting(), unshared(world):
+        if reduce:
+            search, extent = _reduced(engine, model, go_on, limits, progress)
+        else:
+            search = _whole(engine, model, go_on, 0 if why_not else graph_max)
+            extent = search.run(limits, progress)
+    return Result(
+        **msgspec.structs.asdict(extent),
+        seconds=time.perf_counter() - began,
+        steps=model.steps,  # before the traces are made, which takes more steps
+        engine=engine,
+        network=network.value,
+        crashes=crashes,
+        symmetry=symmetry,
+        reduced=reduce,
+        bounds=_bounds(world),
+        verdicts=_verdicts(search, extent.cut, why_not, header, progress),
+        oversights=oversights(world, noted, whole=extent.cut is None),
+    )
+
+
+def _refuse(world: World, engine: str, crashes: int, symmetry: bool, reduce: bool) -> None:
+    messages_of(tuple(world.processes))  # refuses invalid classes of actors and messages
+    if engine not in ENGINES:
+        raise UsageError(f"there is no engine {engine!r}; there is: {', '.join(ENGINES)}")
+    if symmetry and reduce:
+        raise UsageError("a search can use reduction or symmetry, not both: choose one")
+    if not 0 <= crashes <= CRASHES_MAX:
+        raise UsageError(f"crashes must lie between 0 and {CRASHES_MAX}, not {crashes}")
+
+
+def _engine(name: str) -> type[Search]:
+    if name == "plain":
+        return PlainSearch
+    # Imported late: numpy takes a tenth of a second, which other commands can do without.
+    from quorate.workbench.modelcheck.numpy_engine import ArraySearch
+
+    return ArraySearch
+
+
+def _whole(engine: str, model: Model, go_on: bool, keep_max: int) -> Search:
+    """A search of all states, or of one state for each orbit."""
+    views = Views(model, by_event=keep_max > 0)
+    if isinstance(model, SymmetricModel):
+        orbits = Orbits(views, model.symmetry)
+        return _engine(engine)(views, OrbitJudge(model), go_on, orbits)
+    return _engine(engine)(views, Judge(model), go_on, keep_max=keep_max)
+
+
+def _reduced(
+    engine: str,
+    model: Model,
+    go_on: bool,
+    limits: Limits,
+    progress: Progress | None,
+) -> tuple[Search, Extent]:
+    """Repeat a growing search until everything that it left out is known not to matter.
+
+    Any violation found is real, but only then is the result complete, and its path shortest.
+    """
+    reduction = Reduction(model, Judge(model).reads_actors)
+    states_max = FIRST_LOOK
+    while True:
+        short = msgspec.structs.replace(limits, states_max=min(states_max, limits.states_max))
+        search = _engine(engine)(ReducedViews(model, reduction), Judge(model), go_on)
+        extent = search.run(short, progress)
+        hopeless = extent.cut in (limits.states_cut, limits.memory_cut) or extent.growing
+        if hopeless or (reduction.is_settled() and extent.cut != short.states_cut):
+            return search, extent
+        states_max *= 4
+        del search
+        if extent.distinct > FIRST_LOOK:  # the next search needs the memory
+            gc.collect()
+
+
+def _why_no_runs(model: Model, reduced: bool) -> str:
+    """Why Eventually properties cannot be judged; "" if they can."""
+    if isinstance(model, SymmetricModel):
+        return "runs are not judged under symmetry: check without it"
+    if model.timed:
+        return "runs are not judged where nodes have clocks, because time ends"
+    if reduced:
+        return "runs are not judged with reduction: check without it"
+    if not any(prop.kind is Kind.EVENTUALLY for prop in model.world.properties):
+        return "there is no such property"
+    if find_spec("scipy") is None:
+        return "this needs scipy: pip install 'quorate[lab]'"
+    return ""
+
+
+def _judge_runs(
+    search: Search, cut: str | None, why_not: str, header: Header, progress: Progress | None
+) -> list[Verdict]:
+    """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
+    model, limited = search.views.model, not why_not
+    awaited = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
+    if awaited and not why_not:
+        # Imported here, because scipy takes a while to load and no other property needs it.
+        from quorate.workbench.modelcheck.liveness.ballots import ballots_grow
+        from quorate.workbench.modelcheck.liveness.fairness import (
+            explore_folded,
+            judge_runs,
+            runs_of,
+        )
+
+        with _no_collecting():
+            if cut is None and search.kept is not None:
+                return judge_runs(runs_of(search), awaited, header)
+            if ballots_grow(model):
+                return judge_runs(explore_folded(model, progress), awaited, header)
+        why_not = f"this needs the graph of over {search.keep_max:,} states"
+        why_not = why_not if cut is None else f"the search ended at {cut}"
+    return [
+        Verdict(prop.name, prop.kind.value, "unknown", why_not, limited=limited) for prop in awaited
+    ]
+
+
+def _bounds(world: World) -> tuple[str, ...]:
+    """The bounds of the world and its clocks."""
+    if world.clocks is None:
+        return world.bounds
+    return (*world.bounds, f"time ends after {world.clocks.ticks * world.clocks.tick_ms:,} ms")
+
+
+@contextlib.contextmanager
+def _no_collecting() -> Iterator[None]:
+    """Turn off garbage collection: a search makes millions of objects, but no cycles."""
+    collecting = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if collecting:
+            gc.enable()
+
+
+def _verdicts(
+    search: Search, cut: str | None, why_not: str, header: Header, progress: Progress | None
+) -> tuple[Verdict, ...]:
+    """All verdicts, in the order of their properties; handlers that raised come first."""
+    order = {prop.name: number for number, prop in enumerate(search.views.model.world.properties)}
+    found = _judge_states(search, cut, header)
+    found += _judge_runs(search, cut, why_not, header, progress)
+    return tuple(sorted(found, key=lambda verdict: order.get(verdict.name, -1)))
+
+
+def _judge_states(search: Search, cut: str | None, header: Header) -> list[Verdict]:
+    """Verdicts on properties of single states, and on handlers that raised errors."""
+    judge, model = search.judge, search.views.model
+    traces = {
+        name: Trace(msgspec.structs.replace(header, violated=name), retrace(model, path))
+        for name, path in ((name, search.path(state)) for name, state in judge.broken.items())
+    }
+    properties = [prop for prop in model.world.properties if prop.kind is not Kind.EVENTUALLY]
+    failures = sorted(traces.keys() - {prop.name for prop in properties})
+    found = [Verdict(name, Kind.ALWAYS.value, "violated", trace=traces[name]) for name in failures]
+    for prop in properties:
+        verdict, reason = fared(prop.name, prop.kind, judge, cut)
+        found.append(Verdict(prop.name, prop.kind.value, verdict, reason, traces.get(prop.name)))
+    return found

@@ -1,0 +1,277 @@
+"""Breadth-first search over rows of views, level by level: the part that both engines share.
+
+plain.py expands rows one by one, arrays.py many at a time.
+
+Counts are like those of TLC. `distinct` counts states. `transitions` counts the initial states and
+every successor generated, including known ones but not no-ops. `depth` counts the levels; the
+initial states are the first.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator
+from itertools import pairwise
+from pathlib import Path as FilePath
+from typing import Any, NamedTuple
+
+import msgspec
+
+from quorate.kernel import TraceEvent
+from quorate.workbench.modelcheck.growth import PARTS, SAMPLED, growing, of_locals, risen
+from quorate.workbench.modelcheck.inbox import Full
+from quorate.workbench.modelcheck.state_vector import Path, Row, Views
+from quorate.workbench.modelcheck.symmetry.group import Element
+from quorate.workbench.modelcheck.symmetry.orbits import Orbits
+from quorate.workbench.modelcheck.verdict import Judge
+
+FIRST_VIOLATION = "the first violation"
+EFFORT_MIN = 10_000
+"""The effort (see `Search.effort`), with 10 for each level, at which a search first tests whether
+something grows endlessly."""
+LEVELS_MIN = 10
+"""The fewest levels on which growth means anything."""
+
+Progress = Callable[[int, int, int, int], None]
+"""Called now and then with the distinct states, transitions, depth, and size of that level."""
+
+Kept = tuple[Any, Any, Any]
+"""The transitions from some states, as three arrays or lists: how many each state has; the states
+that they lead to, or BEYOND; and their numbers in `Views.taken`."""
+BEYOND = -1
+
+_STATM = FilePath("/proc/self/statm")
+
+
+class Limits(msgspec.Struct, frozen=True):
+    """The limits at which a search ends early; 0: no limit."""
+
+    states_max: int
+    depth_max: int = 0
+    memory_max_bytes: int = 0
+
+    @property
+    def states_cut(self) -> str:
+        """The name of the limit on states."""
+        return f"{self.states_max} states"
+
+    @property
+    def memory_cut(self) -> str:
+        """The name of the limit on memory."""
+        return f"{self.memory_max_bytes / 1e6:,.0f} MB of memory"
+
+    def memory_is_full(self) -> bool:
+        """Whether this Python process has reached its limit."""
+        return bool(self.memory_max_bytes) and resident_bytes() >= self.memory_max_bytes
+
+
+class Extent(msgspec.Struct, frozen=True):
+    """The size of a searched state space.
+
+    `cut`: what ended the search early, if anything. `growing`: what kept growing until then.
+    """
+
+    distinct: int
+    transitions: int
+    depth: int
+    cut: str | None
+    growing: tuple[str, ...] = ()
+
+
+class Reached(NamedTuple):
+    """Identifies a state: the number of one that was reached, and the state's own row.
+
+    The row of a state at rest may differ from that of the numbered one by invisible transitions.
+    """
+
+    number: int
+    row: Row
+
+
+class Search(ABC):
+    """One search of a state space; `judge` sees every state.
+
+    `go_on`: a violation does not end the search. `orbits`: search one state of each orbit.
+    `keep_max`: keep all transitions, in `kept`, up to this many states.
+    """
+
+    chunk: int
+    """How many states to expand between two checks of the limits."""
+
+    def __init__(
+        self,
+        views: Views,
+        judge: Judge,
+        go_on: bool = False,
+        orbits: Orbits | None = None,
+        keep_max: int = 0,
+    ) -> None:
+        self.views = views
+        self.kept: list[Kept] | None = [] if keep_max else None
+        self.judge, self.keep_max = judge, keep_max
+        self._go_on, self._orbits = go_on, orbits
+        self.initials: dict[Row, Path] = {}
+        self._transitions, self._look_at = 0, EFFORT_MIN
+        self._levels: list[int] = []  # the first state of each
+
+    @abstractmethod
+    def __len__(self) -> int:
+        """How many states there are so far."""
+
+    @abstractmethod
+    def _start(self) -> None:
+        """Add the initial states."""
+
+    @abstractmethod
+    def _expand(self, start: int, end: int) -> None:
+        """Judge states at rest, and add all successors of the states with these numbers."""
+
+    @abstractmethod
+    def parent(self, number: int) -> int:
+        """The state from which a state was first reached; for an initial state, itself."""
+
+    @abstractmethod
+    def rows(self, numbers: list[int]) -> list[Row]:
+        """The rows of some states."""
+
+    @abstractmethod
+    def columns(self, numbers: Any) -> list[Any]:
+        """The columns of some states, whose numbers are given as an array."""
+
+    def run(self, limits: Limits, progress: Progress | None = None) -> Extent:
+        """Search until nothing new is found, a violation is found, or a limit is reached."""
+        depth, cut, first = 1, None, 0
+        try:
+            for row, path in self.views.starts():
+                self._transitions += 1
+                self.initials.setdefault(row, path)
+            if self._orbits is not None:
+                self._orbits.refuse_open(self.initials)
+            self._start()
+            while first < len(self) and cut is None:
+                end = len(self)
+                self._levels.append(first)
+                if self._stopped():
+                    cut = FIRST_VIOLATION
+                elif limits.depth_max and depth >= limits.depth_max:
+                    cut = f"depth {depth}"
+                else:
+                    cut = self._level(first, end, depth, limits, progress)
+                    depth += len(self) > end
+                    first = end
+        except Full as full:
+            cut = str(full)
+        grows: tuple[str, ...] = ()
+        if cut not in (None, FIRST_VIOLATION):
+            grows = (*self.grows(), *(() if limits.depth_max else self.deepens()))
+        return Extent(len(self), self._transitions, depth, cut, tuple(dict.fromkeys(grows)))
+
+    def path(self, state: Reached | tuple[Reached, Element]) -> Path:
+        """A shortest path from an initial state to `state`, or to its image under a permutation."""
+        reached, element = (state, None) if isinstance(state, Reached) else state
+        rows = self.rows(self.ancestry(reached.number))
+        if element is not None and self._orbits is not None:
+            rows = self._orbits.run_through(rows, element)
+        path = list(self.initials[rows[0]])
+        path += [self._between(before, after) for before, after in pairwise(rows)]
+        if element is None:
+            path += self._invisible(rows[-1], reached.row)
+        return path
+
+    def ancestry(self, number: int) -> list[int]:
+        """The states on a shortest path from an initial state to this one."""
+        numbers = [number]
+        while (parent := self.parent(numbers[-1])) != numbers[-1]:
+            numbers.append(parent)
+        return numbers[::-1]
+
+    def _invisible(self, before: Row, after: Row) -> Iterator[tuple[int, tuple[TraceEvent, ...]]]:
+        for process in range(self.views.processes):
+            if before[process] != after[process]:
+                yield process, self.views.invisible_path(process, before[process], after[process])
+
+    def _level(
+        self, first: int, end: int, depth: int, limits: Limits, progress: Progress | None
+    ) -> str | None:
+        for start in range(first, end, self.chunk):
+            self._expand(start, min(start + self.chunk, end))
+            if len(self) > self.keep_max:
+                self.kept = None
+            if self._stopped():
+                return FIRST_VIOLATION
+            if len(self) >= limits.states_max:
+                return limits.states_cut
+            if not limits.depth_max and self._never_ends(depth):
+                return f"{len(self)} states"
+            if self.kept is not None and limits.memory_is_full():
+                self.kept, self.keep_max = None, len(self)
+            if limits.memory_is_full():
+                return limits.memory_cut
+            if progress is not None:
+                progress(len(self), self._transitions, depth, end - first)
+        return None
+
+    def _never_ends(self, depth: int) -> bool:
+        """Whether something grows endlessly; this is tested now and then.
+
+        Endless growth shows with depth. Within a few levels, it may also come from the invisible
+        transitions of a reduced search.
+        """
+        effort = self.effort() + 10 * depth
+        if depth < PARTS or effort < self._look_at:
+            return False
+        self._look_at = 2 * effort
+        return bool(self.grows())
+
+    def effort(self) -> int:
+        """The work done so far: handler runs plus views."""
+        return self.views.model.steps + sum(self.views.sizes())
+
+    def grows(self) -> tuple[str, ...]:
+        """The names of what keeps growing, if anything does."""
+        return growing(self.views)
+
+    def deepens(self) -> tuple[str, ...]:
+        """The names of what is greater on each level than on the one before.
+
+        `grows` misses these if most states are on the last levels.
+        """
+        return tuple(dict.fromkeys(risen(map(self._locals, self.latest()), of_locals)))
+
+    def latest(self) -> Iterator[list[int]]:
+        """Some states of each of the latest levels; nothing if there are too few levels."""
+        levels = [*pairwise(self._levels)][-PARTS:]
+        for first, end in levels if len(levels) >= LEVELS_MIN else ():
+            yield [*range(end - 1, first - 1, -max(1, (end - first) // SAMPLED))]
+
+    def _locals(self, numbers: list[int]) -> list[Any]:
+        """The local states in some states."""
+        rows, locals = self.rows(numbers), self.views.model.locals
+        return [
+            [of[each] for of, each in zip(locals, self.views.locals(row), strict=True)]
+            for row in rows
+        ]
+
+    def _stopped(self) -> bool:
+        return bool(self.judge.broken) and not self._go_on
+
+    def _between(self, before: Row, after: Row) -> tuple[int, tuple[TraceEvent, ...]]:
+        for number, successor in self.views.successors(before):
+            if successor == after:
+                process, transition = self.views.taken[number]
+                return process, transition.trace_events
+        raise AssertionError("a state does not follow from the one it was reached from")
+
+
+def resident_bytes() -> int:
+    """The memory of this Python process; without /proc, its peak so far; on Windows, 0."""
+    if _STATM.exists():
+        return int(_STATM.read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+    try:
+        import resource
+    except ImportError:
+        return 0
+    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    return peak if sys.platform == "darwin" else peak * 1024

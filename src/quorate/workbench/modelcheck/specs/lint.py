@@ -1,0 +1,68 @@
+"""Finds likely mistakes in a specification that break none of its promises."""
+
+from __future__ import annotations
+
+import ast
+import difflib
+import inspect
+import sys
+from collections.abc import Collection, Iterable, Iterator
+from pathlib import Path
+
+from quorate.workbench.lint.predicates import returns_nothing
+from quorate.workbench.spec import Action, Promise, Spec, members
+
+
+def oversights(spec: type[Spec], taken: Collection[str], blind: Iterable[str]) -> Iterator[str]:
+    """Warnings about a specification, after all of its states were seen.
+
+    `taken`: the names of the steps that happened, without arguments. `blind`: the names of promises
+    that read no variable.
+    """
+    actions = {action.name: action.of for action in members(spec, Action)}
+    for name in sorted(actions.keys() - {*taken}):
+        of = actions[name]
+        why = "it is possible in no state"
+        if returns_nothing(getattr(of, "__code__", None)) and not inspect.isgeneratorfunction(of):
+            why = "it never returns a state"
+        yield f"{name} is never taken: {why}"
+    for name in spec.fair:
+        if name in actions:
+            yield f"fair is about `next`: {name} is fair with @action(fair=True)"
+        elif name not in taken:
+            near = difflib.get_close_matches(name, taken, 1, 0.5)
+            yield f"{name!r} is fair, but never happens" + "".join(
+                f"; did you mean {each}?" for each in near
+            )
+    for name in blind:
+        yield f"{name!r} reads nothing"
+    if not members(spec, Promise):
+        yield f"{spec.__name__} promises nothing: states are only counted, not judged"
+    for name in _unused(spec):
+        yield f"{name} is never called: does it lack @action, or @always?"
+
+
+def _unused(spec: type[Spec]) -> list[str]:
+    """The methods that the files of the specification and its parents never mention."""
+    own: dict[str, None] = {}
+    mentioned: set[str] = set()
+    for kind in spec.__mro__[: spec.__mro__.index(Spec)]:
+        own |= dict.fromkeys(name for name, each in vars(kind).items() if inspect.isfunction(each))
+        file = getattr(sys.modules.get(kind.__module__), "__file__", None)
+        if file is None:
+            return []
+        mentioned |= _mentions(file)
+    return [name for name in own if not hasattr(Spec, name) and name not in mentioned]
+
+
+def _mentions(file: str) -> set[str]:
+    """All names in a file, including those in texts."""
+    found: set[str] = set()
+    for node in ast.walk(ast.parse(Path(file).read_bytes())):
+        if isinstance(node, ast.Attribute):
+            found.add(node.attr)
+        elif isinstance(node, ast.Name):
+            found.add(node.id)
+        elif isinstance(node, ast.Constant) and isinstance(node.value, str):
+            found.add(node.value)
+    return found

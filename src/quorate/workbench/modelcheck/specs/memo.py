@@ -1,0 +1,338 @@
+"""Functions of a state, each called only once for all states that look the same to it.
+
+What a function reads is kept as a tree: the column that it reads first and, for each value there,
+the column that it reads next, until it answers. Whole arrays of rows walk down the tree at once.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from inspect import isgeneratorfunction
+from math import prod
+from typing import Any
+
+import numpy as np
+
+from quorate.errors import UsageError
+from quorate.kernel import truth
+from quorate.workbench.lint.predicates import returns_nothing
+from quorate.workbench.modelcheck.specs.variables import Row, Variables
+from quorate.workbench.modelcheck.state_table import Fields, Numbers, RowSet, Words
+
+FEW = 64
+"""Up to this many rows are looked up one by one."""
+NARROW_MAX = 1 << 17
+"""The most places in an array of answers, so that it stays in the processor's cache."""
+VALUES_MAX = 256
+"""The most values of a column for which a node of the tree has a place for each."""
+FICKLE = (
+    "{} does not do the same twice in one state: make chance an argument, with all its values, and "
+    "anything else that matters a variable"
+)
+_UNKNOWN = -1
+_ANSWERS = -2  # and below: the edge leads to an answer
+
+
+class Growing:
+    """Arrays of equal length that grow."""
+
+    def __init__(self, dtype: Any, count: int) -> None:
+        self._room, self._size = np.empty((count, 64), dtype), 0
+
+    def __len__(self) -> int:
+        return self._size
+
+    @property
+    def rows(self) -> Any:
+        """The arrays."""
+        return self._room[:, : self._size]
+
+    def add(self, rows: Any) -> None:
+        """Add values to each array."""
+        new = np.array(rows, self._room.dtype).reshape(len(self._room), -1)
+        size = self._size + new.shape[1]
+        if size > self._room.shape[1]:
+            room = np.empty((len(self._room), 2 * size), self._room.dtype)
+            room[:, : self._size] = self.rows
+            self._room = room
+        self._room[:, self._size : size] = new
+        self._size = size
+
+
+class Rows:
+    """Some packed rows, and the position of each column; later columns are 0."""
+
+    def __init__(self, words: Words, fields: Fields) -> None:
+        self.words, self._fields = words, fields
+        self._flat = np.ascontiguousarray(words).reshape(-1)
+        self._columns: dict[int, Numbers] = {}
+
+    def __len__(self) -> int:
+        return int(self.words.shape[1])
+
+    def values(self, places: Numbers, columns: Numbers) -> Numbers:
+        """For each place, the value of that row in the given column."""
+        if len(self.words) > 1:
+            places = places + self._fields.words.take(columns, mode="clip") * len(self)
+        found = self._flat.take(places) >> self._fields.shifts.take(columns, mode="clip")
+        found &= self._fields.masks.take(columns, mode="clip")
+        values: Numbers = found.view(np.int64)
+        return values
+
+    def column(self, column: int) -> Numbers:
+        """One column of all rows."""
+        known = self._columns.get(column)
+        if known is None:
+            later = column >= len(self._fields.bits)
+            known = np.zeros(len(self), np.int64)
+            known = self._columns[column] = known if later else self._fields.get(self.words, column)
+        return known
+
+    def some(self, places: Numbers) -> Rows:
+        """The rows at some places."""
+        return Rows(self.words.take(places, axis=1), self._fields)
+
+    def all(self) -> list[Row]:
+        """The rows as numbers."""
+        return self._fields.rows(self.words)
+
+    def rows(self, places: Numbers) -> list[Row]:
+        """Some rows as numbers."""
+        return self._fields.rows(self.words.take(places, axis=1))
+
+
+class Narrow:
+    """Answers in an array, with a place for each combination of values in the columns `reads`.
+
+    This is the fastest way if there are few combinations.
+    """
+
+    def __init__(self, variables: Variables, places_max: int = NARROW_MAX) -> None:
+        self._columns, self._places_max = variables.columns, places_max
+        self.reads: dict[int, None] = {}
+        self._sizes: list[int] | None = None
+
+    def of(self, rows: Rows, ask: Callable[[Rows], Numbers]) -> Numbers | None:
+        """The answers for some rows; None if there are too many combinations.
+
+        `ask` gives the answers for new rows, and may add to `reads`.
+        """
+        while self._fits() and len(rows):
+            key = np.zeros(len(rows), np.int64)
+            for column, size in zip(self.reads, self._sizes or (), strict=True):
+                if size > 1:
+                    key *= size
+                    key += rows.column(column)
+            found: Numbers = self._answers.take(key).astype(np.int64)
+            unknown = np.flatnonzero(found == _UNKNOWN)
+            if not unknown.size:
+                return found
+            known = len(self.reads)
+            keys, first = np.unique(key.take(unknown), return_index=True)
+            answers = ask(rows.some(unknown.take(first)))
+            if len(self.reads) == known:
+                self._answers[keys] = answers
+        return None
+
+    def sizes(self, columns: Iterable[int]) -> list[int]:
+        """The number of values of each column, with room for more if there are many."""
+        sizes = [len(self._columns[column].values) for column in columns]
+        return [size if size <= 8 else 1 << (size - 1).bit_length() for size in sizes]
+
+    def _fits(self) -> bool:
+        sizes = self.sizes(self.reads)
+        count = prod(sizes)
+        if sizes != self._sizes:
+            self._sizes = sizes
+            if count <= self._places_max:
+                self._answers = np.full(count, _UNKNOWN, np.int32)
+        return count <= self._places_max
+
+
+class _Stale(Exception):
+    """A variable has more entries now, and the function had read all of them."""
+
+
+class Table:
+    """A function of a state, which is called once for each distinct way of reading a state.
+
+    `ask`: gets a state that notes what is read, and returns the number of an answer. `name`: used
+    in error messages.
+    """
+
+    def __init__(self, variables: Variables, name: str, ask: Callable[[Any], int]) -> None:
+        self._variables, self.name, self._ask = variables, name, ask
+        self._forget()
+
+    def _forget(self) -> None:
+        self._swept: dict[str, int] = {}
+        # By node: the column that is read, the first edge, and the number of edges; 0: see _many.
+        self._nodes: list[tuple[int, int, int]] = []
+        # By edge: the node that it leads to, _UNKNOWN, or an answer. The first leads to the root.
+        self._edges = [_UNKNOWN]
+        # Edges of nodes with many values, by node and value.
+        self._many: dict[tuple[int, int], int] = {}
+        # The same as arrays.
+        self._all_nodes, self._all_edges = Growing(np.int64, 3), Growing(np.int64, 1)
+        self._all_many, self._many_edges = RowSet(Fields([1 << 31, 1 << 31])), Growing(np.int64, 1)
+        self._led: list[int] = [0]  # edges that have changed since
+        self._narrow = Narrow(self._variables)
+
+    @property
+    def reads(self) -> dict[int, None]:
+        """All columns that were ever read, as keys."""
+        return self._narrow.reads
+
+    @property
+    def is_asked(self) -> bool:
+        """Whether it was called for any state."""
+        return self._edges[0] != _UNKNOWN
+
+    @property
+    def is_blind(self) -> bool:
+        """Whether it answered without reading anything."""
+        return self._edges[0] <= _ANSWERS
+
+    @property
+    def swept(self) -> int:
+        """The number of entries of the variables that it reads completely.
+
+        With more entries, its answers may change.
+        """
+        return sum(len(self._variables.entries[name]) for name in self._swept)
+
+    def of(self, rows: Rows) -> Numbers:
+        """The numbers of the answers for some rows."""
+        while True:
+            try:
+                return self._look_up(rows)
+            except _Stale:
+                self._forget()
+
+    def refuse_fickle(self, rows: Iterable[Row]) -> None:
+        """Raise UsageError unless it gives the same answers again for some states."""
+        with suppress(_Stale):
+            self._refuse_stale()
+            for row in rows:
+                if self._answer_for(row) != self._ask(self._variables.seen(row)):
+                    raise UsageError(FICKLE.format(self.name))
+
+    def _look_up(self, rows: Rows) -> Numbers:
+        """The same. Raises _Stale."""
+        self._refuse_stale()
+        found = self._narrow.of(rows, self._walk)
+        return self._walk(rows) if found is None else found
+
+    def _walk(self, rows: Rows) -> Numbers:
+        """The answers for some rows, by walking down the tree."""
+        if len(rows) <= FEW:
+            return np.array([self._answer_for(row) for row in rows.all()], np.int64)
+        places, edges = np.arange(len(rows)), np.zeros(len(rows), np.int64)
+        answers = np.empty(len(rows), np.int64)
+        while places.size:
+            leads = self._follow(rows, places, edges)
+            ends = leads <= _ANSWERS
+            if ends.any():
+                answers[places.compress(ends)] = _ANSWERS - leads.compress(ends)
+                goes_on = ~ends
+                places, leads = places.compress(goes_on), leads.compress(goes_on)
+            if places.size:
+                edges = self._edge(leads, rows.values(places, self._all_nodes.rows[0].take(leads)))
+        return answers
+
+    def _answer_for(self, row: Row) -> int:
+        """The answer for one row."""
+        edge = 0
+        while (lead := self._edges[edge]) > _ANSWERS:
+            if lead == _UNKNOWN:
+                self._learn(row)
+            else:
+                column = self._nodes[lead][0]
+                edge = self._edge_of(lead, row[column] if column < len(row) else 0)
+        return _ANSWERS - lead
+
+    def _follow(self, rows: Rows, places: Numbers, edges: Numbers) -> Numbers:
+        """The targets of edges; calls the function for rows that reach an unknown edge."""
+        self._settle()
+        leads: Numbers = self._all_edges.rows[0].take(edges)
+        unknown = np.flatnonzero(leads == _UNKNOWN)
+        if unknown.size:
+            _, first = np.unique(edges.take(unknown), return_index=True)
+            for row in rows.rows(places.take(unknown.take(first))):
+                self._learn(row)
+            self._settle()
+            leads = self._all_edges.rows[0].take(edges)
+        return leads
+
+    def _settle(self) -> None:
+        """Copy what was learned to the arrays."""
+        if self._led:
+            known = len(self._all_edges)
+            self._all_nodes.add(list(zip(*self._nodes[len(self._all_nodes) :], strict=True)))
+            self._all_edges.add([self._edges[known:]])
+            self._all_edges.rows[0, self._led] = [self._edges[edge] for edge in self._led]
+            self._led = []
+
+    def _edge(self, nodes: Numbers, values: Numbers) -> Numbers:
+        """The edges of some nodes for some values."""
+        _, first, count = self._all_nodes.rows
+        edges: Numbers = first.take(nodes) + values
+        other = np.flatnonzero(values >= count.take(nodes))
+        if other.size:
+            keys = [nodes.take(other), values.take(other)]
+            found, new = self._all_many.add(self._all_many.fields.pack(keys))
+            pairs = zip(*(key.take(new).tolist() for key in keys), strict=True)
+            self._many_edges.add([[self._edge_of(*pair) for pair in pairs]])
+            self._settle()
+            edges[other] = self._many_edges.rows[0].take(found)
+        return edges
+
+    def _edge_of(self, node: int, value: int) -> int:
+        _, first, count = self._nodes[node]
+        if value < count:
+            return first + value
+        edge = self._many.setdefault((node, value), len(self._edges))
+        if edge == len(self._edges):
+            self._edges.append(_UNKNOWN)
+            self._led.append(edge)
+        return edge
+
+    def _learn(self, row: Row) -> None:
+        """Call the function for a row, and record what it read before it answered."""
+        state = self._variables.seen(row)
+        try:
+            answer = self._ask(state)
+        except Exception as error:
+            error.add_note(f"the state: {self._variables.state(self._variables.spec, row)}")
+            raise
+        self._swept = {**state._reading.swept, **self._swept}
+        self._narrow.reads |= state._reading.columns
+        self._refuse_stale()  # the call itself may have added entries
+        edge = 0
+        for column in state._reading.columns:
+            node = self._edges[edge]
+            if node == _UNKNOWN:
+                node = self._edges[edge] = len(self._nodes)
+                self._led.append(edge)
+                values = len(self._variables.columns[column].values)
+                room = max(2, values + values // 2) if values <= VALUES_MAX else 0
+                self._nodes.append((column, len(self._edges), room))
+                self._edges += [_UNKNOWN] * room
+            elif node <= _ANSWERS or self._nodes[node][0] != column:
+                raise UsageError(FICKLE.format(self.name))
+            edge = self._edge_of(node, row[column] if column < len(row) else 0)
+        self._edges[edge] = _ANSWERS - answer
+        self._led.append(edge)
+
+    def _refuse_stale(self) -> None:
+        entries = self._variables.entries
+        if any(len(entries[name]) > count for name, count in self._swept.items()):
+            raise _Stale
+
+
+def asking(variables: Variables, name: str, holds: Callable[[Any], Any]) -> Table:
+    """The table of a predicate, whose answers are 0 and 1."""
+    if returns_nothing(getattr(holds, "__code__", None)) and not isgeneratorfunction(holds):
+        raise UsageError(f"{name!r} gives no answer: return whether it holds")
+    return Table(variables, name, lambda state: int(truth(name, holds(state))))

@@ -1,0 +1,308 @@
+"""Finds the successors of many states at once, by the actions of a specification."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+from math import prod
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from quorate.errors import UsageError
+from quorate.workbench.modelcheck.specs.memo import Growing, Narrow, Rows, Table
+from quorate.workbench.modelcheck.specs.variables import Reading, Row, Variables, Writes
+from quorate.workbench.modelcheck.state_table import Fields, Numbers, Words
+from quorate.workbench.modelcheck.successors import Wider
+from quorate.workbench.spec import Action, Spec, members, named
+
+SPARE = 8  # the fewest columns kept free for new entries
+JOINT_MAX = 1 << 10
+"""The most combinations of values that actions evaluated together may read."""
+JOINTS_TRIED = 16
+JOINT_ROWS_MIN = 1 << 12
+"""The fewest rows for which joint evaluation is worthwhile."""
+
+
+class Label(NamedTuple):
+    """The name of a transition; `fair`: it is eventually taken if it stays enabled."""
+
+    name: str
+    fair: bool
+
+
+class Actions:
+    """The actions of a specification, one for each choice of arguments, and their outcomes."""
+
+    def __init__(self, variables: Variables, initials: list[Row]) -> None:
+        self.variables, self._initials = variables, initials
+        self._given: list[Reading] = []  # what the choice of arguments read
+        self.labels: list[Label] = []
+        self.writes: list[Writes] = []  # by outcome
+        self.label_of: list[int] = []  # by outcome
+        self.answers: list[tuple[int, ...]] = []  # outcomes
+        self._outcome_ids: dict[tuple[int, Writes], int] = {}
+        self._label_ids: dict[Label, int] = {}
+        self._answer_ids: dict[tuple[int, ...], int] = {}
+        self._asks: list[tuple[str, Callable[[Any], int]]] = [
+            (action.name, partial(self._ask, action, given))
+            for action, given in self._each(initials)
+        ]
+        if variables.spec.next is not Spec.next:
+            self._asks.append(("next", self._ask_next))
+        if not self._asks:
+            raise UsageError(f"{variables.spec.__name__} has no @action, or no choice for one")
+        self.tables = [Table(variables, *each) for each in self._asks]
+
+    def _each(self, initials: list[Row]) -> Iterator[tuple[Action, dict[str, Any]]]:
+        for action in members(self.variables.spec, Action):
+            state = self.variables.seen(initials[0])
+            yield from ((action, given) for given in action.choices(state))
+            self._given.append(state._reading)
+
+    def refuse_changed(self) -> None:
+        """Raise UsageError if the arguments of actions depend on more than constants."""
+        read = set[int]().union(*(reading.columns for reading in self._given))
+        swept = set[str]().union(*(reading.swept for reading in self._given))
+        looked_at: dict[int, str] = {}
+        for name, base in self.variables.bases.items():
+            columns = {base, *self.variables.entries[name].values()}
+            looked_at |= dict.fromkeys(columns if name in swept else columns & read, name)
+        held = {(c, row[c] if c < len(row) else 0) for row in self._initials for c in looked_at}
+        held |= {write for writes in self.writes for write in writes if write[0] in looked_at}
+        for column, count in Counter(column for column, _ in held).items():
+            if count > 1:
+                raise UsageError(
+                    f"the arguments of an action depend on {looked_at[column]!r}, which changes: "
+                    "list all values that they may take, and test the state in the action"
+                )
+
+    def _ask(self, action: Action, given: dict[str, Any], state: Any) -> int:
+        found = action.of(state, **given)
+        arguments = ", ".join(map(str, given.values()))
+        label = Label(f"{action.name}({arguments})" if given else action.name, action.fair)
+        if found is None:
+            return self._answer(())
+        some = found if isinstance(found, Iterable) else (found,)
+        return self._answer(self._outcome(label, state, each) for each in some)
+
+    def _ask_next(self, state: Any) -> int:
+        fair = state.fair
+        return self._answer(
+            self._outcome(Label(name, name in fair), state, each)
+            for name, each in _named(state.next())
+        )
+
+    def _outcome(self, label: Label, before: Any, state: Any) -> int:
+        if not isinstance(state, self.variables.spec):
+            raise UsageError(f"{label.name} gives {state!r}, not a state: use self.replace")
+        if "_reading" not in vars(state):  # it was not made by `replace`
+            state = before.replace(**named(state))
+        number = self._label_ids.setdefault(label, len(self.labels))
+        if number == len(self.labels):
+            self.labels.append(label)
+        outcome = number, self.variables.writes(state)
+        known = self._outcome_ids.setdefault(outcome, len(self.writes))
+        if known == len(self.writes):
+            self.writes.append(outcome[1])
+            self.label_of.append(number)
+        return known
+
+    def joint(self, answers: Iterable[int]) -> int:
+        """The answer that combines the outcomes of several answers."""
+        return self._answer(outcome for answer in answers for outcome in self.answers[answer])
+
+    def _answer(self, outcomes: Any) -> int:
+        answer = tuple(outcomes)
+        known = self._answer_ids.setdefault(answer, len(self.answers))
+        if known == len(self.answers):
+            self.answers.append(answer)
+        return known
+
+    def after(self, row: Row) -> Iterator[tuple[Label, Row]]:
+        """The successors of one state."""
+        for _, ask in self._asks:
+            for outcome in self.answers[ask(self.variables.seen(row))]:
+                new = dict(enumerate(row)) | dict(self.writes[outcome])
+                columns = range(max(len(row), len(self.variables.columns)))
+                yield self.labels[self.label_of[outcome]], tuple(new.get(c, 0) for c in columns)
+
+
+def _named(found: Any) -> Iterable[tuple[str, Any]]:
+    """The result of `next`. Raises UsageError if it has the wrong form."""
+    some = () if found is None else tuple(found)
+    for each in some:
+        if not isinstance(each, tuple) or len(each) != 2 or not isinstance(each[0], str):
+            raise UsageError(f"next gives {each!r}, not a pair of a text and the next state")
+    return some
+
+
+class Joint:
+    """Actions that are evaluated together, because what they read has few combinations of values.
+
+    A row then has one answer, with the outcomes of all of them.
+    """
+
+    def __init__(self, actions: Actions) -> None:
+        self._actions, self._narrow = actions, Narrow(actions.variables, JOINT_MAX)
+        self.tables: list[Table] = []
+
+    def shares(self, table: Table) -> int:
+        """How many of the columns that a table reads are read here too; -1 if there is no room."""
+        both = self._narrow.reads | table.reads
+        if prod(self._narrow.sizes(both)) > JOINT_MAX:
+            return -1
+        return len(self._narrow.reads) + len(table.reads) - len(both)
+
+    def add(self, table: Table) -> None:
+        """Add a table to this group."""
+        self.tables.append(table)
+        self._narrow.reads |= table.reads
+
+    def of(self, rows: Rows) -> list[Numbers]:
+        """Arrays of answers for some rows; a row has the outcomes of all of its answers."""
+        found = self._narrow.of(rows, self._ask) if len(self.tables) > 1 else None
+        return [table.of(rows) for table in self.tables] if found is None else [found]
+
+    def _ask(self, rows: Rows) -> Numbers:
+        answers = [table.of(rows).tolist() for table in self.tables]
+        for table in self.tables:
+            self._narrow.reads |= table.reads
+        return np.array([self._actions.joint(each) for each in zip(*answers, strict=True)])
+
+
+class Successors:
+    """The successors of many packed rows: each outcome is a mask and the bits that it sets.
+
+    `within`: answers 1 for states to explore.
+    """
+
+    def __init__(self, actions: Actions, within: Table | None) -> None:
+        self.actions, self._within = actions, within
+        self._generated = 0
+        self._source = np.empty(0, np.int64)
+        self.beyond = self._source, self._source
+        """The places and labels of transitions to unexplored states in the last call of `of`."""
+        self._joints: list[Joint] = []
+        self._joined: list[tuple[int, int]] = []
+        self.lay_out()
+
+    def lay_out(self) -> Fields:
+        """Lay out the columns again for their current number of values."""
+        sizes = self.actions.variables.sizes(ahead=True)
+        spare = SPARE + len(sizes) // 2
+        free = Fields(sizes).free or spare  # before another word is needed
+        self.fields = Fields(sizes + [2] * min(spare, free))
+        self._masks = Growing(np.uint64, 2 * self.fields.width)
+        self._labels = Growing(np.int64, 1)
+        # The outcomes of an answer are adjacent, and so are their masks.
+        self._outcomes = Growing(np.int64, 1)
+        self._placed = Growing(np.uint64, 2 * self.fields.width)
+        self._answers = Growing(np.int64, 2)  # the first of its outcomes, and how many there are
+        return self.fields
+
+    def rows(self, words: Words) -> Rows:
+        """Packed rows, for use with tables."""
+        return Rows(words, self.fields)
+
+    def count(self, taken: Numbers) -> int:
+        """How many successors the last call of `of` generated, including unexplored ones."""
+        return self._generated
+
+    def resting(self, rows: Words) -> tuple[Words, Numbers]:
+        """Those of the rows last given to `of` that no action changes, and their places."""
+        places = np.flatnonzero(np.bincount(self._source, minlength=rows.shape[1]) == 0)
+        return rows.take(places, axis=1), places
+
+    def _ask(self, rows: Rows) -> list[Numbers]:
+        """Arrays of answers for some rows; a row has the outcomes of all of its answers."""
+        tables = self.actions.tables
+        if len(rows) < JOINT_ROWS_MIN:
+            return [table.of(rows) for table in tables]
+        reads = [(len(table.reads), table.swept) for table in tables]
+        if reads != self._joined:
+            self._joined, self._joints = reads, []
+            for table in tables:
+                self._join(table)
+        return [answer for joint in self._joints for answer in joint.of(rows)]
+
+    def _join(self, table: Table) -> None:
+        """Put a table into the group that reads most of the same columns, or into a new one."""
+        fits = [joint for joint in self._joints[-JOINTS_TRIED:] if joint.shares(table) >= 0]
+        if not fits:
+            fits = [Joint(self.actions)]
+            self._joints += fits
+        max(fits, key=lambda joint: joint.shares(table)).add(table)
+
+    def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
+        """Every successor that differs from its row, with the row's place and the label.
+
+        Raises Wider if a new value does not fit its column.
+        """
+        seen = self.rows(rows)
+        answers = self._ask(seen)
+        self._learn()
+        first, count = self._answers.rows
+        found = []
+        for answer in answers:
+            many = count.take(answer)
+            source = np.flatnonzero(many)
+            start, many = first.take(answer.take(source)), many.take(source)
+            if many.size and many.max() > 1:
+                begin = np.repeat(start - np.cumsum(many) + many, many)
+                source, start = np.repeat(source, many), begin + np.arange(begin.size)
+            found.append((source, start))
+        source, places = (np.concatenate(each) for each in zip(*found, strict=True))
+        new = np.empty((len(rows), source.size), np.uint64)
+        stays = np.ones(source.size, bool)
+        for word, old in enumerate(rows):
+            before = old.take(source)
+            new[word] = before & self._placed.rows[2 * word].take(places)
+            new[word] |= self._placed.rows[2 * word + 1].take(places)
+            stays &= new[word] == before
+        self._generated = source.size
+        moves = np.flatnonzero(~stays)
+        new, source = new.take(moves, axis=1), source.take(moves)
+        self._source = source
+        taken = self._outcomes.rows[0].take(places.take(moves))
+        return self._bounded(new, source, self._labels.rows[0].take(taken))
+
+    def _bounded(
+        self, new: Words, source: Numbers, taken: Numbers
+    ) -> tuple[Words, Numbers, Numbers]:
+        if self._within is None:
+            return new, source, taken
+        inside = self._within.of(self.rows(new)) == 1
+        self._learn()
+        self.beyond = source.compress(~inside), taken.compress(~inside)
+        return new.compress(inside, axis=1), source.compress(inside), taken.compress(inside)
+
+    def refuse_wider(self) -> None:
+        """Raise Wider if there are columns or values that do not fit."""
+        sizes = self.actions.variables.sizes()
+        spare = len(self.fields.bits) - len(sizes)
+        if spare < 0 or not self.fields.hold(sizes + [1] * spare):
+            raise Wider
+
+    def _learn(self) -> None:
+        """Add the answers that are new since the last call. Raises Wider."""
+        self.refuse_wider()
+        actions, fields = self.actions, self.fields
+        new = actions.writes[len(self._labels) :]
+        masks = [[0] * len(new) for _ in range(2 * fields.width)]
+        for number, writes in enumerate(new):
+            for column, value in writes:
+                word, shift = 2 * fields.word[column], fields.shift[column]
+                masks[word][number] |= ((1 << fields.bits[column]) - 1) << shift
+                masks[word + 1][number] |= value << shift
+        keep = [~np.array(each, np.uint64) if i % 2 == 0 else each for i, each in enumerate(masks)]
+        self._masks.add(keep)
+        self._labels.add([actions.label_of[len(self._labels) :]])
+        answers = actions.answers[len(self._answers) :]
+        counts = [len(answer) for answer in answers]
+        ends = np.cumsum([len(self._outcomes), *counts])
+        self._answers.add([ends[:-1], counts])
+        outcomes = np.array([outcome for answer in answers for outcome in answer], np.int64)
+        self._outcomes.add([outcomes])
+        self._placed.add(self._masks.rows.take(outcomes, axis=1))

@@ -1,0 +1,229 @@
+"""Follows the log of a running system to check whether a specification allows its behaviour.
+
+All states that the system may be in are carried from line to line. If none is left, the system did
+something that the specification does not allow.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from enum import Enum
+from typing import Any, NamedTuple
+
+from quorate.errors import UsageError
+from quorate.kernel import brief, truth
+from quorate.kernel.maps import Map
+from quorate.workbench.spec import Action, Promise, Spec, initials, members
+
+STATES_MAX = 100_000
+Line = dict[str, Any]
+
+
+class Move(NamedTuple):
+    """A possible step: its name, the next state, and how that state differs from the log."""
+
+    name: str
+    state: Spec
+    unlike: tuple[str, ...] = ()
+
+
+class Followed(NamedTuple):
+    """The result of following a log.
+
+    `lines`: how many were followed. `line`: the first that the specification does not allow, or
+    that breaks a promise; 0 if there is none. `broken`: that promise. `before`: a state in which
+    the system may have been then; `moves`: its possible next steps. `cut`: what ended the search,
+    if anything. `unread`: entries of the log that the specification does not know.
+    """
+
+    lines: int
+    line: int = 0
+    broken: str = ""
+    before: Spec | None = None
+    moves: tuple[Move, ...] = ()
+    cut: str = ""
+    unread: tuple[str, ...] = ()
+
+    @property
+    def exit_code(self) -> int:
+        """0: the specification allows the whole log; 1: it does not; 2: unknown."""
+        return 1 if self.line else 2 if self.cut else 0
+
+
+def follow(
+    spec: Spec,
+    log: Iterable[tuple[int, Line]],
+    *,
+    unlogged: Iterable[str] = (),
+    states_max: int = STATES_MAX,
+) -> Followed:
+    """Follow a log, given as numbered lines, from the initial states of `spec` on.
+
+    `Spec.from_log` says what a line means. A line may name an action, or a name given by `next`,
+    with its arguments; otherwise it describes a state. Its other entries are the values of
+    variables or properties after the step; for a Map, only the entries that it names count. Values
+    in `before` apply before the step. `unlogged` actions may happen between any two lines.
+    """
+    reader = _Reader(type(spec), frozenset(unlogged))
+    states = dict.fromkeys(initials(spec))
+    count = 0
+    for number, raw in log:
+        line = spec.from_log(raw)
+        if line is None:
+            continue
+        reader.note(line)
+        count += 1
+        before = reader.settled(states, states_max)
+        if len(before) > states_max:
+            return Followed(count, cut=f"{states_max:,} possible states at line {number}")
+        states = {move.state: None for state in before for move in reader.explain(state, line)}
+        if not states:
+            state, moves = reader.nearest(before, line)
+            return Followed(count, number, before=state, moves=moves, unread=reader.unread)
+        for promise in reader.invariants:
+            broken = next(iter(states))
+            states = {s: None for s in states if truth(promise.name, promise.holds(s))}
+            if not states:
+                return Followed(count, number, promise.name, broken)
+    if not count or not reader.read:
+        raise UsageError("the log says nothing about this specification: see Spec.from_log")
+    return Followed(count, unread=reader.unread)
+
+
+class _Reader:
+    """Interprets lines for one specification."""
+
+    def __init__(self, spec: type[Spec], unlogged: frozenset[str]) -> None:
+        self.actions = {action.name: action for action in members(spec, Action)}
+        self.invariants = [each for each in members(spec, Promise) if each.kind == "always"]
+        self.spec, self.unlogged = spec, unlogged
+        self._others: dict[str, None] = {}
+        self.read = False
+        for name in unlogged - self.actions.keys():
+            self._refuse(name)
+
+    def _refuse(self, name: str) -> None:
+        raise UsageError(f"there is no action {name!r}; there is: {', '.join(self.actions)}")
+
+    @property
+    def unread(self) -> tuple[str, ...]:
+        return tuple(self._others)
+
+    def _has(self, name: str) -> bool:
+        return name in self.spec.variables or isinstance(getattr(self.spec, name, None), property)
+
+    def note(self, line: Line) -> None:
+        """Record which entries of a line the specification knows.
+
+        Raises UsageError for an unknown action.
+        """
+        name = str(line.get("action") or "").partition("(")[0]
+        action = self.actions.get(name)
+        if name and action is None and self.spec.next is Spec.next:
+            self._refuse(name)
+        known = {"action", "before", *(action.over if action else ())}
+        for name in (*line, *line.get("before", ())):
+            if name in known or self._has(name):
+                self.read = True
+            else:
+                self._others[name] = None
+
+    def moves(self, state: Spec, line: Line) -> Iterator[Move]:
+        """The possible steps in a state that match the action of a line."""
+        wanted = line.get("action")
+        for action in self.actions.values():
+            if wanted is None or wanted.partition("(")[0] == action.name:
+                for given in action.choices(state):
+                    arguments = ", ".join(map(str, given.values()))
+                    name = f"{action.name}({arguments})" if given else action.name
+                    if wanted in (None, action.name, name) and _agree(line, given):
+                        found = action.of(state, **given)
+                        for after in (found,) if isinstance(found, Spec) else found or ():
+                            yield Move(name, after)
+        if wanted not in self.actions:
+            for name, after in state.next() or ():
+                if wanted in (None, name):
+                    yield Move(name, after)
+
+    def settled(self, states: dict[Spec, None], most: int) -> dict[Spec, None]:
+        """The states that may come before the next line, after any number of unlogged steps."""
+        found, waiting = dict(states), list(states) if self.unlogged else []
+        while waiting and len(found) <= most:
+            state = waiting.pop()
+            for name in sorted(self.unlogged):
+                for move in self.moves(state, {"action": name}):
+                    if move.state not in found:
+                        found[move.state] = None
+                        waiting.append(move.state)
+        return found
+
+    def explain(self, state: Spec, line: Line) -> Iterator[Move]:
+        """The steps from a state that explain this line."""
+        if any(self.differences(line.get("before", {}), state)):
+            return
+        if "action" not in line and not any(self.differences(line, state)):
+            yield Move("", state)
+        for move in self.moves(state, line):
+            if not any(self.differences(line, move.state)):
+                yield move
+
+    def nearest(self, states: Iterable[Spec], line: Line) -> tuple[Spec, tuple[Move, ...]]:
+        """Among states that do not explain a line, the closest one, with its possible steps."""
+        best: tuple[int, Spec, tuple[Move, ...]] | None = None
+        for state in states:
+            early = tuple(self.differences(line.get("before", {}), state))
+            moves = [
+                Move(name, after, (*early, *self.differences(line, after)))
+                for name, after, _ in self.moves(state, line)
+            ] or list(self.moves(state, {k: v for k, v in line.items() if k != "action"}))
+            moves.sort(key=lambda move: len(move.unlike))
+            distance = len(moves[0].unlike) or len(line) + 1 if moves else len(line) + 2
+            if best is None or distance < best[0]:
+                best = distance, state, tuple(moves)
+        assert best is not None  # there is always a state before a line
+        return best[1:]
+
+    def differences(self, line: Line, state: Spec) -> Iterator[str]:
+        """The differences between a line and a state."""
+        action = self.actions.get(str(line.get("action")))
+        for name, said in line.items():
+            if name in ("action", "before") or (action and name in action.over):
+                continue
+            if self._has(name):
+                yield from unlike(name, said, getattr(state, name))
+
+
+def _agree(line: Line, given: dict[str, Any]) -> bool:
+    return all(not any(unlike("", line[k], value)) for k, value in given.items() if k in line)
+
+
+def unlike(name: str, said: Any, value: Any) -> Iterator[str]:
+    """The differences between plain data and a value.
+
+    For a Map or record, only the entries named in the data count. A set is a list in any order.
+    """
+    if isinstance(said, Mapping):
+        for key, inner in said.items():
+            yield from unlike(f"{name}[{key}]", inner, _entry(value, key))
+    elif isinstance(value, frozenset) and isinstance(said, list | tuple):
+        alike = [[not any(unlike("", item, member)) for member in value] for item in said]
+        if len(said) != len(value) or not all(map(any, [*alike, *zip(*alike, strict=True)])):
+            yield f"{name} {brief(value)}; the log has {brief(said)}"
+    elif isinstance(value, tuple) and isinstance(said, list | tuple):
+        if len(said) != len(value):
+            yield f"{name} {brief(value)}; the log has {brief(said)}"
+        else:
+            for place, pair in enumerate(zip(said, value, strict=True)):
+                yield from unlike(f"{name}[{place}]", *pair)
+    else:
+        plain = value.value if isinstance(value, Enum) else value
+        if said != plain or isinstance(said, bool) != isinstance(plain, bool):
+            shown = repr(said) if brief(said) == brief(value) else brief(said)
+            yield f"{name} {brief(value)}; the log has {shown}"
+
+
+def _entry(value: Any, key: str) -> Any:
+    """A field, or an entry of a Map, whose keys may not be text; None if there is none."""
+    if isinstance(value, Map | Mapping):
+        return next((item for each, item in value.items() if str(each) == key), None)
+    return getattr(value, key, None)

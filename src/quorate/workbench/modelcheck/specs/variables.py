@@ -1,0 +1,346 @@
+"""The variables of a specification as columns of small numbers, and states that note what is read.
+
+Each variable has a column. Each key of a Map and each member of a frozenset has its own column too.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Set as AbstractSet
+from functools import partial
+from typing import Any, TypeVar
+
+from msgspec import Struct, structs
+
+from quorate.errors import UsageError
+from quorate.kernel.maps import Map
+from quorate.properties.history.models import marked
+from quorate.workbench.spec import Spec, named
+
+Row = tuple[int, ...]
+Writes = tuple[tuple[int, int], ...]
+"""Columns, each with its new value."""
+S = TypeVar("S", bound=Spec)
+
+ABSENT: Any = type("Absent", (), {"__repr__": lambda self: "(absent)"})()
+"""The value of an entry that does not exist."""
+_ATOMS = (str, int, bool, type(None))
+
+
+class Values:
+    """The values of one column, numbered in the order in which they are found."""
+
+    def __init__(self, *values: Any) -> None:
+        self.values: list[Any] = []
+        self._numbers: dict[Any, int] = {}
+        for value in values:
+            self.number(value)
+
+    def number(self, value: Any) -> int:
+        """The number of a value. Raises UsageError for a mutable value."""
+        known = self._numbers.get(value) if type(value) is str or type(value) is int else None
+        return self._new(value) if known is None else known
+
+    def _new(self, value: Any) -> int:
+        value = settled(value)
+        key = value if type(value) is str or type(value) is int else marked(value)
+        try:
+            known = self._numbers.setdefault(key, len(self.values))
+        except TypeError as error:
+            raise UsageError(
+                f"a variable holds {value!r}, which can change: use a tuple, frozenset or Map"
+            ) from error
+        if known == len(self.values):
+            self.values.append(value)
+        _refuse_alike(self.values[known], value)
+        return known
+
+
+def _refuse_alike(one: Any, other: Any) -> None:
+    """Raise UsageError for named tuples of two kinds that Python considers equal."""
+    if type(one) is not type(other) and hasattr(one, "_fields") and hasattr(other, "_fields"):
+        raise UsageError(
+            f"{one!r} equals {other!r}: use frozen dataclasses instead of named tuples"
+        )
+
+
+class Variables:
+    """The columns of a specification that have been found so far."""
+
+    def __init__(self, spec: type[Spec]) -> None:
+        self.spec = spec
+        self.columns: list[Values] = []
+        self.bases = {name: self._add() for name in spec.variables}
+        self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.variables}
+        self._keys: dict[int, Hashable] = {}  # by column
+        fields = {name: property(partial(_get, name=name)) for name in spec.variables}
+        own: dict[str, Any] = {"replace": _replace, "__new__": lambda _, **values: spec(**values)}
+        self._kind: Any = type(spec.__name__, (spec,), {**fields, **own})
+
+    def _add(self, *values: Any) -> int:
+        self.columns.append(Values(*values))
+        return len(self.columns) - 1
+
+    def entry(self, name: str, key: Hashable) -> int:
+        """The column of a key or member."""
+        known = self.entries[name].get(key)
+        if known is None:
+            key = settled(key)
+            known = self.entries[name][key] = self._add(ABSENT)
+            self._keys[known] = key
+        elif isinstance(key, tuple):
+            _refuse_alike(self._keys[known], key)
+        return known
+
+    def sizes(self, ahead: bool = False) -> list[int]:
+        """The number of values of each column; `ahead`: with room for those expected soon."""
+        sizes = [len(column.values) for column in self.columns]
+        if ahead:
+            sizes = [size if size == 1 else size + 1 + size // 8 for size in sizes]
+            for name, entries in self.entries.items():
+                is_set = self.columns[self.bases[name]].values == [frozenset]
+                for column in entries.values():
+                    sizes[column] = 2 if is_set else max(sizes[column], 2)
+        return sizes
+
+    def seen(self, row: Row) -> Any:
+        """A state that notes what is read of it, in `_reading`."""
+        state = object.__new__(self._kind)
+        state.__dict__.update(_reading=Reading(self, row), _changed={})
+        return state
+
+    def row(self, state: Spec) -> Row:
+        """A state as numbers."""
+        row = {}
+        for name, value in named(state).items():
+            entries, kind = _entries(value)
+            base = self.bases[name]
+            row[base] = self.columns[base].number(value if kind is None else kind)
+            for key, item in entries.items():
+                column = self.entry(name, key)
+                row[column] = self.columns[column].number(item)
+        return tuple([row.get(column, 0) for column in range(len(self.columns))])
+
+    def state(self, spec: type[S], row: Row) -> S:
+        """Numbers as a state."""
+        reading = Reading(self, row)
+        return spec(**{name: settled(reading.get(name)) for name in self.bases})
+
+    def writes(self, state: Any) -> Writes:
+        """The changes from the original state to `state`."""
+        found: dict[int, int] = {}
+        reading: Reading = state._reading
+        for name, value in state._changed.items():
+            if isinstance(value, Entries) and value.is_of(reading, name):
+                entries = value.changed
+            else:
+                value = settled(value)
+                entries, kind = _entries(value)
+                base = self.columns[self.bases[name]]
+                found[self.bases[name]] = base.number(value if kind is None else kind)
+                entries = dict.fromkeys(reading.entries(name), ABSENT) | entries
+            for key, new in entries.items():
+                column = self.entry(name, key)
+                found[column] = 0 if new is ABSENT else self.columns[column].number(new)
+        return tuple(found.items())
+
+
+class Reading:
+    """A row, and the columns that were read so far.
+
+    `swept`: the variables of which every entry was read, with their number of entries then.
+    """
+
+    def __init__(self, variables: Variables, row: Row) -> None:
+        self.variables, self.row = variables, row
+        self.columns: dict[int, None] = {}
+        self.swept: dict[str, int] = {}
+
+    def at(self, column: int) -> Any:
+        """The value in a column."""
+        self.columns[column] = None
+        row = self.row
+        return self.variables.columns[column].values[row[column] if column < len(row) else 0]
+
+    def get(self, name: str) -> Any:
+        """The value of a variable."""
+        value = self.at(self.variables.bases[name])
+        if value is Map:
+            return SeenMap(self, name, {})
+        return SeenSet(self, name, {}) if value is frozenset else value
+
+    def entry(self, name: str, key: Hashable) -> Any:
+        """The value at a key, or ABSENT."""
+        return self.at(self.variables.entry(name, key))
+
+    def entries(self, name: str) -> dict[Hashable, Any]:
+        """All existing entries."""
+        entries, columns, row = self.variables.entries[name], self.variables.columns, self.row
+        self.swept.setdefault(name, len(entries))  # using them may add more
+        self.columns |= dict.fromkeys(entries.values())
+        found = {
+            key: columns[column].values[row[column] if column < len(row) else 0]
+            for key, column in entries.items()
+        }
+        return {key: value for key, value in found.items() if value is not ABSENT}
+
+
+class Entries:
+    """A Map or frozenset that reads only the entries that are needed."""
+
+    def __init__(self, reading: Reading, name: str, changed: dict[Hashable, Any]) -> None:
+        self._reading, self._name, self.changed = reading, name, changed
+
+    def is_of(self, reading: Reading, name: str) -> bool:
+        """Whether this is derived from that variable of that state."""
+        return self._reading is reading and self._name == name
+
+    def _with(self, changed: dict[Hashable, Any]) -> Any:
+        return type(self)(self._reading, self._name, {**self.changed, **changed})
+
+    def _at(self, key: Hashable) -> Any:
+        if key in self.changed:
+            return self.changed[key]
+        return self._reading.entry(self._name, key)
+
+    def _all(self) -> dict[Hashable, Any]:
+        entries = {**self._reading.entries(self._name), **self.changed}
+        return {key: value for key, value in entries.items() if value is not ABSENT}
+
+    def __contains__(self, key: object) -> bool:
+        return bool(self._at(key) is not ABSENT)
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self._all())
+
+    def __len__(self) -> int:
+        return len(self._all())
+
+    def __hash__(self) -> int:
+        return hash(self.settled())
+
+    def __repr__(self) -> str:
+        return repr(self.settled())
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        return getattr(self.settled(), name)  # a method without special treatment
+
+    def settled(self) -> Any:
+        """The plain value."""
+        raise NotImplementedError
+
+
+class SeenMap(Entries, Mapping[Any, Any]):
+    """A Map that notes what is read."""
+
+    __class__ = property(lambda self: Map)  # for isinstance
+    _entries = property(Entries._all)  # used when a Map is compared with this
+
+    def __getitem__(self, key: Hashable) -> Any:
+        value = self._at(key)
+        if value is ABSENT:
+            raise KeyError(key)
+        return value
+
+    def values(self) -> Any:
+        """As of Map."""
+        return self._all().values()
+
+    def items(self) -> Any:
+        """As of Map."""
+        return self._all().items()
+
+    def put(self, key: Hashable, value: Any) -> Any:
+        """As of Map."""
+        return self._with({key: value})
+
+    def update(self, entries: Mapping[Any, Any]) -> Any:
+        """As of Map."""
+        return self._with(dict(entries))
+
+    def drop(self, keys: Iterable[Any]) -> Any:
+        """As of Map."""
+        return self._with(dict.fromkeys(keys, ABSENT))
+
+    def __eq__(self, other: object) -> bool:
+        return bool(self.settled() == settled(other))
+
+    __hash__ = Entries.__hash__
+
+    def settled(self) -> Any:
+        return Map(self._all())
+
+
+class SeenSet(Entries, AbstractSet[Any]):
+    """A frozenset that notes what is read."""
+
+    __class__ = property(lambda self: frozenset)  # for isinstance
+
+    @classmethod
+    def _from_iterable(cls, it: Iterable[Any]) -> Any:
+        return frozenset(it)
+
+    def __or__(self, other: Iterable[Any]) -> Any:
+        return self._with(dict.fromkeys(other, True))
+
+    def __sub__(self, other: Iterable[Any]) -> Any:
+        return self._with(dict.fromkeys(other, ABSENT))
+
+    def __ge__(self, other: Iterable[Any]) -> bool:
+        return all(member in self for member in other)
+
+    __hash__ = Entries.__hash__
+
+    def settled(self) -> Any:
+        return frozenset(self._all())
+
+
+def _entries(value: Any) -> tuple[dict[Hashable, Any], type | None]:
+    """The entries of a Map or frozenset, and which of the two it is."""
+    if type(value) is Map:
+        return dict(value.items()), Map
+    if type(value) is frozenset:
+        return dict.fromkeys(value, True), frozenset
+    return {}, None
+
+
+def settled(value: Any) -> Any:
+    """The value, with plain values in place of those that note what is read."""
+    if isinstance(value, Entries):
+        return value.settled()
+    return rebuilt(value, settled)
+
+
+def rebuilt(value: Any, change: Callable[[Any], Any]) -> Any:
+    """A value with `change` applied to each of its parts."""
+    if type(value) in _ATOMS:
+        return value
+    if isinstance(value, tuple):
+        items = tuple(map(change, value))
+        return value._make(items) if hasattr(value, "_make") else items
+    if isinstance(value, frozenset):
+        return frozenset(map(change, value))
+    if isinstance(value, Map):
+        return Map((change(key), change(item)) for key, item in value.items())
+    if isinstance(value, Struct):
+        names = value.__struct_fields__
+        return structs.replace(value, **{name: change(getattr(value, name)) for name in names})
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        names = tuple(each.name for each in dataclasses.fields(value) if each.init)
+        return dataclasses.replace(value, **{name: change(getattr(value, name)) for name in names})
+    return value
+
+
+def _get(state: Any, name: str) -> Any:
+    return state._changed[name] if name in state._changed else state._reading.get(name)
+
+
+def _replace(state: Any, **values: Any) -> Any:
+    if not values.keys() <= state.variables.keys():
+        type(state)(**values)  # raises a helpful error
+    new = object.__new__(type(state))
+    new.__dict__.update(_reading=state._reading, _changed={**state._changed, **values})
+    return new

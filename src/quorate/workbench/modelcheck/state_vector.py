@@ -1,0 +1,295 @@
+"""Global states as rows of small numbers: one for the view of each process.
+
+A process's view determines what it can do next: its local state, and the messages on their way to
+it. Every message has one receiver. So a transition changes the view of its own process, and has an
+action on the view of each receiver. The number of crashes and the state of the observers have their
+own columns. Views and actions are numbered in the order in which they are found.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from functools import partial, reduce
+from itertools import product
+from typing import Any, NamedTuple
+
+from quorate.kernel import TraceEvent
+from quorate.workbench.modelcheck.inbox import INBOXES, Inbox
+from quorate.workbench.modelcheck.local import Move
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.verdict import Locals
+
+Row = tuple[int, ...]
+Path = list[tuple[int, tuple[TraceEvent, ...]]]
+"""Events in order, each with the index of its process."""
+View = tuple[int, Any]
+"""A local state, by the model's number, and an inbox."""
+Actions = tuple[tuple[int, int], ...]
+"""Columns, each with an action on it."""
+Arrival = tuple[tuple[int, ...], int]
+"""Envelopes that reach an inbox, in order; and the number of lock-step rounds that have ended, if
+one ends with them, otherwise -1."""
+
+TIME_PASSES: Arrival = (), -2
+
+
+class Transition(NamedTuple):
+    """A transition of one process: its view afterwards, and its actions on other columns.
+
+    `due`: neither a crash nor a lie. `stays`: it leaves the view unchanged. A state is at rest if
+    all due transitions stay and have no actions. `invisible`: see reduction.py. `again`: another
+    event has the same result, and that one is counted. `sent`: envelopes.
+    """
+
+    to: int
+    actions: Actions
+    due: bool
+    stays: bool
+    invisible: bool
+    trace_events: tuple[TraceEvent, ...]
+    again: bool = False
+    sent: tuple[int, ...] = ()
+
+
+class Column:
+    """The values of one column of the rows, and the actions that change them."""
+
+    def __init__(self, act: Callable[[Any, Any], Any]) -> None:
+        self._act = act
+        self._value_ids: dict[Hashable, int] = {}
+        self._action_ids: dict[Hashable, int] = {}
+        self._after: dict[tuple[int, int], int] = {}
+        self.values: list[Any] = []
+        self.actions: list[Any] = []
+
+    def number(self, value: Any) -> int:
+        """The number of a value."""
+        known = self._value_ids.get(value)
+        if known is None:
+            known = self._value_ids[value] = len(self.values)
+            self.values.append(value)
+        return known
+
+    def action(self, action: Any) -> int:
+        """The number of an action."""
+        known = self._action_ids.get(action)
+        if known is None:
+            known = self._action_ids[action] = len(self.actions)
+            self.actions.append(action)
+        return known
+
+    def act(self, action: int, number: int) -> int:
+        """The value after an action, both by number; -1 where the action is impossible."""
+        value = self._act(self.values[number], self.actions[action])
+        return -1 if value is None else self.number(value)
+
+    def after(self, action: int, number: int) -> int:
+        """The same, cached."""
+        known = self._after.get((action, number))
+        if known is None:
+            known = self._after[action, number] = self.act(action, number)
+        return known
+
+
+class Views:
+    """The columns of a world, and the transitions from each view. Independent of any search.
+
+    `taken`: the transitions that searches have used, by number, each with its process. `by_event`:
+    keep one transition for each event, even if another event has the same result.
+    """
+
+    def __init__(self, model: Model, by_event: bool = False) -> None:
+        self.model = model
+        self._by_event = by_event
+        self._local: dict[tuple[int, int], tuple[Transition, ...]] = {}
+        self._numbers: dict[tuple[int, int], range] = {}
+        self.taken: list[tuple[int, Transition]] = []
+        self.processes = len(model.initials)
+        self.columns = [Column(partial(self._arrive, p)) for p in range(self.processes)]
+        self.inbox: Inbox = INBOXES[model.network](model)
+        self._budget = self._add(self._spend, bool(model.crashes))
+        self.observers_at = self._add(self._observe, bool(model.world.observers))
+
+    def _add(self, act: Callable[[Any, Any], Any], needed: bool) -> int | None:
+        if not needed:
+            return None
+        self.columns.append(Column(act))
+        return len(self.columns) - 1
+
+    def sizes(self) -> list[int]:
+        """How many values each column has so far."""
+        return [len(column.values) for column in self.columns]
+
+    def starts(self) -> Iterator[tuple[Row, Path]]:
+        """The initial states: every process has started, in each way that it can."""
+        for moves in product(*map(self.model.starts, range(self.processes))):
+            crashes = sum(move.crashes for move in moves)
+            if crashes > self.model.crashes:
+                continue
+            inboxes = [self.inbox.empty for _ in moves]
+            for envelope in (envelope for move in moves for envelope in move.sent):
+                target = self.model.target[envelope]
+                inboxes[target] = self.inbox.put(inboxes[target], (envelope,))
+            begun = enumerate(zip(moves, inboxes, strict=True))
+            values: list[Any] = [self._view(p, move.local, inbox) for p, (move, inbox) in begun]
+            if self.model.crashes:
+                values.append(crashes)
+            if self.model.world.observers:
+                values.append(reduce(self.model.observers.after, [m.emitted for m in moves], 0))
+            row = tuple(c.number(v) for c, v in zip(self.columns, values, strict=True))
+            yield row, [(process, move.trace_events) for process, move in enumerate(moves)]
+
+    def local_transitions(self, process: int, view: int) -> tuple[Transition, ...]:
+        """Every transition of a process, always in the same order."""
+        known = self._local.get((process, view))
+        if known is None:
+            known = self._local[process, view] = tuple(self._transitions(process, view))
+        return known
+
+    def transitions(self, process: int, view: int) -> range:
+        """The transitions of a process that a search takes, by number."""
+        numbers = self._numbers.get((process, view))
+        if numbers is None:
+            first = len(self.taken)
+            self.taken += ((process, each) for each in self._to_take(process, view))
+            numbers = self._numbers[process, view] = range(first, len(self.taken))
+        return numbers
+
+    def successors(self, row: Row) -> Iterator[tuple[int, Row]]:
+        """The numbers of the transitions from a state, each with the state that it leads to."""
+        for process in range(self.processes):
+            for number in self.transitions(process, row[process]):
+                after = self.after(row, *self.taken[number])
+                if after is not None:
+                    yield number, after
+
+    def invisible_path(self, process: int, before: int, after: int) -> tuple[TraceEvent, ...]:
+        """The events on a shortest path of invisible transitions between two views of a process."""
+        raise AssertionError("nothing is invisible here")
+
+    def _to_take(self, process: int, view: int) -> Iterable[Transition]:
+        return self.local_transitions(process, view)
+
+    def after(self, row: Row, process: int, transition: Transition) -> Row | None:
+        """The state after a transition; None where it is impossible."""
+        to, actions = transition[:2]
+        if not actions:
+            return (*row[:process], to, *row[process + 1 :])
+        new = list(row)
+        new[process] = to
+        for column, action in actions:
+            after = new[column] = self.columns[column].after(action, row[column])
+            if after < 0:
+                return None
+        return tuple(new)
+
+    def ends(self, process: int, view: int) -> list[int]:
+        """The views in which a process may be at rest: this one, or none."""
+        due = (t for t in self.local_transitions(process, view) if t.due)
+        return [view] if all(transition.stays for transition in due) else []
+
+    def rests(self, row: Row) -> bool:
+        """Whether no due transition changes anything."""
+        return all(
+            self.after(row, process, transition) in (row, None)
+            for process in range(self.processes)
+            for transition in self.local_transitions(process, row[process])
+            if transition.due
+        )
+
+    def local(self, process: int, view: int) -> int:
+        """The local state in a view, by the model's number."""
+        local: int = self.columns[process].values[view][0]
+        return local
+
+    def locals(self, row: Row) -> Locals:
+        """The local states of a row."""
+        return tuple([self.local(process, row[process]) for process in range(self.processes)])
+
+    def observers(self, row: Row) -> int:
+        """The state of the observers, by the model's number."""
+        at = self.observers_at
+        return 0 if at is None else int(self.columns[at].values[row[at]])
+
+    def _transitions(self, process: int, view: int) -> Iterator[Transition]:
+        """Deliveries, timers, choices, lies and crashes, always in this order."""
+        model = self.model
+        if process in model.timed[:1]:  # one transition for all
+            yield from self._later(process, view)
+        local, inbox = self.columns[process].values[view]
+        transition = partial(self._transition, process, view)
+        for envelope in self.inbox.waiting(inbox):
+            move = model.take(envelope, local)
+            if move is not None:
+                yield transition(self.inbox.take(inbox, envelope), move)
+        counted = model.own(process, local)
+        events = model.each(process, local) if self._by_event else ((None, counted),)
+        for move in (move for _, moves in events for move in moves):
+            if not (move.tick and inbox):
+                yield transition(inbox, move)._replace(again=move not in counted)
+        for move in model.hear(process, local):
+            yield transition(inbox, move)._replace(due=False)
+        if not (model.crashes and model.crashable[process]):
+            return
+        for move in model.crash(process, local):
+            if not (move.tick and inbox):
+                yield transition(inbox, move)
+        for envelope in self.inbox.waiting(inbox):
+            for move in model.crash_taking(envelope, local):
+                yield transition(self.inbox.take(inbox, envelope), move)
+
+    def _transition(self, process: int, view: int, inbox: Any, move: Move) -> Transition:
+        local = self.local(process, view)
+        sent: dict[int, tuple[int, ...]] = {}
+        for envelope in move.sent:
+            target = self.model.target[envelope]
+            sent[target] = (*sent.get(target, ()), envelope)
+        sent = {target: self.inbox.sorted(envelopes) for target, envelopes in sent.items()}
+        own = self.inbox.put(inbox, sent.pop(process, ()))
+        rounds = self.model.locals[process][local].rounds if move.tick else -1
+        others = set(range(self.processes)) - {process} if move.tick else set(sent)
+        actions = [
+            (other, self.columns[other].action((sent.get(other, ()), rounds)))
+            for other in sorted(others)
+        ]
+        if move.crashes and self._budget is not None:
+            actions.append((self._budget, self.columns[self._budget].action(move.crashes)))
+        if move.emitted and self.observers_at is not None:
+            shown = self.columns[self.observers_at].action((move.emitted, move.idle))
+            actions.append((self.observers_at, shown))
+        to = self.columns[process].number(self._view(process, move.local, own))
+        # On a reliable link, every send adds a copy, even of a message that is never handled.
+        stays = to == view and not (self.model.reliable and move.sent)
+        return Transition(
+            to, tuple(actions), not move.crashes, stays, False, move.trace_events, sent=move.sent
+        )
+
+    def _later(self, process: int, view: int) -> Iterator[Transition]:
+        """Time passes for all nodes with clocks."""
+        to = self._arrive(process, self.columns[process].values[view], TIME_PASSES)
+        if to is not None:
+            others = (other for other in self.model.timed if other != process)
+            actions = tuple((other, self.columns[other].action(TIME_PASSES)) for other in others)
+            yield Transition(self.columns[process].number(to), actions, True, False, False, ())
+
+    def _view(self, process: int, local: int, inbox: Any) -> View:
+        return local, inbox
+
+    def _arrive(self, process: int, view: View, arrival: Arrival) -> View | None:
+        (local, inbox), (sent, rounds) = view, arrival
+        if arrival == TIME_PASSES:
+            later = self.model.later(process, local)
+            return None if later is None else self._view(process, later, inbox)
+        if rounds >= 0:  # has the round ended here?
+            waiting = inbox and self.model.locals[process][local].up
+            if waiting or self.model.is_behind(process, local, rounds):
+                return None
+        return self._view(process, local, self.inbox.put(inbox, sent))
+
+    def _spend(self, used: int, crashes: int) -> int | None:
+        return used + crashes if used + crashes <= self.model.crashes else None
+
+    def _observe(self, state: int, shown: tuple[int, bool]) -> int | None:
+        emitted, idle = shown
+        after = self.model.observers.after(state, emitted)
+        return None if idle and after == state else after

@@ -1,0 +1,272 @@
+"""The transitions of `Views` as arrays, to find the successors of many rows at once.
+
+What a process can do depends on its view alone. Tables hold the transitions of each view; they are
+filled when the view is first seen. A transition adds a constant to its row. Each of its actions
+adds another one, which is looked up by action and view.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+import numpy.typing as npt
+
+from quorate.workbench.modelcheck.state_table import Fields, Numbers, Words
+from quorate.workbench.modelcheck.state_vector import Actions, Views
+
+_UNKNOWN = -2
+_NEVER = -1
+_NONE, _SEVERAL = -1, -2
+_WORD = (1 << 64) - 1
+
+
+class Wider(Exception):
+    """A column has more values than its bits can represent."""
+
+
+class _Process:
+    """The transitions of one process, by view."""
+
+    def __init__(self) -> None:
+        self.known = 0  # how many views have a place in the arrays
+        self.local = np.zeros(1, np.int64)
+        self.outputs = np.zeros(1, np.int64)
+        self.count = np.full(1, _UNKNOWN, np.int64)
+        self.first = np.zeros(1, np.int64)
+        self.end = np.zeros(1, np.int64)  # the view at rest, _NONE or _SEVERAL
+        self.ends: dict[int, list[int]] = {}  # where there are several
+        self.asks: dict[int, list[Actions]] = {}  # by view at rest: the actions of due transitions
+
+
+class Successors:
+    """The transitions and actions of a world that have been needed so far, and the fields of rows.
+
+    `judges_rest`: whether `resting` will be called.
+    """
+
+    def __init__(self, views: Views, judges_rest: bool) -> None:
+        self.views = views
+        self.fields = Fields(views.sizes())
+        self._judges_rest = judges_rest
+        self._by_process = [_Process() for _ in range(views.processes)]
+        # By number of a transition:
+        self._process = np.zeros(1, np.int64)
+        self._change = np.zeros(1, np.int64)
+        self._step = np.zeros(1, np.uint64)
+        self._acts = np.zeros(1, np.int64)
+        self._again: list[int] = []
+        # By number of the actions of a transition, for each column:
+        self._action = [np.full(1, _NEVER, np.int64) for _ in views.columns]
+        self._acts_ids: dict[Actions, int] = {(): 0}
+        self._after_by = [np.full((1, 1), _UNKNOWN, np.int32) for _ in views.columns]
+
+    def lay_out(self) -> Fields:
+        """Lay out the columns again for their current number of values."""
+        self.fields = Fields(self.views.sizes())
+        shifts = np.array(self.fields.shift, np.uint64)
+        self._step = self._change.view(np.uint64) << shifts.take(self._process)
+        return self.fields
+
+    def count(self, taken: Numbers) -> int:
+        """How many of these transitions count: only one of those that lead to the same state."""
+        again = np.isin(taken, self._again).sum() if self._again else 0
+        return taken.size - int(again)
+
+    def kinds(self, rows: Words, by_state: bool) -> list[Numbers]:
+        """The number of each process's outputs in the model.
+
+        With `by_state`: everything that a property can see, that is, local states and observers.
+        """
+        kinds = []
+        for process in range(self.views.processes):
+            mine = self._met(process)
+            shown = mine.local if by_state else mine.outputs
+            kinds.append(shown.take(self.fields.get(rows, process)))
+        if by_state and self.views.observers_at is not None:
+            kinds.append(self.fields.get(rows, self.views.observers_at))
+        return kinds
+
+    def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
+        """Every successor of every row, with the place of its source row and its transition.
+
+        Raises Wider if a new value does not fit its column.
+        """
+        views = [self._filled(rows, process) for process in range(self.views.processes)]
+        counts = [each.count.take(v) for each, v in zip(self._by_process, views, strict=True)]
+        ends = np.cumsum([0, *(count.sum() for count in counts)])
+        new = np.empty((self.fields.width, ends[-1]), np.uint64)
+        source, taken = np.empty(ends[-1], np.int64), np.empty(ends[-1], np.int64)
+        everyone = np.arange(rows.shape[1])
+        for process, each in enumerate(self._by_process):
+            count, part = counts[process], slice(ends[process], ends[process + 1])
+            mine = source[part] = np.repeat(everyone, count)
+            first = np.repeat(each.first.take(views[process]) - np.cumsum(count) + count, count)
+            which = np.add(first, np.arange(first.size), out=taken[part])
+            for word, old in zip(new, rows, strict=True):
+                word[part] = old.take(mine)
+            new[self.fields.word[process], part] += self._step.take(which)
+        kept = self._act(rows, new, source, self._acts.take(taken))
+        if kept is not None:
+            new, source = new.compress(kept, axis=1), source.compress(kept)
+            taken = taken.compress(kept)
+        return new, source, taken
+
+    def resting(self, rows: Words) -> tuple[Words, Numbers]:
+        """The states at rest among these rows or after invisible steps from them.
+
+        Each comes with the place of its source row. Call `of` first.
+        """
+        columns = [self.fields.get(rows, column) for column in range(len(self.views.columns))]
+        for process, known in enumerate(self._by_process):
+            columns[process] = known.end.take(columns[process])
+        places = np.flatnonzero(np.all([column != _NONE for column in columns], axis=0))
+        columns = [column.take(places) for column in columns]
+        for process in range(self.views.processes):
+            columns, places = self._spread(process, rows, columns, places)
+        rest = np.ones(places.size, bool)
+        for process, known in enumerate(self._by_process):
+            for view in np.unique(columns[process]).tolist():
+                for acts in known.asks.get(view, ()):
+                    mine = np.flatnonzero(columns[process] == view)
+                    rest[mine] &= ~self._changes(acts, [column.take(mine) for column in columns])
+        columns = [column.compress(rest) for column in columns]
+        return self.fields.pack(columns), places.compress(rest)
+
+    def _spread(
+        self, process: int, rows: Words, columns: list[Numbers], places: Numbers
+    ) -> tuple[list[Numbers], Numbers]:
+        """Give each view at rest its own row, if a process has several."""
+        several = columns[process] == _SEVERAL
+        if not several.any():
+            return columns, places
+        mine = self.fields.get(rows, process).take(places)
+        ends = [
+            self._by_process[process].ends[view] if many else [end]
+            for view, end, many in zip(
+                mine.tolist(), columns[process].tolist(), several.tolist(), strict=True
+            )
+        ]
+        repeats = [len(each) for each in ends]
+        columns = [np.repeat(column, repeats) for column in columns]
+        columns[process] = np.array([end for each in ends for end in each], np.int64)
+        return columns, np.repeat(places, repeats)
+
+    def _changes(self, acts: Actions, columns: list[Numbers]) -> npt.NDArray[np.bool_]:
+        """Whether actions are possible and change anything."""
+        changes, may = np.zeros(columns[0].size, bool), np.ones(columns[0].size, bool)
+        for column, action in acts:
+            after = self._after(column, np.full(columns[0].size, action), columns[column])
+            changes |= after != columns[column]
+            may &= after != _NEVER
+        return changes & may
+
+    def _act(
+        self, rows: Words, new: Words, source: Numbers, acts: Numbers
+    ) -> npt.NDArray[np.bool_] | None:
+        """Apply actions to `new`. Returns which transitions are possible, unless all are."""
+        acting = np.flatnonzero(acts)
+        acts = acts.take(acting)
+        kept = None
+        for column, by_acts in enumerate(self._action):
+            action = by_acts.take(acts)
+            some = np.flatnonzero(action != _NEVER)
+            if not some.size:
+                continue
+            at = acting.take(some)
+            before = self.fields.get(rows, column).take(source.take(at))
+            after = self._after(column, action.take(some), before)
+            never = after == _NEVER
+            if never.any():
+                kept = np.ones(source.size, bool) if kept is None else kept
+                kept[at[never]] = False
+                after[never] = before[never]
+            new[self.fields.word[column], at] += self.fields.step(after - before, column)
+        return kept
+
+    # Filling the tables.
+
+    def _met(self, process: int) -> _Process:
+        """The transitions of a process, with a place for every view."""
+        mine, values = self._by_process[process], self.views.columns[process].values
+        for view in range(mine.known, len(values)):
+            local = self.views.local(process, view)
+            mine.local = _put(mine.local, view, local)
+            mine.outputs = _put(mine.outputs, view, self.views.model.outputs[process][local])
+            mine.count = _put(mine.count, view, _UNKNOWN)
+        mine.known = len(values)
+        return mine
+
+    def _filled(self, rows: Words, process: int) -> Numbers:
+        """The views of a process in some rows, with all of their transitions in the tables."""
+        mine, views = self._met(process), self.fields.get(rows, process)
+        unknown = mine.count.take(views) == _UNKNOWN
+        if unknown.any():
+            for view in np.unique(views[unknown]).tolist():
+                self._fill(process, mine, view)
+            self._refuse_wider()
+        return views
+
+    def _fill(self, process: int, mine: _Process, view: int) -> None:
+        numbers = self.views.transitions(process, view)
+        for number in numbers:
+            transition = self.views.taken[number][1]
+            change = transition.to - view
+            step = (change << self.fields.shift[process]) & _WORD
+            self._process = _put(self._process, number, process)
+            self._change = _put(self._change, number, change)
+            self._step = _put(self._step, number, step)
+            self._acts = _put(self._acts, number, self._acts_number(transition.actions))
+            if transition.again:
+                self._again.append(number)
+        mine.first = _put(mine.first, view, numbers.start)
+        mine.count = _put(mine.count, view, len(numbers))
+        if self._judges_rest:
+            ends = mine.ends[view] = self.views.ends(process, view)
+            end = _NONE if not ends else _SEVERAL if ends[1:] else ends[0]
+            mine.end = _put(mine.end, view, end)
+            for end in ends:
+                transitions = self.views.local_transitions(process, end)
+                mine.asks[end] = [t.actions for t in transitions if t.due and t.actions]
+
+    def _acts_number(self, actions: Actions) -> int:
+        number = self._acts_ids.get(actions)
+        if number is None:
+            number = self._acts_ids[actions] = len(self._acts_ids)
+            found = dict(actions)
+            for column, by_acts in enumerate(self._action):
+                self._action[column] = _put(by_acts, number, found.get(column, _NEVER))
+        return number
+
+    def _after(self, column: int, action: Numbers, before: Numbers) -> Numbers:
+        """The values of a column after actions."""
+        known, holder = self._after_by[column], self.views.columns[column]
+        sizes = len(holder.actions), len(holder.values)
+        if any(size > room for size, room in zip(sizes, known.shape, strict=True)):
+            rooms = zip(sizes, known.shape, strict=True)
+            shape = [max(size, 2 * room) if size > room else room for size, room in rooms]
+            wider = np.full(shape, _UNKNOWN, np.int32)
+            wider[: known.shape[0], : known.shape[1]] = known
+            known = self._after_by[column] = wider
+        flat = known.reshape(-1)
+        places = action * known.shape[1] + before
+        after = flat.take(places)
+        unknown = after == _UNKNOWN
+        if unknown.any():
+            for place in np.unique(places[unknown]).tolist():
+                flat[place] = holder.act(*divmod(place, known.shape[1]))
+            self._refuse_wider()
+            after = flat.take(places)
+        return after.astype(np.int64)
+
+    def _refuse_wider(self) -> None:
+        if not self.fields.hold(self.views.sizes()):
+            raise Wider
+
+
+def _put(array: Any, place: int, value: Any) -> Any:
+    """Put a value into an array. Returns a larger array if there is no room."""
+    if place >= array.size:
+        array = np.concatenate([array, np.zeros(max(place + 1, array.size), array.dtype)])
+    array[place] = value
+    return array

@@ -1,0 +1,208 @@
+"""A model that verifies that every step commutes with every permutation of a symmetry."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from quorate.kernel import Network, UsageError, World, brief
+from quorate.workbench.modelcheck.local import Local, Move
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.observers import Observers
+from quorate.workbench.modelcheck.symmetry.group import NOT_ALIKE, Permutation, Symmetry, compose
+from quorate.workbench.modelcheck.symmetry.renaming import settled
+from quorate.workbench.modelcheck.verdict import Judge, Locals
+from quorate.workbench.traces.describe import describe
+
+Question = tuple[str, int, int]
+"""A function of the model, and the two numbers with which to call it."""
+
+
+class SymmetricModel(Model):
+    """Raises UsageError, with the step, if an answer is not symmetric.
+
+    For each question, the model applies each generator of the group to its answer, and compares the
+    result with the answer to the renamed question. It then does the same for that question, until
+    the orbit is complete.
+    """
+
+    def __init__(self, world: World, network: Network, crashes: int) -> None:
+        super().__init__(world, network, crashes)
+        self._sure: set[Question] = set()
+        self.observers = _SureObservers(world, self)
+        self.symmetry = Symmetry(self)
+
+    def starts(self, process: int) -> tuple[Move, ...]:
+        return self._sure_of(("start", process, 0))
+
+    def own(self, process: int, local: int) -> tuple[Move, ...]:
+        return self._sure_of(("own", process, local))
+
+    def hear(self, process: int, local: int) -> tuple[Move, ...]:
+        return self._sure_of(("hear", process, local))
+
+    def take(self, envelope: int, local: int) -> Move | None:
+        return next(iter(self._sure_of(("take", envelope, local))), None)
+
+    def crash(self, process: int, local: int) -> tuple[Move, ...]:
+        return self._sure_of(("crash", process, local))
+
+    def crash_taking(self, envelope: int, local: int) -> tuple[Move, ...]:
+        return self._sure_of(("crash_taking", envelope, local))
+
+    def intern(self, process: int, state: Local) -> int:
+        return super().intern(process, settled(state))
+
+    def _sure_of(self, question: Question) -> tuple[Move, ...]:
+        answer = self._answer(question)
+        self.be_sure(question)
+        return answer
+
+    def be_sure(self, question: Question) -> None:
+        """Raise UsageError unless the answer commutes with every permutation."""
+        todo = [question]
+        while todo:
+            asked = todo.pop()
+            if asked in self._sure:
+                continue
+            self._sure.add(asked)
+            for element in self.symmetry.generators:
+                permutation = self.symmetry.at(element)
+                renamed = self._rename(asked, permutation)
+                if asked[0] == "see":
+                    self._compare_views(asked, renamed, permutation)
+                else:
+                    self._compare(asked, renamed, permutation)
+                todo.append(renamed)
+
+    def _answer(self, question: Question) -> tuple[Move, ...]:
+        kind, first, second = question
+        match kind:
+            case "start":
+                return super().starts(first)
+            case "own":
+                return super().own(first, second)
+            case "hear":
+                return super().hear(first, second)
+            case "crash":
+                return super().crash(first, second)
+            case "crash_taking":
+                return super().crash_taking(first, second)
+        move = super().take(first, second)
+        return () if move is None else (move,)
+
+    def _rename(self, question: Question, permutation: Permutation) -> Question:
+        kind, first, second = question
+        match kind:
+            case "start":
+                return kind, permutation.process[first], second
+            case "own" | "hear" | "crash":
+                return kind, permutation.process[first], permutation.local(first, second)
+            case "see":
+                return kind, permutation.observers(first), permutation.emitted(second)
+        process = self.target[first]
+        return kind, permutation.envelope(first), permutation.local(process, second)
+
+    def _process(self, question: Question) -> int:
+        return self.target[question[1]] if "tak" in question[0] else question[1]
+
+    def _compare(self, asked: Question, renamed: Question, permutation: Permutation) -> None:
+        process = self._process(asked)
+        expected = {}
+        for move in self._answer(asked):
+            local = permutation.local(process, move.local)
+            sent = self._in_any_order(map(permutation.envelope, move.sent))
+            emitted = permutation.emitted(move.emitted)
+            expected[local, sent, emitted, move.crashes, move.idle] = move
+        found = {
+            (move.local, self._in_any_order(move.sent), move.emitted, move.crashes, move.idle): move
+            for move in self._answer(renamed)
+        }
+        if expected.keys() == found.keys():
+            return
+        missing = [move for key, move in expected.items() if key not in found]
+        extra = [move for key, move in found.items() if key not in expected]
+        here = self._line(process, asked, missing)
+        there = self._line(self._process(renamed), renamed, extra)
+        raise UsageError(
+            f"{permutation}: where “{here}” can happen, “"
+            f"{permutation.renaming.text(here)}” should when renamed, but it is “{there}”; "
+            f"{NOT_ALIKE}"
+        )
+
+    def _compare_views(self, asked: Question, renamed: Question, permutation: Permutation) -> None:
+        after = Observers.after(self.observers, *asked[1:])
+        if permutation.observers(after) != Observers.after(self.observers, *renamed[1:]):
+            outputs = self.observers.emitted[asked[2]]
+            raise UsageError(
+                f"{permutation}: observers treat {brief(outputs)} differently from "
+                f"{brief(permutation.renaming.emitted(outputs))}; {NOT_ALIKE}"
+            )
+
+    def _in_any_order(self, sent: Iterable[int]) -> tuple[int, ...]:
+        """Sort messages by link. Within a link, their order is kept only if it is visible."""
+        if self.queues:
+            return tuple(sorted(sent, key=lambda envelope: self.envelopes[envelope][:2]))
+        return tuple(sorted(sent))
+
+    def _line(self, process: int, question: Question, moves: list[Move]) -> str:
+        """Describe the first of some moves for people."""
+        if not moves:
+            return "nothing"
+        before = Local(self.initials[process])
+        if question[0] != "start":
+            before = self.locals[process][question[2]]
+        trace_event = moves[0].trace_events[0]
+        after, effects, _ = self.happen(process, before, trace_event)
+        return describe(before.actor, trace_event, after.actor, effects)
+
+
+class _SureObservers(Observers):
+    def __init__(self, world: World, model: SymmetricModel) -> None:
+        super().__init__(world.observers)
+        self._model = model
+
+    def after(self, state: int, emitted: int) -> int:
+        if emitted:
+            self._model.be_sure(("see", state, emitted))
+        return super().after(state, emitted)
+
+
+class OrbitJudge(Judge):
+    """Judges every member of a state's orbit, so that properties need not be symmetric.
+
+    A member is identified by the state and the permutation that leads to it.
+    """
+
+    def __init__(self, model: SymmetricModel) -> None:
+        super().__init__(model)
+        self._symmetry = model.symmetry
+        self._shown: set[Any] = set()
+
+    def see(self, state: Any, locals: Locals, observers: int = 0) -> None:
+        self._show(False, state, locals, observers)
+
+    def rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
+        self._show(True, state, locals, observers)
+
+    def _show(self, rests: bool, state: Any, locals: Locals, observers: int) -> None:
+        """Judge all members of an orbit that look different to properties."""
+        judged = super().rest if rests else super().see
+        todo = [(self._symmetry.identity, locals, observers)]
+        while todo:
+            element, locals, observers = todo.pop()
+            if not self._is_new(rests, locals, observers):
+                continue
+            judged((state, element), locals, observers)
+            for generator in self._symmetry.generators:
+                image = self._symmetry.at(generator).states(locals, observers)
+                todo.append((compose(generator, element), *image))
+
+    def _is_new(self, rests: bool, locals: Locals, observers: int) -> bool:
+        seen: Any = (locals, observers)
+        if not (self.rest_reads_states if rests else self.reads_actors):
+            outputs = self._model.outputs
+            seen = tuple([outputs[process][local] for process, local in enumerate(locals)])
+        known = len(self._shown)
+        self._shown.add((rests, seen))
+        return len(self._shown) > known

@@ -1,0 +1,131 @@
+"""Orbits of rows of views: the representative of each, and the permutations that lead there."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from itertools import pairwise
+from typing import Any
+
+from quorate.kernel import UsageError
+from quorate.workbench.modelcheck.state_vector import Row, Views
+from quorate.workbench.modelcheck.symmetry.group import (
+    ENVELOPE,
+    NOT_ALIKE,
+    OBSERVERS,
+    Element,
+    Symmetry,
+    compose,
+)
+
+Weights = tuple[int, ...]
+_MASK = (1 << 64) - 1
+
+
+class Orbits:
+    """A symmetry acting on rows of views."""
+
+    def __init__(self, views: Views, symmetry: Symmetry) -> None:
+        self.views, self.symmetry = views, symmetry
+        self._images: dict[tuple[Element, int, int], int] = {}
+        self._inboxes: dict[tuple[Element, Any], Any] = {}
+        self._weights: dict[tuple[int, int], Weights] = {}
+        self._inbox_weights: dict[Any, Weights] = {}
+        self._canonical: dict[Row, Row] = {}
+
+    def refuse_open(self, initials: Collection[Row]) -> None:
+        """Raise UsageError unless each image of an initial state is an initial state."""
+        for element in self.symmetry.generators:
+            if any(self.image(element, row) not in initials for row in initials):
+                raise UsageError(f"{self.symmetry.at(element)}: not at the start; {NOT_ALIKE}")
+
+    def canonical(self, row: Row) -> Row:
+        """The representative of a row's orbit."""
+        found = self._canonical.get(row)
+        if found is None:
+            found = self._canonical[row] = self.fold(row)[0]
+        return found
+
+    def fold(self, row: Row) -> tuple[Row, Element]:
+        """The representative of a row's orbit, and a permutation that leads to it."""
+        signatures = added(self.weights(column, value) for column, value in enumerate(row))
+        elements = self.symmetry.sorting(signatures, lambda each: self.image(each, row) == row)
+        return min((self.image(element, row), element) for element in elements)
+
+    def image(self, element: Element, row: Row) -> Row:
+        """The image of a row under a permutation."""
+        if element == self.symmetry.identity:
+            return row
+        process, new = self.symmetry.at(element).process, list(row)
+        for column, value in enumerate(row):
+            target = process[column] if column < len(process) else column
+            new[target] = self.value(element, column, value)
+        return tuple(new)
+
+    def value(self, element: Element, column: int, number: int) -> int:
+        """The image of a value of a column; it belongs to the image of that column."""
+        key = element, column, number
+        known = self._images.get(key)
+        if known is None:
+            known = self._images[key] = self._image_of(*key)
+        return known
+
+    def weights(self, column: int, number: int) -> Weights:
+        """What a value of a column adds to the signature of each block."""
+        known = self._weights.get((column, number))
+        if known is None:
+            known = self._weights[column, number] = self._weigh(column, number)
+        return known
+
+    def run_through(self, rows: list[Row], element: Element) -> list[Row]:
+        """The states of a run through the orbits that these rows represent.
+
+        It ends in the image of the last row under `element`.
+        """
+        states = [self.image(element, rows[-1])]
+        for before, after in reversed(list(pairwise(rows))):
+            element = compose(element, self._turn(before, after))
+            states.append(self.image(element, before))
+        return states[::-1]
+
+    def _turn(self, before: Row, after: Row) -> Element:
+        """The permutation from a successor of `before` to `after`, its orbit's representative."""
+        for _, successor in self.views.successors(before):
+            found, element = self.fold(successor)
+            if found == after:
+                return element
+        raise AssertionError("a state does not follow from the one it was reached from")
+
+    def _image_of(self, element: Element, column: int, number: int) -> int:
+        permutation, views = self.symmetry.at(element), self.views
+        value = views.columns[column].values[number]
+        if column == views.observers_at:
+            return views.columns[column].number(permutation.observers(value))
+        if column >= views.processes:
+            return number
+        local, inbox = value
+        renamed = self._inboxes.get((element, inbox))
+        if renamed is None:
+            sent = tuple(map(permutation.envelope, views.inbox.flight(inbox)))
+            renamed = self._inboxes[element, inbox] = views.inbox.put(views.inbox.empty, sent)
+        target = views.columns[permutation.process[column]]
+        return target.number((permutation.local(column, local), renamed))
+
+    def _weigh(self, column: int, number: int) -> Weights:
+        value = self.views.columns[column].values[number]
+        if column == self.views.observers_at:
+            return self.symmetry.weights((OBSERVERS, value))
+        if column >= self.views.processes:
+            return (0,) * len(self.symmetry.blocks)
+        local, inbox = value
+        known = self._inbox_weights.get(inbox)
+        if known is None:
+            flight = self.views.inbox.flight(inbox)
+            parts = [self.symmetry.weights((ENVELOPE, envelope)) for envelope in flight]
+            known = added([(0,) * len(self.symmetry.blocks), *parts])
+            self._inbox_weights[inbox] = known
+        return added([known, self.symmetry.weights((column, local))])
+
+
+def added(weights: Iterable[Weights]) -> Weights:
+    """The sums of weights, modulo 2**64."""
+    return tuple([sum(each) & _MASK for each in zip(*weights, strict=True)])

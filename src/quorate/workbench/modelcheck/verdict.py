@@ -1,0 +1,215 @@
+"""Judges states: each predicate is evaluated once for each distinct view that it can see."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import chain
+from typing import Any, TypeVar, cast
+
+import msgspec
+
+from quorate.kernel import Kind, NodeId, Property, Trace, View, grouped, noted, roles_of
+from quorate.workbench.lint.predicates import Present, Withheld
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.observers import Emitted
+
+Locals = tuple[int, ...]
+"""A global state without its network: the number of each process's local state."""
+
+
+A = TypeVar("A")
+
+
+class Verdict(msgspec.Struct, frozen=True):
+    """The verdict on a property: "holds", "violated", or "unknown" with the reason.
+
+    `limited`: the reason is a limit of the search.
+    """
+
+    name: str
+    kind: str
+    verdict: str
+    reason: str = ""
+    trace: Trace | None = None
+    limited: bool = False
+
+
+def fared(name: str, kind: Kind, judge: Any, cut: str | None) -> tuple[str, str]:
+    """The verdict on a property of single states, with the reason.
+
+    `cut`: what ended the search early, if anything.
+    """
+    if name in judge.broken:
+        return "violated", ""
+    if name in judge.reached:
+        return "holds", ""
+    if cut is not None:
+        return "unknown", f"the search ended at {cut}"
+    if kind is Kind.SOMETIMES:
+        return "violated", "no state shows it"
+    never_rests = kind is Kind.AT_REST and not judge.has_rested
+    return "holds", "no state is at rest" if never_rests else ""
+
+
+class _Asked:
+    """A View for a predicate on outputs, which notes the kinds of output that it asks for.
+
+    Other kinds do not matter to that predicate. There are no actors, because its answers are
+    remembered by outputs alone.
+    """
+
+    def __init__(self, outputs: Emitted, reader: str) -> None:
+        self._outputs = outputs
+        self.actors = Withheld(reader)
+        self.kinds: set[type] = set()
+
+    @property
+    def emitted(self) -> Emitted:
+        self.kinds.add(object)
+        return self._outputs
+
+    def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
+        self.kinds.add(kind)
+        return [(node, output) for node, output in self._outputs if isinstance(output, kind)]
+
+    def roles(self, kind: type[A]) -> Iterator[A]:
+        return (actor for actor in self.actors.values() if isinstance(actor, kind))
+
+
+class _Predicate:
+    """A property of outputs, with its answers for all outputs that it can distinguish."""
+
+    def __init__(self, prop: Property, model: Model) -> None:
+        self.prop, self._model = prop, model
+        self._kinds: set[type] = {object} if prop.per else set()
+        self._forget()
+        self._groups: dict[Emitted, bool] = {}
+
+    def _forget(self) -> None:
+        self._numbers: dict[Emitted, int] = {}
+        self._relevant: list[dict[int, int]] = [{} for _ in self._model.initials]
+        self._answers: dict[tuple[int, ...], bool] = {}
+
+    def holds(self, outputs: Locals, locals: Locals) -> bool:
+        """Whether it holds for these outputs, given by number, in these local states."""
+        key = self._key(outputs, locals)
+        known = self._answers.get(key)
+        if known is None:
+            emitted = (self._model.locals[p][local].outputs for p, local in enumerate(locals))
+            known = self._ask(tuple(chain.from_iterable(emitted)))
+            self._answers[self._key(outputs, locals)] = known
+        return known
+
+    def _key(self, outputs: Locals, locals: Locals) -> tuple[int, ...]:
+        try:
+            return tuple([seen[each] for seen, each in zip(self._relevant, outputs, strict=True)])
+        except KeyError:
+            kinds = tuple(self._kinds)
+            for process, (number, local) in enumerate(zip(outputs, locals, strict=True)):
+                emitted = self._model.locals[process][local].outputs
+                some = tuple(each for each in emitted if isinstance(each[1], kinds))
+                relevant = self._numbers.setdefault(some, len(self._numbers))
+                self._relevant[process][number] = relevant
+            return self._key(outputs, locals)
+
+    def _ask(self, emitted: Emitted) -> bool:
+        if self.prop.per is not None:
+            view = View(Withheld(self.prop.name), emitted)
+            return all(map(self._group, grouped(self.prop.per, view)))
+        asked = _Asked(emitted, self.prop.name)
+        holds = self.prop.holds_in(cast("View", asked))
+        if not asked.kinds <= self._kinds:
+            self._kinds |= asked.kinds
+            self._forget()
+        return holds
+
+    def _group(self, group: View) -> bool:
+        known = self._groups.get(group.emitted)
+        if known is None:
+            noted.add(("judged", self.prop.name))
+            known = self._groups[group.emitted] = self.prop.holds_in(group)
+        return known
+
+
+class _Watch:
+    """Properties that are judged in the same states, and what they have been shown so far."""
+
+    def __init__(self, model: Model, properties: Iterable[Property], *kinds: Kind) -> None:
+        properties = [prop for prop in properties if prop.kind in kinds]
+        self.on_outputs = [_Predicate(prop, model) for prop in properties if not prop.reads_actors]
+        self.on_states = [prop for prop in properties if prop.reads_actors]
+        self.reads_actors = bool(self.on_states)
+        self.outputs: set[Locals] = set()
+        self.states: set[tuple[int, Locals]] = set()
+
+
+class Judge:
+    """Evaluates a world's properties on the states that a search shows it.
+
+    Its findings are kept by property name, with the search's identifier of the state. A property is
+    settled once it is violated or, for Sometimes, once it holds. `properties`: by default, those of
+    the world.
+    """
+
+    def __init__(self, model: Model, properties: tuple[Property, ...] | None = None) -> None:
+        self._model = model
+        properties = model.world.properties if properties is None else properties
+        self._everywhere = _Watch(model, properties, Kind.ALWAYS, Kind.SOMETIMES)
+        self._resting = _Watch(model, properties, Kind.AT_REST)
+        self.broken: dict[str, Any] = {}
+        self.reached: dict[str, Any] = {}
+        self.reads_actors = self._everywhere.reads_actors
+        self.rest_reads_states = self._resting.reads_actors
+        self.judges_rest = bool(self._resting.on_outputs or self._resting.on_states)
+
+    @property
+    def has_rested(self) -> bool:
+        """Whether any state at rest was reached."""
+        return bool(self._resting.outputs)
+
+    def see(self, state: Any, locals: Locals, observers: int = 0) -> None:
+        """Judge Always and Sometimes in a state. `observers`: their number in the model."""
+        self._look(self._everywhere, state, locals, observers)
+
+    def rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
+        """Judge AtRest in a state in which nothing more can happen."""
+        self._look(self._resting, state, locals, observers)
+
+    def _look(self, watch: _Watch, state: Any, locals: Locals, observers: int) -> None:
+        outputs = tuple([self._model.outputs[p][local] for p, local in enumerate(locals)])
+        if outputs not in watch.outputs:
+            watch.outputs.add(outputs)
+            self._notice_failures(locals, state)
+            for predicate in tuple(watch.on_outputs):
+                if self._settles(predicate.prop, predicate.holds(outputs, locals), state):
+                    watch.on_outputs.remove(predicate)
+        if watch.on_states and (observers, locals) not in watch.states:
+            watch.states.add((observers, locals))
+            view = view_of(self._model, locals, observers)
+            for prop in tuple(watch.on_states):
+                if self._settles(prop, prop.holds_in(view), state):
+                    watch.on_states.remove(prop)
+
+    def _settles(self, prop: Property, holds: bool, state: Any) -> bool:
+        """Record a predicate's answer. Returns whether that settles the property."""
+        if holds != (prop.kind is Kind.SOMETIMES):
+            return False
+        (self.reached if holds else self.broken)[prop.name] = state
+        return True
+
+    def _notice_failures(self, locals: Locals, state: Any) -> None:
+        for process, local in enumerate(locals):
+            failure = self._model.locals[process][local].failure
+            if failure:
+                me = self._model.initials[process].me
+                self.broken.setdefault(f"no step fails ({me}: {failure})", state)
+
+
+def view_of(model: Model, locals: Locals, observers: int) -> View:
+    """The view of a state for a property that reads actors."""
+    here = [model.locals[process][local] for process, local in enumerate(locals)]
+    actors = Present(
+        (role.me, role) for local in here if local.up for role in roles_of(local.actor)
+    )
+    actors.update((observer.me, observer) for observer in model.observers.states[observers])
+    return View(actors, tuple(output for local in here for output in local.outputs))

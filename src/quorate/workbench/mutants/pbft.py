@@ -1,0 +1,264 @@
+"""Mutants of PBFT, with a Byzantine primary and client.
+
+Two real systems did not check the checkpoint that a new view starts from (indy-plenum 1506, Fabric
+1111). Seeds too rarely reach a state in which that matters, so test vectors cover it.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from itertools import product
+
+import msgspec
+
+from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, World
+from quorate.protocols import pbft
+from quorate.protocols.pbft import Client
+from quorate.protocols.pbft.checkpoints import Votes
+from quorate.protocols.pbft.messages import (
+    Beginning,
+    Commit,
+    Operation,
+    Past,
+    Prepare,
+    PrePrepare,
+    Read,
+    Reply,
+    Sealed,
+    Snapshot,
+    Status,
+    ViewChange,
+    Vote,
+    digest,
+    named,
+)
+from quorate.protocols.pbft.new_view import Pasts, checkpoint
+from quorate.protocols.pbft.view_change import Replica
+from quorate.workbench import mutants
+
+GENESIS = (0, digest(Snapshot()))
+A, B, C2 = (
+    Signed("c1", Operation(c, 1, op)) for c, op in (("c1", b"a"), ("c1", b"b"), ("c2", b"x"))
+)
+Batch = tuple[bytes, tuple[Sealed, ...]]
+
+
+def batch(request: Sealed, name: bytes = b"") -> Batch:
+    """A batch of one request, with its digest or a false one."""
+    return name or named((request,)), (request,)
+
+
+def lies(nodes: int, batches: tuple[Batch, ...]) -> tuple[tuple[NodeId, Message], ...]:
+    """What r1 may say: as primary of view 0, as backup in view 1, about its past, and to
+    clients."""
+    told: list[tuple[NodeId, Message]] = [("c2", Reply(0, 1, b"77"))]
+    for to in [f"r{i}" for i in range(2, nodes + 1)]:
+        for name, requests in batches:
+            told += [(to, PrePrepare(0, 1, name, requests))]
+            told += [(to, kind(view, 1, name)) for kind in (Prepare, Commit) for view in (0, 1)]
+            votes = ((1, Vote(0, name)),)
+            told.append((to, ViewChange(Signed("r1", Past(1, 0, (GENESIS,), votes, votes)))))
+    return tuple(told)
+
+
+def attacked(nodes: int = 4, batches: tuple[Batch, ...] = (batch(A), batch(B))) -> World:
+    """r1 and c1 are Byzantine; c2 has one request."""
+    base = pbft.world(nodes, clients=2, operations=1, signed=True)
+    return msgspec.structs.replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
+
+
+def hurried(
+    helps: bool = True,
+    tentative: bool = False,
+    reads: bool = False,
+    interval: int = 2,
+    window: int = 4,
+) -> World:
+    """r4 is Byzantine. If it `helps`, it votes for everything, denies its votes when the view
+    changes, and sends clients every result that another replica might send."""
+    base = pbft.world(
+        operations=2,
+        signed=True,
+        tentative=tentative,
+        reads=reads,
+        interval=interval,
+        window=window,
+    )
+    told: list[tuple[NodeId, Message]] = []
+    for client, number in product(("c1", "c2"), (1, 2)):
+        told += [(client, Reply(0, number, result)) for result in (b"0", b"1", b"2")]
+    for to, client, seq in product(("r1", "r2", "r3"), ("c1", "c2"), (1, 2)):
+        name = named((Signed(client, Operation(client, 1, f"{client}.1".encode())),))
+        told += [(to, Prepare(0, seq, name)), (to, Commit(0, seq, name))]
+        told.append((to, ViewChange(Signed("r4", Past(1, 0, (GENESIS,), (), ())))))
+    byzantine = {"r4": tuple(dict.fromkeys(told)) if helps else ()}
+    return msgspec.structs.replace(base, byzantine=byzantine)
+
+
+mutant = partial(mutants.mutant, world=attacked, found_by="seeds")
+sound = partial(mutants.mutant, world=pbft.world, operations=2, found_by="seeds")
+
+
+@mutant(breaks="replica agreement")
+class AcceptsAnother(Replica):
+    """A backup accepts a second digest for the same view and sequence number."""
+
+    def accepted(self, seq: int) -> bytes | None:
+        votes = self.pre_prepared.get(seq) or ()
+        return next((vote.digest for vote in reversed(votes) if vote.view == self.view), None)
+
+    def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        if m.view == self.view and self.leaving is None and self.accepted(m.seq) != m.digest:
+            votes = self.pre_prepared.get(m.seq) or ()
+            kept = tuple(vote for vote in votes if vote.view != self.view)
+            self.pre_prepared = self.pre_prepared.put(m.seq, kept)
+        Replica.on_pre_prepare(self, ctx, src, m)
+
+
+@mutant(breaks="replica agreement")
+class ComparesNoDigest(Replica):
+    """Votes count whatever their digest."""
+
+    def voters(self, votes: Votes, seq: int, vote: Vote) -> frozenset[NodeId]:
+        cast = ((node, votes.get((seq, node))) for node in self.group.nodes)
+        return frozenset(node for node, each in cast if each and each.view == vote.view)
+
+
+@mutant(breaks="replica agreement", nodes=5)
+class CountsFewer(Byzantine, frozen=True, tag=True):
+    """A quorum is 2f + 1 replicas, even of five."""
+
+    def holds(self, voters: frozenset[NodeId]) -> bool:
+        return len(voters) >= 2 * self.faults + 1
+
+
+@mutant(breaks="one order", batches=(batch(A), batch(B, named((A,)))))
+class TrustsDigests(Replica):
+    """A replica does not check that a batch matches its digest."""
+
+    def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        if m.view == self.view == 0 and src == "r1" and self.accepted(m.seq) is None:
+            self.batches = self.batches.put(m.digest, m.batch)
+            return self.vote(ctx, m.seq, m.digest)
+        Replica.on_pre_prepare(self, ctx, src, m)
+
+
+@mutant(breaks="request validity", batches=(batch(C2),))
+class TrustsClients(Replica):
+    """A replica does not check that a request is signed by its client."""
+
+    def is_authentic(self, sealed: Sealed) -> bool:
+        return True
+
+    def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        own = tuple(Signed(sealed.content.client, sealed.content) for sealed in m.batch)
+        Replica.on_pre_prepare(self, ctx, src, PrePrepare(m.view, m.seq, m.digest, own))
+
+
+@mutant(breaks="true results")
+class BelievesOneReply(Client):
+    """A client accepts the reply of a single replica."""
+
+    def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:
+        for node in self.group.nodes:
+            Client.on_reply(self, ctx, node, m)
+
+
+@sound(breaks="exactly once", clients=1)
+class ForgetsAnswers(Replica):
+    """The latest replies are not part of the replicated state."""
+
+    def run(self, ctx: Context, chosen: bytes) -> None:
+        self.state = msgspec.structs.replace(self.state, latest=())
+        Replica.run(self, ctx, chosen)
+
+
+@mutant(breaks="replica agreement")
+class TakesAnyVote(Replica):
+    """A new view adopts a request although another was prepared in the same view (condition A1)."""
+
+    def begin_with(self, pasts: Pasts) -> Beginning | None:
+        free = {
+            node: msgspec.structs.replace(past, prepared=())
+            if past.prepared and past.prepared != max(p.prepared for p in pasts.values())
+            else past
+            for node, past in pasts.items()
+        }
+        return Replica.begin_with(self, free)
+
+
+@mutant(
+    breaks="every request has its result",
+    batches=(batch(A), batch(A, b"of a request that nobody has")),
+)
+class TakesUnvouched(Replica):
+    """A new view adopts a request that a single replica claims is pre-prepared (condition A2)."""
+
+    def begin_with(self, pasts: Pasts) -> Beginning | None:
+        claims = {claim for past in pasts.values() for claim in past.prepared}
+        vouched = tuple(sorted(claims))
+        return Replica.begin_with(
+            self,
+            {n: msgspec.structs.replace(p, pre_prepared=vouched) for n, p in pasts.items()},
+        )
+
+
+@sound(breaks="replica agreement")
+class IgnoresVotes(Replica):
+    """A new view starts from a checkpoint alone, without the requests prepared since."""
+
+    def begin_with(self, pasts: Pasts) -> Beginning | None:
+        start = checkpoint(self.group, pasts)
+        return None if start is None else Beginning(*start)
+
+
+@sound(breaks="replica agreement")
+class ForgetsVotes(Replica):
+    """A replica's votes (P and Q) do not survive a crash."""
+
+    pre_prepared: Map[int, tuple[Vote, ...]] = Map()
+    prepared: Map[int, Vote] = Map()
+
+
+@sound(breaks="every request has its result", operations=4)
+class ForgetsCheckpoints(Replica):
+    """A replica's checkpoints do not survive a crash."""
+
+    checkpoints: Map[int, Snapshot] = Map({0: Snapshot()})
+
+
+@mutant(breaks="true results", world=hurried, tentative=True)
+class BelievesGuesses(Client):
+    """A client accepts f + 1 tentative replies."""
+
+    def is_enough(self, same: dict[NodeId, Reply]) -> bool:
+        return self.group.weak.won(frozenset(same))
+
+
+@mutant(breaks="linearizable counter", world=hurried, reads=True)
+class BelievesFew(BelievesGuesses):
+    """A client accepts f + 1 replies although reads are not ordered."""
+
+
+@mutant(breaks="linearizable counter", world=hurried, reads=True, tentative=True)
+class ReadsBehind(Replica):
+    """A replica answers reads from a state older than its tentative replies."""
+
+    def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
+        ctx.send(src, Reply(self.view, m.timestamp, str(self.state.count).encode()))
+
+
+@mutant(
+    breaks="every request has its result",
+    world=hurried,
+    helps=False,
+    reads=True,
+    interval=8,
+    window=8,
+)
+class KeepsDecisions(Replica):
+    """Replicas do not resend executed requests, although reads need a quorum of replies."""
+
+    def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
+        if m.executed >= self.state.seq:
+            Replica.on_status(self, ctx, src, m)

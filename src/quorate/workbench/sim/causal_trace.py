@@ -1,0 +1,249 @@
+"""Scripts: traces that can be changed, because each arrival names the send that caused it.
+
+When a step is dropped, the steps that depend on it change or become impossible. The script can
+still be performed: an arrival brings what its cause sends now, and impossible entries are skipped.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from quorate.kernel import (
+    Choice,
+    Crash,
+    Effect,
+    Event,
+    NodeId,
+    NodeState,
+    Receive,
+    Record,
+    Send,
+    Start,
+    Timed,
+    Trace,
+    TraceEvent,
+    World,
+    by_role,
+    core,
+    forces,
+    roles_of,
+)
+from quorate.kernel.events import At, For
+from quorate.workbench.sim.execution import (
+    Envelope,
+    ExecutedNode,
+    ExecutedStep,
+    Execution,
+    Impossible,
+)
+from quorate.workbench.traces.describe import arrival_of, handled, role_of
+from quorate.workbench.traces.reading import final, unheard
+
+Ref = tuple[int, NodeId, NodeId, str, int]
+"""A message by its origin: number of the entry, sender, receiver, class, and index among those."""
+
+
+class ScriptEntry(NamedTuple):
+    """One event of a script.
+
+    `cause`: the origin of the message that arrives. `heard`: whether its sends and outputs left the
+    node. `final`: whether the node never returns from this crash.
+    """
+
+    number: int
+    at_us: int
+    node: NodeId
+    event: TraceEvent
+    cause: Ref | None
+    heard: bool = True
+    final: bool = False
+
+
+Script = tuple[ScriptEntry, ...]
+
+
+class ScriptRun:
+    """Performs a script as far as possible.
+
+    `script`: the entries that were possible. `steps`: their results. `refs`: all messages sent.
+    """
+
+    def __init__(self, world: World) -> None:
+        self.execution = Execution(world)
+        self.script: list[ScriptEntry] = []
+        self.steps: list[ExecutedStep] = []
+        self.refs: dict[Ref, Envelope] = {}
+        self._latest: dict[tuple[NodeId, NodeId, str], Envelope] = {}
+        self._silent: Counter[NodeId] = Counter()  # a node's latest steps without visible effects
+        self._forced: Counter[NodeId] = Counter()  # how many of them had forced writes
+
+    def take(self, entry: ScriptEntry) -> None:
+        """Perform an entry, adapted to the current state, if that is possible."""
+        node, process = entry.node, self.execution.processes.get(entry.node)
+        event = None if process is None else self._fit(entry, process)
+        if event is None:
+            return
+        if entry.final:
+            self.execution.gone.add(node)
+        try:
+            step = self.execution.happen(node, event, entry.heard)
+        except Impossible:
+            return
+        self.script.append(entry)
+        self.steps.append(step)
+        if isinstance(event, Crash) or entry.heard:
+            self._silent[node] = self._forced[node] = 0
+        else:
+            self._silent[node] += 1
+            self._forced[node] += forces(step.effects)
+        for ref, envelope in refs_of(entry.number, node, step.left).items():
+            self.refs[ref] = self._latest[ref[1:4]] = envelope
+
+    def _fit(self, entry: ScriptEntry, process: ExecutedNode) -> TraceEvent | None:
+        """The event of an entry, adapted to the current state; None if it is impossible."""
+        event = entry.event
+        if isinstance(event, Crash):
+            return self._crash(entry, event, process)
+        inner = core(event)
+        if isinstance(inner, Start):
+            return _with(event, Start(process.started))
+        if isinstance(inner, Choice):
+            role = role_of(event, entry.node)
+            options = process.choices.get((role, inner.key), ())
+            return event if inner.value in options else None
+        return self._message(entry, event)
+
+    def _crash(self, entry: ScriptEntry, crash: Crash, process: ExecutedNode) -> Crash | None:
+        during = None if crash.during is None else self._message(entry, crash.during)
+        if during is None and crash.during is not None:
+            return None
+        undone = min(crash.undone, self._forced[entry.node])
+        try:
+            losable = _losable(process, undone, during)
+        except Exception:  # the step that the crash cuts short is no longer possible
+            return None
+        forgets, unheard = min(crash.forgets, losable), self._silent[entry.node]
+        return Crash(during, crash.sent, forgets, undone, unheard)
+
+    def _message(self, entry: ScriptEntry, event: Event) -> Event | None:
+        """An arrival with what its cause sent; otherwise an equal or similar message, if any."""
+        asked = arrival_of(event, entry.node)
+        if asked is None or entry.cause is None:
+            return event
+        found = self.refs.get(entry.cause)
+        if found is None:
+            found = asked if asked in self.execution.sent else self._latest.get(entry.cause[1:4])
+        return None if found is None else _with(event, Receive(found[0], found[2]))
+
+
+def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelope]:
+    """The messages that an entry sent, by their origin."""
+    found: dict[Ref, Envelope] = {}
+    count: Counter[tuple[NodeId, NodeId, str]] = Counter()
+    for role, effect in by_role(me, left):
+        if isinstance(effect, Send):
+            key = (role, effect.to, type(effect.msg).__name__)
+            found[(number, *key, count[key])] = (role, effect.to, effect.msg)
+            count[key] += 1
+    return found
+
+
+def script_of(world: World, trace: Trace) -> Script:
+    """The script of a trace. Raises Impossible if the trace could not have happened."""
+    execution = Execution(world)
+    silent, stops = unheard(trace.records), final(trace.records)
+    waiting: dict[Envelope, list[Ref]] = {}  # the origins of equal messages
+    latest: dict[Envelope, Ref] = {}
+    entries: list[ScriptEntry] = []
+    for number, record in enumerate(trace.records):
+        heard = number not in silent
+        envelope = arrival_of(handled(record.event), record.node)
+        cause: Ref | None = None
+        if envelope is not None:
+            cause = _origin(record, waiting.get(envelope, []), latest.get(envelope))
+        entry = ScriptEntry(number, record.at_us, record.node, record.event, cause, heard)
+        entries.append(entry._replace(final=number in stops))
+        step = execution.happen(record.node, record.event, heard)
+        for ref, message in refs_of(number, record.node, step.left).items():
+            waiting.setdefault(message, []).append(ref)
+            latest[message] = ref
+    return tuple(entries)
+
+
+def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
+    """Which of several equal messages arrives: the one that the record names.
+
+    Otherwise, it is the first that has not arrived yet, or the latest if all have.
+    """
+    if latest is None:
+        raise Impossible("that message had not been sent")
+    named = next((ref for ref in waiting if ref[0] == record.cause), None)
+    found = named or (waiting[0] if waiting else latest)
+    if found in waiting:
+        waiting.remove(found)
+    return found
+
+
+def perform(world: World, script: Sequence[ScriptEntry], violates: str) -> ScriptRun:
+    """Perform a script as far as possible, up to the step that violates a property."""
+    run = ScriptRun(world)
+    for entry in _audible(script):
+        run.take(entry)
+        if violates in map(common, run.execution.judge.broken):
+            break
+    return run
+
+
+def _audible(script: Sequence[ScriptEntry]) -> list[ScriptEntry]:
+    """A script in which a step is unheard only if its node crashes before it is heard again."""
+    crashing: set[NodeId] = set()
+    found = []
+    for entry in reversed(script):
+        if isinstance(entry.event, Crash):
+            crashing.add(entry.node)
+        elif entry.heard or entry.node not in crashing:
+            crashing.discard(entry.node)
+            entry = entry._replace(heard=True)
+        found.append(entry)
+    return found[::-1]
+
+
+def common(name: str) -> str:
+    """A violation's name without its details, which is the same for all violations of a kind."""
+    return name.partition(" (")[0]
+
+
+def recorded(performed: ScriptRun, timed: bool) -> tuple[Record, ...]:
+    """The records of a performed script; unless `timed`, step numbers stand for times."""
+    index = {entry.number: number for number, entry in enumerate(performed.script)}
+    records: list[Record] = []
+    for entry, step in zip(performed.script, performed.steps, strict=True):
+        cause = index.get(entry.cause[0]) if entry.cause else None
+        records.append(step.record(entry.at_us if timed else len(records), cause))
+    return tuple(records)
+
+
+def is_timed(world: World) -> bool:
+    """Whether any actor of a world reads a clock."""
+    return any(isinstance(role, Timed) for each in world.processes for role in roles_of(each))
+
+
+def _losable(node: NodeState, undone: int, during: Event | None) -> int:
+    """How many unforced writes a crash can lose, including those of the step it cuts short."""
+    if undone or during is None:
+        return node.losable(undone)
+    trial = NodeState(node.initial)
+    trial.actor, trial.unforced = node.actor, node.unforced
+    trial.step(during)
+    return trial.losable()
+
+
+def _with(event: Any, inner: Event) -> Event:
+    """`inner` in the wrappers of `event`."""
+    if isinstance(event, At):
+        return At(event.at_ms, _with(event.event, inner))
+    if isinstance(event, For):
+        return For(event.role, _with(event.event, inner))
+    return inner

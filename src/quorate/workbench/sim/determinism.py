@@ -1,0 +1,139 @@
+"""Tests whether a protocol behaves the same in every Python process.
+
+Python hashes text differently in each process, which changes the iteration order of sets. So a few
+short runs are repeated here, and in processes with other hash seeds.
+"""
+
+from __future__ import annotations
+
+import os
+import pickle
+import random
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+
+import msgspec
+
+from quorate.kernel import ProtocolBug, Record, UsageError, hints_of, roles_of
+from quorate.workbench.lint.shared_state import remembered
+from quorate.workbench.sim.campaign import Task
+
+HASH_SEEDS = ("1", "2")
+SEEDS, STEPS_MAX = 2, 300
+AGAIN_MAX = 20
+LIMIT_S = 5.0  # of processor time
+_CODE = "from quorate.workbench.sim.determinism import answer; answer()"
+
+Steps = list[tuple[str, str, str]]
+"""The node of each step, a digest of its effects, and the step in words."""
+
+
+class Leak(msgspec.Struct, frozen=True):
+    """A step that depends on how text is hashed.
+
+    `here` and `elsewhere` describe it in both processes; `sets`: fields of the node that may hold
+    sets.
+    """
+
+    here: str
+    elsewhere: str
+    sets: tuple[str, ...]
+
+
+@contextmanager
+def compared(task: Task, seed: int = 0) -> Iterator[Callable[[], Leak | None]]:
+    """Run the protocol in other processes meanwhile, and compare.
+
+    Yields a function that returns the first step that differs there, if any. Raises ProtocolBug if
+    two runs differ in this process, and UsageError if the protocol sends mutable values such as
+    lists.
+    """
+    with ExitStack() as others:
+        started = [others.enter_context(_started(task, seed, each)) for each in HASH_SEEDS]
+        for other in started:
+            others.callback(other.kill)  # nobody may ask for its result
+        try:
+            records = _records(task, seed)
+        except UsageError:  # the command itself will run into it, if it matters
+            yield lambda: None
+            return
+        steps = _told(records)
+        for _ in range(AGAIN_MAX):
+            drawn = random.getstate()
+            if unlike := _first(steps, _steps(task, seed)):
+                usual = "time and chance must come to an actor as events (set_timer, choose)"
+                raise ProtocolBug(
+                    f"the same run differs the second time: {unlike[0][2]}, and then "
+                    f"{unlike[1][2]}; {next(remembered(task.build()), usual)}"
+                )
+            if random.getstate() == drawn:  # otherwise the runs may be equal by chance
+                break
+        yield lambda: next(filter(None, (_leak(task, steps, other) for other in started)), None)
+
+
+def _leak(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Leak | None:
+    said = other.communicate()[0].splitlines()
+    if other.returncode or not said:
+        return None
+    unlike = _first(steps, msgspec.json.decode(said[-1], type=Steps))
+    return unlike and Leak(unlike[0][2], unlike[1][2], _sets(task, unlike[0][0]))
+
+
+def _sets(task: Task, node: str) -> tuple[str, ...]:
+    """The fields of a node's roles that may hold sets."""
+    roles = [role for each in task.build().processes if each.me == node for role in roles_of(each)]
+    kinds = sorted({type(role) for role in roles}, key=lambda kind: kind.__name__)
+    return tuple(
+        f"{kind.__name__}.{name}"
+        for kind in kinds
+        for name, hint in hints_of(kind).items()
+        if "frozenset" in str(hint)
+    )
+
+
+def answer() -> None:
+    """In another process: do the runs that stdin names, and write their steps to stdout."""
+    signal.setitimer(signal.ITIMER_VIRTUAL, LIMIT_S)  # kills the process if a handler never ends
+    task, seed = pickle.load(sys.stdin.buffer)
+    sys.stdout.write("\n" + msgspec.json.encode(_steps(task, seed)).decode())
+
+
+def _started(task: Task, seed: int, hash_seed: str) -> subprocess.Popen[bytes]:
+    other = subprocess.Popen(
+        [sys.executable, "-c", _CODE],
+        env=os.environ | {"PYTHONHASHSEED": hash_seed},
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
+    )
+    assert other.stdin is not None
+    other.stdin.write(pickle.dumps((task, seed)))  # a file name may not be valid text
+    other.stdin.close()
+    other.stdin = None  # otherwise `communicate` would close it again
+    return other
+
+
+def _steps(task: Task, seed: int) -> Steps:
+    return _told(_records(task, seed))
+
+
+def _records(task: Task, seed: int) -> list[Record]:
+    short = msgspec.structs.replace(task, steps_max=STEPS_MAX)
+    traces = [short.traced(each)[1] for each in range(seed, seed + SEEDS)]
+    return [each for trace in traces for each in trace.records]
+
+
+def _told(records: list[Record]) -> Steps:
+    for each in records:
+        try:
+            hash(each.event)
+        except TypeError as error:
+            raise UsageError(f"{each.line}: {error}; use tuple, frozenset or Map") from error
+    return [(each.node, each.digest, each.line) for each in records]
+
+
+def _first(some: Steps, others: Steps) -> tuple[tuple[str, str, str], tuple[str, str, str]] | None:
+    return next((pair for pair in zip(some, others, strict=False) if pair[0] != pair[1]), None)

@@ -1,0 +1,387 @@
+"""The simulation engine: one heap of events in virtual time, with all randomness from one seed.
+
+Each kind of fault has its own random stream, so that a change to one leaves the others alone.
+Events are totally ordered by time, then by sequence number, so a seed gives the same run anywhere.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterable
+from heapq import heappop, heappush
+from typing import Any
+
+from quorate.kernel import (
+    LEAVING,
+    Actor,
+    By,
+    CancelTimer,
+    Choice,
+    Choose,
+    Crash,
+    Effect,
+    Emit,
+    Event,
+    Ignore,
+    NodeId,
+    Persist,
+    ProtocolBug,
+    Receive,
+    Send,
+    SetTimer,
+    Start,
+    StorageError,
+    Timeout,
+    World,
+    address,
+    forces,
+    until_send,
+    unwrapped,
+)
+from quorate.kernel.events import At, For
+from quorate.kernel.process import LOCAL_DELIVERIES_MAX
+from quorate.workbench.lint.own import line_of
+from quorate.workbench.sim.disk import SimDisk
+from quorate.workbench.sim.event_queue import (
+    CALL,
+    DELIVER,
+    FAULT,
+    FIRE,
+    RELEASE,
+    Entry,
+    Environment,
+)
+from quorate.workbench.sim.fast_path import calm_steps
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.nemesis import Nemesis
+from quorate.workbench.sim.node import ENDLESS, SimNode
+from quorate.workbench.sim.recorder import TraceRecorder
+from quorate.workbench.sim.scheduling import links_for
+from quorate.workbench.traces.describe import describe
+
+JUDGE_EVERY = 64
+
+
+class Simulation(Environment):
+    """One run of a world for one seed."""
+
+    def __init__(self, world: World, seed: int, faults: Faults, tracing: bool = False) -> None:
+        super().__init__(world, faults)
+        self.recorder = TraceRecorder(tracing)
+        self._receive = self.recorder.receive if tracing else Receive
+        self.disk = random.Random(f"{seed}/disk")
+        self._schedule = random.Random(f"{seed}/schedule")
+        self.draw = random.Random(f"{seed}/network").random
+        self.links = links_for(faults)(self, self.draw)
+        self._set_network(faults)
+        self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
+        self._plain = not (faults.disk_us or self._crashes)
+        self._simple = self._plain and all(n.simple for n in self.nodes)
+        for node in self.nodes if self._plain else ():
+            node.log_nothing()
+        for node in self.nodes if faults.damages else ():
+            node.disk = SimDisk(node.initial, faults, self.disk)
+        self.nemesis = Nemesis(self, random.Random(f"{seed}/faults"))
+
+    def _set_network(self, faults: Faults) -> None:
+        self.links.set(faults)
+        self.delay_min, most = faults.delay_us
+        self.delay_span = most - self.delay_min + 1
+        self._strobe_us = faults.strobe_ms * 1000
+
+    # Running.
+
+    def start(self) -> None:
+        """Start every node, and schedule the faults."""
+        self.nemesis.arm()
+        for node in self.nodes:
+            self._step(node, Start())
+        self.judge.everything()
+        for node in self.nodes:
+            self.drain(node)
+        self.nemesis.start()
+
+    def run(self, until_us: int, steps_max: int) -> None:
+        """Run until a virtual time, a number of steps, or a violation."""
+        going = True
+        while going and self.judge.violated is None and self.steps < steps_max:
+            go = calm_steps if self.calm else Simulation._some
+            going = go(self, until_us, min(steps_max, self.steps + JUDGE_EVERY))
+            self.judge.states()
+
+    def _some(self, until_us: int, steps_max: int) -> bool:
+        """Run some steps. Returns False if nothing is left to do until `until_us`."""
+        while self.heap and self.steps < steps_max and self.judge.violated is None:
+            entry = heappop(self.heap)
+            if entry[0] > until_us:
+                heappush(self.heap, entry)
+                self.now_us = until_us
+                return False
+            self.now_us = entry[0]
+            self.happen(entry)
+        return bool(self.heap)
+
+    @property
+    def calm(self) -> bool:
+        """Whether messages are only delayed, so that `calm_steps` can handle everything."""
+        free = self._simple and not self.judge.reads_states
+        return free and not self.cut and self.links.open
+
+    def happen(self, entry: Entry) -> None:
+        """Handle one entry of the heap. While a node is paused, its entries wait."""
+        _, number, kind, node, what = entry
+        if kind >= CALL:
+            node()
+        elif kind == FIRE and (later := node.rang(what, number)) is not None:
+            heappush(self.heap, (*later, FIRE, node, what))
+        elif node.up and not node.awake:
+            node.missed.append(entry)
+        elif kind == DELIVER:
+            if node.up:
+                self.deliveries += 1
+                self.take(node, what)
+            else:
+                self.lost += 1
+                self.moot += node.gone
+        elif kind == RELEASE:
+            incarnation, effects, sender, after = what
+            if node.incarnation == incarnation:
+                self.recorder.sender = sender
+                node.settle(self.now_us)
+                node.unheard -= 1
+                node.shown = after
+                self.judge.between.discard(node.me)
+                self._emit(node, effects)
+                if self.judge.due or self.judge.reads_states:
+                    self.judge.states()
+                self.drain(node)
+        elif node.timers.get(what, (0, 0))[1] == number:
+            del node.timers[what]
+            role, timer = what
+            self.take(node, address(node.initial, role, Timeout(timer)))
+
+    def resume(self, node: SimNode) -> None:
+        """Wake a paused node: it handles everything that arrived in the meantime, in order."""
+        missed, node.missed, node.awake = node.missed, [], True
+        self.drain(node)
+        for entry in missed:
+            self.happen(entry)  # a timer may have been cancelled by what was handled first
+
+    def heal(self) -> None:
+        """End all faults: links have bounded delays, and nodes that are down or paused return."""
+        self._set_network(self.faults.healed())
+        latest = self.now_us + self.faults.delay_us[1]  # applies to messages in flight, too
+        self.heap[:] = sorted(
+            (min(entry[0], latest), *entry[1:]) if entry[2] == DELIVER else entry
+            for entry in self.heap
+            if entry[2] != FAULT
+        )
+        self.nemesis.heal()
+
+    # Steps.
+
+    def take(self, node: SimNode, event: Event) -> None:
+        """Handle one event of a node, then the messages that it sent itself, before all others."""
+        self._step(node, event)
+        if node.local:
+            self.drain(node)
+
+    def drain(self, node: SimNode) -> None:
+        """Let a node handle the messages that it has sent itself."""
+        local = node.local
+        for _ in range(LOCAL_DELIVERIES_MAX):
+            if not local or not node.awake or self.steps >= self.steps_max:
+                return
+            self._step(node, local.popleft())
+        self.judge.fail(node.me, ProtocolBug(ENDLESS))
+
+    def _step(self, node: SimNode, event: Event) -> None:
+        self.steps += 1
+        if node.timed:
+            event = At(node.clock_ms(self.now_us), event)
+        before = node.actor
+        try:
+            node.actor, effects = node.handle(before, event)
+        except Exception as error:
+            self.judge.fail(node.me, error)
+            self.recorder.take(
+                self.now_us, node.me, event, (), f"{node.me} raised {error!r}{line_of(error)}"
+            )
+            return
+        if self._plain:
+            if effects:
+                self._emit(node, effects)
+        else:
+            self._carefully(node, before, event, effects)
+        if node.up and not node.unheard:
+            self.judge.between.discard(node.me)
+        if self.judge.due or (self.judge.reads_states and node.actor != before):
+            self.judge.states()
+
+    def _carefully(
+        self, node: SimNode, before: Actor, event: Event, effects: tuple[Effect, ...]
+    ) -> None:
+        """Finish a step that is recorded, that a crash may undo, or that the disk delays."""
+        forced = node.write(before, effects) if self._crashes else forces(effects)
+        if forced and self._crashes:
+            node.durable_us.append(self.now_us)
+        if effects and node.disk is not None:
+            node.disk.note(effects)
+        if node.fuse:
+            self.nemesis.burn(node)
+        if node.doomed and self._strike(node, event, effects):
+            return
+        if self.recorder.runs:
+            line = describe(before, event, node.actor, effects)
+            self.recorder.take(self.now_us, node.me, event, effects, line)
+        if forced and (node.full or node.failing):
+            node.unheard += 1
+            node.durable_us[-1] = self.now_us + 1
+            return self.crash(node, undone_min=int(node.full))
+        if forced and self.faults.disk_us:
+            node.held_until = max(node.held_until, self.now_us) + self.faults.disk_us
+            if self._crashes:
+                node.durable_us[-1] = node.held_until
+        elif forced:
+            node.settle(self.now_us)
+        if not node.unheard and node.held_until <= self.now_us:
+            self._emit(node, effects)
+            node.shown = node.actor
+            return
+        leaving = tuple(e for e in effects if type(unwrapped(e)) in LEAVING)
+        node.unheard += 1
+        what = (node.incarnation, leaving, self.recorder.sender, node.actor)
+        self.push(node.held_until, RELEASE, node, what)
+        self._emit(node, tuple(e for e in effects if type(unwrapped(e)) not in LEAVING))
+
+    def _emit(self, node: SimNode, effects: Iterable[Any], role: NodeId | None = None) -> None:
+        """Carry out effects. Sends are tested first, because most of the time goes into them."""
+        src = role or node.me
+        msg = None
+        for effect in effects:
+            kind = type(effect)
+            if kind is Send:
+                target = self.hosts.get(effect.to)
+                if target is None:
+                    self.do(node, src, effect)
+                    continue
+                if effect.msg is not msg:  # all receivers of a broadcast share one value
+                    msg = effect.msg
+                    received = self._receive(src, msg)
+                event = received if target.plain else For(effect.to, received)
+                if target is node:
+                    node.local.append(event)
+                elif self.cut or not self.links.open:
+                    self.links.send(node, target, event)
+                else:
+                    delay_us = self.delay_min + int(self.draw() * self.delay_span)
+                    entry = (self.now_us + delay_us, self.number(), DELIVER, target, event)
+                    heappush(self.heap, entry)
+            elif kind is Emit:
+                self.judge.output(src, effect.output)
+            elif kind is By:
+                self._emit(node, (effect.effect,), effect.role)
+            elif kind is not Persist and kind is not Ignore:
+                self.do(node, src, effect)
+
+    def do(self, node: SimNode, role: NodeId, effect: Effect) -> None:
+        """Carry out an effect on the node itself."""
+        if type(effect) is SetTimer:
+            least, most = effect.after_ms
+            after_us = least * 1000 + int(self._schedule.random() * ((most - least) * 1000 + 1))
+            at = self.now_us + int(after_us / node.pace) + node.lag_us
+            if self._strobe_us:
+                at += -at % self._strobe_us
+            timer, due = (role, effect.timer), (at, self.number())
+            if node.arm(timer, due):
+                heappush(self.heap, (*due, FIRE, node, timer))
+        elif type(effect) is CancelTimer:
+            node.timers.pop((role, effect.timer), None)
+        elif type(effect) is Choose:
+            picked = Choice(effect.key, self._schedule.choice(effect.options))
+            node.local.append(address(node.initial, role, picked))
+        else:
+            node.perform(role, effect)
+
+    # Crashes.
+
+    def _strike(self, node: SimNode, event: Event, effects: tuple[Effect, ...]) -> bool:
+        """Crash around this step: while its writes are under way, or else amid its sends.
+
+        Returns True if only part of its effects leave the node, which is then handled here.
+        """
+        sends = sum(type(unwrapped(effect)) is Send for effect in effects)
+        wait_us = max(node.held_until - self.now_us, 0)
+        if forces(effects):
+            wait_us += self.faults.disk_us
+        if wait_us and self.disk.random() < 0.5:
+            incarnation, node.doomed = node.incarnation, False
+            sooner_us = int(self.disk.random() * wait_us)
+            self.after(sooner_us, lambda: self.nemesis.crash_if(node, incarnation), fault=True)
+            return False
+        if not sends or (node.unheard and not wait_us):
+            return False  # sends of earlier steps have not left yet
+        node.doomed = node.up = node.awake = False
+        node.dying = True
+        node.timers.clear()
+        sent = self.disk.randrange(sends)
+
+        def die() -> None:
+            self.recorder.sender = len(self.recorder.records)  # the crash is recorded next
+            left = until_send(effects, sent)
+            self.judge.cut_short(node.me, left)
+            self._emit(node, left)
+            self.crash(node, event, sent)
+
+        if wait_us:
+            self.after(wait_us, die)
+        else:
+            die()
+        return True
+
+    def crash(
+        self, node: SimNode, during: Event | None = None, sent: int = 0, undone_min: int = 0
+    ) -> None:
+        """Lose volatile state, and perhaps writes that no other node knows of."""
+        node.settle(self.now_us)
+        if node.up and not node.unheard:
+            node.shown = node.actor
+        undone = self.disk.randint(undone_min, len(node.undurable))
+        losable = node.losable(undone)
+        kept = self.disk.randrange(losable + 1)
+        event = Crash(during, sent, losable - kept, undone, node.unheard)
+        node.actor = self._recovered(node, undone, kept)
+        node.up = node.awake = node.failing = False
+        node.incarnation += 1
+        self.lost += 1  # whatever it was about to send or receive
+        self.moot += node.gone
+        node.forget()
+        if node.gone:
+            self.judge.between.discard(node.me)
+        self.links.crashed(node)
+        line = describe(node.actor, event, node.actor, ())
+        self.recorder.take(self.now_us, node.me, event, (), line)
+        self.nemesis.crashed(node)
+        if self.judge.due or self.judge.reads_states:
+            self.judge.states()
+
+    def _recovered(self, node: SimNode, undone: int, kept: int) -> Actor:
+        """What a restart will find. A node whose log cannot be trusted never restarts."""
+        image = node.remains(undone, node.losable(undone) - kept)
+        if node.disk is None:
+            return image
+        try:
+            found = node.disk.recover(undone, kept, self.fault_budget.may_lose(node))
+        except StorageError:
+            self.fault_budget.lose(node)
+            return image
+        if self.faults.checksums and found != image:
+            self.judge.fail(node.me, ProtocolBug("its log does not read as it was written"))
+        return found
+
+    def restart(self, node: SimNode) -> None:
+        """Restart a node that is down, with the state on its disk."""
+        if not node.up:
+            node.up = node.awake = True
+            self.judge.due = True  # the state may be new even if this step changes nothing
+            self.take(node, Start(recovered=True))

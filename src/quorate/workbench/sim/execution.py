@@ -1,0 +1,215 @@
+"""Executes given events in a world; each must be possible at that point.
+
+A message stays deliverable once sent, so loss, duplication and reordering need no events.
+"""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from quorate.kernel import (
+    LEAVING,
+    Actor,
+    Crash,
+    Effect,
+    Emit,
+    Event,
+    NodeId,
+    NodeState,
+    Output,
+    Record,
+    Send,
+    Start,
+    TraceEvent,
+    UsageError,
+    World,
+    brief,
+    by_role,
+    core,
+    digest,
+    roles_of,
+    until_send,
+    unwrapped,
+)
+from quorate.workbench.adversary import embodied, is_faithful
+from quorate.workbench.lint.own import line_of
+from quorate.workbench.sim.monitor import RunJudge
+from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
+from quorate.workbench.traces.describe import arrival_of, describe, role_of
+
+
+class Impossible(Exception):
+    """The event is not possible at this point; the text says why."""
+
+
+class ExecutedStep(NamedTuple):
+    """The result of an event; `left`: the effects that others or the node itself will see."""
+
+    node: NodeId
+    event: TraceEvent
+    before: Actor
+    after: Actor
+    effects: tuple[Effect, ...]
+    left: tuple[Effect, ...]
+    error: Exception | None = None
+
+    def record(self, at_us: int, cause: int | None) -> Record:
+        """The step as a record of a trace."""
+        line = describe(self.before, self.event, self.after, self.effects)
+        if self.error is not None:
+            line = f"{self.node} raised {self.error!r}{line_of(self.error)}"
+        return Record(at_us, self.node, self.event, digest(self.effects), line, cause)
+
+
+class ExecutedNode(NodeState):
+    """A node that refuses impossible events."""
+
+    def __init__(self, initial: Actor) -> None:
+        super().__init__(initial)
+        self.started = self.up = False
+        self.shown = initial  # the actor as others know it
+
+    def check(self, role: NodeId, event: Event) -> None:
+        """Raise Impossible unless `event` may happen now. Uses up its timer or choice."""
+        if isinstance(event, Start):
+            if self.up:
+                raise Impossible("it is up already")
+            if event.recovered != self.started:
+                raise Impossible("it has crashed" if self.started else "it has never crashed")
+            self.started = self.up = True
+        elif not self.up:
+            raise Impossible("it is down" if self.started else "it has not started")
+        if not self.use(role, event):
+            raise Impossible(f"it was not waiting for {brief(event)}")
+
+    def crash(self, event: Crash) -> None:
+        super().crash(event)
+        self.up = False
+
+
+class Execution:
+    """The nodes of a world, everything they have sent and output, and the judge.
+
+    `waiting`: the messages that have not arrived since they were last sent.
+    """
+
+    def __init__(self, world: World) -> None:
+        world = embodied(world)
+        self.processes = {process.me: ExecutedNode(process) for process in world.processes}
+        self.sent: set[Envelope] = set()
+        self.waiting: dict[Envelope, None] = {}
+        self.emitted: list[tuple[NodeId, Output]] = []
+        self.judge = RunJudge(world, self._roles)
+        self.gone: set[NodeId] = set()  # these never return once they are down
+        names = ((name, world.processes[i].me) for name, i in world.hosts().items())
+        self.hosts = {name: self.processes[me] for name, me in names}
+
+    def _roles(self) -> dict[NodeId, Actor]:
+        return {
+            role.me: role
+            for process in self.processes.values()
+            if (process.up or process.initial.me not in self.gone) and is_faithful(process.actor)
+            for role in roles_of(process.shown)
+        }
+
+    def state(self) -> tuple[Any, ...]:
+        """The state of every node, with its timers and choices."""
+        return tuple(
+            (me, node.actor, node.up, frozenset(node.timers), frozenset(node.choices.items()))
+            for me, node in self.processes.items()
+        )
+
+    def happen(self, node: NodeId, event: TraceEvent, heard: bool = True) -> ExecutedStep:
+        """Let `event` happen at a node; its sends and outputs leave only if `heard`.
+
+        Raises Impossible. An error in a handler goes to the judge.
+        """
+        process = self.processes.get(node)
+        if process is None:
+            raise Impossible("there is no such node")
+        before = process.actor
+        if isinstance(event, Crash):
+            effects = self._crash(process, event)
+            self._judge()
+            return ExecutedStep(node, event, before, process.actor, (), effects)
+        try:
+            effects = self._step(process, event)
+        except (Impossible, UsageError):
+            raise
+        except Exception as error:
+            self.judge.fail(node, error)
+            return ExecutedStep(node, event, before, before, (), (), error)
+        left = effects
+        if not heard:
+            left = tuple(each for each in effects if type(unwrapped(each)) not in LEAVING)
+        else:
+            process.shown = process.actor
+            self.judge.between.discard(node)
+        self._apply(process, left)
+        self._judge()
+        return ExecutedStep(node, event, before, process.actor, effects, left)
+
+    def _judge(self) -> None:
+        if self.judge.due or self.judge.reads_states:
+            self.judge.states()
+
+    def _crash(self, process: ExecutedNode, event: Crash) -> tuple[Effect, ...]:
+        left: tuple[Effect, ...] = ()
+        if event.during is not None:
+            sends = _sends(process.actor, event.during)  # before the step changes the actor
+            if event.sent >= sends:
+                raise Impossible(f"it sends {sends} messages there, not more")
+            left = until_send(self._step(process, event.during), event.sent)
+            self.judge.cut_short(process.initial.me, left)
+            self._apply(process, left)
+        elif not process.up:
+            raise Impossible("it is down" if process.started else "it has not started")
+        process.crash(event)
+        if process.initial.me in self.gone:
+            self.judge.between.discard(process.initial.me)
+        return left
+
+    def _step(self, process: ExecutedNode, event: Event) -> tuple[Effect, ...]:
+        me = process.initial.me
+        envelope = arrival_of(event, me)
+        if envelope is not None and envelope not in self.sent:
+            raise Impossible("that message had not been sent")
+        process.check(role_of(event, me), core(event))
+        if envelope is not None:
+            self.waiting.pop(envelope, None)
+        return process.step(event)
+
+    def _apply(self, process: ExecutedNode, effects: tuple[Effect, ...]) -> None:
+        for role, effect in by_role(process.initial.me, effects):
+            if isinstance(effect, Send):
+                self.sent.add((role, effect.to, effect.msg))
+                if effect.to in self.hosts:
+                    self.waiting[role, effect.to, effect.msg] = None
+            elif isinstance(effect, Emit):
+                self.emitted.append((role, effect.output))
+                self.judge.output(role, effect.output)
+            else:
+                process.perform(role, effect)
+
+    def arrival(self, envelope: Envelope) -> tuple[ExecutedNode, Event]:
+        """The receiver of a message that was sent, and the event of its arrival."""
+        return arrival(self.hosts, envelope)
+
+    def at_rest(self) -> bool:
+        """Whether nothing more can change. Traitors never rest, so they do not count."""
+        faithful = [node for node in self.processes.values() if is_faithful(node.actor)]
+        if any(not node.started or node.choices for node in faithful):
+            return False
+        ahead = map(self.arrival, self.waiting)
+        return changes_nothing(ahead, faithful, self.hosts, self.emitted)
+
+
+def _sends(actor: Actor, event: Event) -> int:
+    """How many messages an actor would send. Raises Impossible if its handler would fail."""
+    try:
+        _, effects = actor.step(event)
+    except UsageError:
+        raise
+    except Exception as error:
+        raise Impossible(f"it raises {error!r}") from error
+    return sum(isinstance(unwrapped(effect), Send) for effect in effects)

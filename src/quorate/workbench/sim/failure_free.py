@@ -1,0 +1,33 @@
+"""The run of a protocol in which nothing fails."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from quorate.kernel import Header, Trace, World
+from quorate.protocols import Protocol, build_world
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.run import simulate
+from quorate.workbench.traces.spacetime import SpaceTime, retell
+
+
+def failure_free_run(
+    protocol: Protocol, settings: Mapping[str, object] = {}
+) -> tuple[World, Trace]:
+    """A run without failures in which messages take 1 ms, up to its last output."""
+    chosen = {**protocol.failure_free, **settings}
+    world = build_world(protocol.name, settings=chosen)
+    header = Header(protocol=protocol.name, settings=chosen, executor="sim")
+    faults = Faults(unsafe_ms=0, delay_us=(1_000, 1_000))
+    trace = simulate(world, seed=0, faults=faults, header=header).trace
+    assert trace is not None  # a run with a header is traced
+    emitted = [
+        index for index, step in enumerate(retell(trace, world.processes).steps) if step.outputs
+    ]
+    return world, Trace(header, trace.records[: emitted[-1] + 1 if emitted else None])
+
+
+def failure_free_diagram(protocol: Protocol, settings: Mapping[str, object] = {}) -> SpaceTime:
+    """The space-time diagram of the failure-free run."""
+    world, trace = failure_free_run(protocol, settings)
+    return retell(trace, world.processes)

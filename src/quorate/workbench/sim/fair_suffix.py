@@ -1,0 +1,123 @@
+"""Continues a run under a fair schedule once faults have ceased."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from typing import Any, NamedTuple
+
+import msgspec
+
+from quorate.kernel import (
+    Choose,
+    NodeId,
+    Property,
+    Record,
+    SetTimer,
+    Start,
+    Timeout,
+    Timer,
+    World,
+    core,
+)
+from quorate.workbench.adversary import embodied
+from quorate.workbench.sim.causal_trace import Ref, ScriptRun
+from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.event_queue import DELIVER
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.liveness import STEPS_MIN, settle
+from quorate.workbench.traces.describe import role_of
+
+
+class Lost(NamedTuple):
+    """What is lost for good: messages, by their origin, and nodes."""
+
+    messages: frozenset[Ref] = frozenset()
+    nodes: frozenset[NodeId] = frozenset()
+
+
+FAULTS = Faults()
+STEPS_MAX = 100_000
+
+
+def comes_to_hold(world: World, performed: ScriptRun, lost: Lost, prop: Property) -> bool:
+    """Whether an Eventually property comes to hold for good once faults cease after this run.
+
+    Nodes that are down or have not started do start, timers go on, and pending messages arrive,
+    except for what is `lost`.
+    """
+    simulation = _go_on(world, performed, lost, tracing=False)
+
+    def unmet() -> str | None:
+        return None if prop.holds_in(simulation.judge.view()) else prop.name
+
+    waiting = settle(simulation, unmet, 0, FAULTS.heal_ms * 1000, STEPS_MAX)
+    return waiting is None and simulation.steps < STEPS_MAX
+
+
+def ending(world: World, performed: ScriptRun, lost: Lost, prop: Property) -> tuple[Record, ...]:
+    """The steps that follow once faults cease, up to the last state that violates the property.
+
+    They end earlier at a state that may recur forever, if there is one.
+    """
+    simulation = _go_on(world, performed, lost, tracing=True)
+    records, failing = simulation.recorder.records, 0
+    seen: dict[Hashable, int] = {}
+    end_us = FAULTS.heal_ms * 1000
+    while simulation.heap and not simulation.judge.violated and simulation.steps < STEPS_MAX:
+        if simulation.now_us >= end_us and simulation.steps >= STEPS_MIN:
+            break
+        failing = failing if prop.holds_in(simulation.judge.view()) else len(records)
+        if not any(entry[2] == DELIVER for entry in simulation.heap):
+            since = seen.setdefault(_situation(simulation), len(records))
+            if _is_fair(simulation, records[since:]):
+                break
+        simulation.run(max(end_us, simulation.heap[0][0]), simulation.steps + 1)
+    # Their causes are numbered from here, not from the beginning of the trace.
+    failing = failing if prop.holds_in(simulation.judge.view()) else len(records)
+    return tuple(msgspec.structs.replace(record, cause=None) for record in records[:failing])
+
+
+def _go_on(world: World, performed: ScriptRun, lost: Lost, tracing: bool) -> Simulation:
+    execution = performed.execution
+    simulation = Simulation(embodied(world), 0, FAULTS, tracing=tracing)
+    for role, output in execution.emitted:
+        simulation.judge.output(role, output)
+    for node in simulation.nodes:
+        process = execution.processes[node.me]
+        node.actor, node.up, node.awake = process.actor, process.up, process.up
+        node.shown, node.gone = process.shown, node.me in lost.nodes
+        for (role, timer), after_ms in process.timers.items():
+            simulation.do(node, role, SetTimer(timer, after_ms))
+        for (role, key), options in process.choices.items():
+            simulation.do(node, role, Choose(key, options))
+    by_name = {node.me: node for node in simulation.nodes}
+    missing = {performed.refs[ref] for ref in lost.messages if ref in performed.refs}
+    for envelope in execution.waiting:
+        if envelope not in missing:
+            process, event = execution.arrival(envelope)
+            simulation.deliver(by_name[process.initial.me], event, FAULTS.delay_us[1])
+    for node in simulation.nodes:
+        if not execution.processes[node.me].started:
+            node.up = node.awake = True
+            simulation.take(node, Start())
+        elif node.up:
+            simulation.resume(node)
+        elif node.me not in lost.nodes:
+            simulation.restart(node)
+    return simulation
+
+
+def _situation(simulation: Simulation) -> Hashable:
+    """The state of the nodes and their timers, regardless of the time."""
+    return tuple((node.actor, node.up, frozenset(node.timers)) for node in simulation.nodes)
+
+
+def _is_fair(simulation: Simulation, records: list[Record]) -> bool:
+    """Whether every timer armed now has expired in these records: none is postponed forever."""
+    rung: set[tuple[NodeId, NodeId, Timer]] = set()
+    for record in records:
+        inner: Any = core(record.event)
+        if isinstance(inner, Timeout):
+            rung.add((record.node, role_of(record.event, record.node), inner.timer))
+    armed = {(node.me, *timer) for node in simulation.nodes for timer in node.timers}
+    return bool(records) and armed <= rung

@@ -1,0 +1,85 @@
+"""The fault budget: which nodes may be lost for good while the properties can still hold.
+
+A permanent fault (a node that never returns, an unreadable disk) happens only if a quorum remains.
+Otherwise every run would fail, which would show nothing. The quorum systems in the actors' fields
+say which nodes that leaves. Traitors count as lost, because nobody can rely on them.
+Source: TigerBeetle, ClusterFaultAtlas of its simulator (src/testing/storage.zig).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import msgspec
+
+from quorate.kernel import NodeId, QuorumSystem, World, roles_of
+from quorate.workbench.adversary import Traitor, is_faithful
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.node import SimNode
+from quorate.workbench.sim.topology import FULL
+
+
+class FaultBudget:
+    """Keeps track of the lost processes of one world."""
+
+    def __init__(self, world: World, faults: Faults) -> None:
+        self._roles = {process.me: roles_of(process) for process in world.processes}
+        roles = [role for each in self._roles.values() for role in each]
+        self._quorums = {system for role in roles for system in _systems(role)}
+        self._traitors = {role.me for role in roles if isinstance(role, Traitor)}
+        # Adversaries count as lost when deciding on another loss, but not when a run is judged.
+        self._unfaithful = frozenset(
+            role.me
+            for process in world.processes
+            if not is_faithful(process)
+            for role in roles_of(process)
+        )
+        self._lost: frozenset[NodeId] = frozenset()
+        self._bounded = faults.survivable
+        # In a graph, a node may be the only way between others.
+        self._sparing = self._bounded and faults.topology != FULL
+
+    @property
+    def recoverable(self) -> bool:
+        """Whether the world can survive all losses so far."""
+        return self._survives(self._lost)
+
+    def may_lose(self, node: SimNode) -> bool:
+        """Whether this node may be lost for good.
+
+        Unless the faults need not be survivable, every quorum system must keep a quorum, and each
+        kind of role on this node must remain on another one.
+        """
+        if not node.may_fail or node.gone or self._sparing:
+            return False
+        return not self._bounded or self._survives(self._lost | {node.me}, self._unfaithful)
+
+    def lose(self, node: SimNode) -> None:
+        """From now on, this node will not return once it goes down."""
+        node.gone = True
+        self._lost |= {node.me}
+
+    def _survives(self, lost: frozenset[NodeId], besides: frozenset[NodeId] = frozenset()) -> bool:
+        gone = {role.me: type(role) for process in lost for role in self._roles[process]}
+        members = {node for system in self._quorums for node in system.nodes}
+        if any(not members & {role.me for role in self._roles[process]} for process in lost):
+            return False  # it is in no quorum system, so perhaps no other node can replace it
+        left = {
+            type(role) for name, roles in self._roles.items() if name not in lost for role in roles
+        }
+        return left.issuperset(gone.values()) and all(
+            system.holds(frozenset(system.nodes) - gone.keys() - self._traitors - besides)
+            for system in self._quorums
+        )
+
+
+def _systems(value: object) -> Iterator[QuorumSystem]:
+    """Every quorum system in an actor's fields, at any depth."""
+    if isinstance(value, QuorumSystem):
+        yield value
+    elif isinstance(value, msgspec.Struct):
+        for name in value.__struct_fields__:
+            yield from _systems(getattr(value, name))
+    elif isinstance(value, tuple):
+        for item in value:
+            yield from _systems(item)

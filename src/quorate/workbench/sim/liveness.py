@@ -1,0 +1,82 @@
+"""Decides when a run may end because its Eventually properties hold, once faults have ceased.
+
+A property that holds now may fail again, for example if a state alternates forever. So the run goes
+on until every pending timer and message has been handled or cancelled, and for at least half as
+many steps and half as much time as it took to get there. If a property fails meanwhile, this begins
+again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.event_queue import FIRE
+
+SLICE_US = 1_000_000
+STEPS_MIN = 50
+"""The fewest steps for which properties must hold; a token may take that long to come round."""
+AWAITED_MAX = 1_000
+"""The most steps for which to wait for pending events; a timer may be set far in the future."""
+
+
+def settle(
+    simulation: Simulation,
+    unmet: Callable[[], str | None],
+    until_us: int,
+    for_us: int,
+    steps_max: int,
+) -> str | None:
+    """Run until all properties hold for good; `unmet` returns the name of one that fails now.
+
+    Returns None, or the name of a property that still fails `for_us` after `until_us`, not counting
+    time in which all hold or nothing happens. Ends early at a violation, or if nothing is left to
+    happen.
+    """
+    steps, now_us, left_us = simulation.steps, simulation.now_us, for_us
+    while True:
+        waiting = unmet()
+        if waiting is None:
+            least = (simulation.steps - steps) // 2, (simulation.now_us - now_us) // 2
+            waiting = _ceases(simulation, unmet, least, for_us, steps_max)
+            until_us = max(until_us, simulation.now_us)
+        over = left_us <= 0 or simulation.steps >= steps_max or not simulation.heap
+        if waiting is None or over or simulation.judge.violated:
+            return waiting
+        until_us = max(until_us, simulation.heap[0][0]) + SLICE_US
+        left_us -= SLICE_US
+        simulation.run(until_us, steps_max)
+
+
+def _ceases(
+    simulation: Simulation,
+    unmet: Callable[[], str | None],
+    least: tuple[int, int],
+    for_us: int,
+    steps_max: int,
+) -> str | None:
+    """Run while all properties hold. Returns the name of the first that fails, if any.
+
+    Returns None once they have held for long enough, at least for `least` (steps, µs).
+    """
+    began, began_us = simulation.steps, simulation.now_us
+    steps, until_us = began + max(least[0], STEPS_MIN), began_us + least[1]
+    ahead = _under_way(simulation)
+    while simulation.heap and simulation.steps < steps_max and not simulation.judge.violated:
+        if simulation.steps >= steps and simulation.now_us >= until_us:
+            awaited = simulation.steps < began + AWAITED_MAX
+            if not (awaited and ahead & _under_way(simulation)):
+                return None
+        if simulation.now_us >= began_us + for_us and simulation.steps >= steps:
+            return None
+        simulation.run(max(began_us + for_us, simulation.heap[0][0]), simulation.steps + 1)
+        waiting = unmet()
+        if waiting is not None:
+            return waiting
+    return None
+
+
+def _under_way(simulation: Simulation) -> set[int]:
+    """The numbers of all pending events."""
+    timers = {number for node in simulation.nodes for _, number in node.timers.values()}
+    return timers | {number for _, number, kind, *_ in simulation.heap if kind != FIRE}

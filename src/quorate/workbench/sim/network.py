@@ -1,0 +1,79 @@
+"""Links between nodes: which messages they lose, and how long the others take.
+
+There are three models of time. Synchronous: every delay is within a bound that nodes may rely on.
+Partially synchronous: the same, but only from some unknown time on. Asynchronous: delays are finite
+but have no bound.
+Source: Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, JACM 35(2)
+1988.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from quorate.kernel import Event
+from quorate.workbench.sim.event_queue import Environment
+from quorate.workbench.sim.faults import Faults, Timing
+from quorate.workbench.sim.node import SimNode
+
+TAIL = 1.2
+"""Exponent of the heavy tail: delays have a mean, but no variance and no bound (Pareto, Lomax)."""
+
+
+class Links:
+    """A link from every node to every other.
+
+    `open`: messages only take a delay drawn evenly from the range. The simulation then schedules
+    them itself, which saves a call.
+    """
+
+    def __init__(self, simulation: Environment, draw: Callable[[], float]) -> None:
+        self._simulation = simulation
+        self._draw = draw
+        self.set(simulation.faults)
+
+    def set(self, faults: Faults) -> None:
+        """Follow `faults` from now on."""
+        self._faults = faults
+        self._least, most = faults.delay_us
+        self._span = most - self._least + 1
+        self._gst_us = faults.gst_ms * 1000
+        self._unbounded = faults.timing in (Timing.PARTIAL, Timing.ASYNCHRONOUS)
+        self.open = not (
+            faults.loss or faults.duplicate or faults.slow or faults.slow_nodes or self._unbounded
+        )
+
+    def send(self, source: SimNode, target: SimNode, event: Event) -> None:
+        """Carry `event`, the arrival of a message, to `target`."""
+        for delay_us in self._fate(source.index, target.index):
+            self._simulation.deliver(target, event, delay_us + target.lag_us)
+
+    def crashed(self, node: SimNode) -> None:
+        """Drop what a crashed node had yet to send."""
+
+    def _fate(self, source: int, target: int) -> tuple[int, ...]:
+        """The delay of each copy of a message on a link, in µs; () if it is lost."""
+        draw, faults = self._draw, self._faults
+        delay_us = self._least + int(draw() * self._span)
+        if self._unbounded:
+            delay_us = self._unbounded_delay(delay_us)
+        if (source, target) in self._simulation.cut or draw() < faults.loss:
+            self._simulation.lost += 1
+            return ()
+        if draw() < faults.slow:
+            delay_us += int(draw() * faults.slow_us)
+        if draw() < faults.duplicate:
+            return delay_us, delay_us + int(draw() * 10 * self._span)
+        return (delay_us,)
+
+    def _unbounded_delay(self, bounded_us: int) -> int:
+        now_us = self._simulation.now_us
+        if self._faults.timing is Timing.ASYNCHRONOUS:
+            return self._least + self._long()
+        if now_us < self._gst_us:
+            # Messages sent before that time arrive at most one bounded delay after it.
+            return min(self._least + self._long(), self._gst_us - now_us + bounded_us)
+        return bounded_us
+
+    def _long(self) -> int:
+        return int(self._span * ((1 - self._draw()) ** (-1 / TAIL) - 1))

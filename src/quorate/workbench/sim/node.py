@@ -1,0 +1,128 @@
+"""A process in the simulated world: its actor, and the faults that affect it."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from typing import Any
+
+from quorate.kernel import Actor, Event, NodeId, NodeState, Timed, Timer, plan_of, roles_of
+from quorate.workbench.sim.disk import SimDisk
+
+ENDLESS = "it sends to itself without end"
+
+Armed = tuple[NodeId, Timer]  # by which role
+Due = tuple[int, int]  # time in µs, sequence number
+
+
+class SimNode(NodeState):
+    """One process. It handles events while it is `awake`: up and not paused."""
+
+    __slots__ = (
+        "alarms",
+        "awake",
+        "blocked",
+        "disk",
+        "doomed",
+        "durable_us",
+        "dying",
+        "failing",
+        "full",
+        "fuse",
+        "gone",
+        "handle",
+        "held_until",
+        "incarnation",
+        "index",
+        "lag_us",
+        "last_life",
+        "local",
+        "may_fail",
+        "me",
+        "missed",
+        "pace",
+        "plain",
+        "shown",
+        "skew_us",
+        "timed",
+        "unheard",
+        "up",
+    )  # fmt: skip
+
+    def __init__(self, index: int, initial: Actor, may_fail: bool) -> None:
+        super().__init__(initial)
+        roles = roles_of(initial)
+        self.index = index
+        self.me = initial.me
+        self.may_fail = may_fail
+        self.plain = roles == (initial,)
+        self.timed = any(isinstance(role, Timed) for role in roles)
+        self.handle: Callable[[Any, Event], tuple[Any, Any]] = type(initial).step
+        self.pace, self.skew_us = 1.0, 0
+        self.lag_us = 0  # how late it handles each event
+        self.up = self.awake = True
+        self.shown = initial  # as others know it: before a crash, or before steps yet unheard
+        self.gone = False  # it never returns once it is down
+        self.fuse = 0  # steps until its planned crash; 0: none is planned
+        self.last_life = False  # it does not return from its planned crash
+        self.disk: SimDisk | None = None  # only if its bytes matter
+        self.full = False  # its disk is full
+        self.failing = False  # its next forced write fails
+        self.incarnation = 0
+
+    @property
+    def simple(self) -> bool:
+        """Whether events need no wrapping."""
+        return self.plain and not self.timed
+
+    def log_nothing(self) -> None:
+        """Do not work out what each step must write, because this node will never crash."""
+        plan = plan_of(type(self.initial))
+        if self.handle is plan.step:  # adversaries and processes have their own
+            self.handle = plan.step_unlogged
+
+    def forget(self) -> None:
+        super().forget()
+        self.doomed = False  # it will crash within its next step
+        self.blocked = False  # not awake, because a full link blocks its sends
+        self.dying = False  # it crashes as soon as its writes are on disk
+        self.alarms: dict[Armed, Due] = {}  # each timer's entry in the calendar
+        self.local: deque[Event] = deque()  # messages to itself, which come first
+        self.missed: list[tuple[Any, ...]] = []  # entries that came while it was paused
+        self.held_until = 0  # sends and outputs wait until then for a forced write
+        self.unheard = 0  # how many steps have sends and outputs that have not left yet
+        self.durable_us: deque[int] = deque()  # when each forced write under way will be on disk
+
+    def arm(self, timer: Armed, due: Due) -> bool:
+        """Set a timer. Returns whether it needs a new entry in the calendar.
+
+        Most timers are armed again before they expire. The earlier entry is then moved to the new
+        time when its turn comes.
+        """
+        self.timers[timer] = due
+        earlier = self.alarms.get(timer)
+        if earlier is not None and earlier <= due:
+            return False
+        self.alarms[timer] = due
+        return True
+
+    def rang(self, timer: Armed, number: int) -> Due | None:
+        """Handle a timer's entry. Returns the new time if the timer was armed again since."""
+        if self.alarms.get(timer, (0, 0))[1] != number:
+            return None
+        due: Due | None = self.timers.get(timer)
+        if due is None or due[1] == number:
+            del self.alarms[timer]
+            return None
+        self.alarms[timer] = due
+        return due
+
+    def clock_ms(self, now_us: int) -> int:
+        """The time on this node's own clock."""
+        return int(now_us * self.pace + self.skew_us) // 1000
+
+    def settle(self, now_us: int) -> None:
+        """Forget the forced writes that are on disk by now: a crash can no longer undo them."""
+        while self.durable_us and self.durable_us[0] <= now_us:
+            self.durable_us.popleft()
+            del self.undurable[0]

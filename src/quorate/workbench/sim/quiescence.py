@@ -1,0 +1,107 @@
+"""Tests whether a run has come to rest, that is, whether any pending event can change a node.
+
+Nodes at rest may still repeat themselves, for example by asking the same question again and again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any, Protocol, TypeVar
+
+from quorate.kernel import (
+    Actor,
+    CancelTimer,
+    Emit,
+    Event,
+    Ignore,
+    NodeId,
+    Output,
+    Receive,
+    Send,
+    SetTimer,
+    Timed,
+    Timeout,
+    Timer,
+    address,
+    by_role,
+    core,
+    roles_of,
+)
+from quorate.workbench.traces.describe import role_of
+
+AGAIN_MAX = 1_000  # messages that only cause more messages; beyond this, assume no end
+Envelope = tuple[NodeId, NodeId, Any]
+"""Sender, receiver, message."""
+
+
+class Node(Protocol):
+    """What these functions need to know about a node."""
+
+    initial: Actor
+    actor: Actor
+    timers: dict[tuple[NodeId, Timer], Any]
+    up: bool
+
+
+N = TypeVar("N", bound=Node)
+
+
+def arrival(hosts: Mapping[NodeId, N], envelope: Envelope) -> tuple[N, Event]:
+    """The receiver of a message, and the event of its arrival. `hosts`: the node of each role."""
+    src, to, msg = envelope
+    return hosts[to], address(hosts[to].initial, to, Receive(src, msg))
+
+
+def changes_nothing(
+    ahead: Iterable[tuple[Node, Event]],
+    nodes: Iterable[Node],
+    hosts: Mapping[NodeId, Node],
+    emitted: Collection[tuple[NodeId, Output]],
+) -> bool:
+    """Whether these events, these nodes' timers and all resulting messages change nothing."""
+    todo, again = [*ahead], set[Envelope]()
+    for node in nodes:
+        todo += [(node, address(node.initial, role, Timeout(t))) for role, t in node.timers]
+    while todo and len(again) <= AGAIN_MAX:
+        node, event = todo.pop()
+        if not node.up:
+            continue
+        repeated = _repeats(node, event, hosts, emitted)
+        if repeated is None:
+            return False
+        todo += [arrival(hosts, envelope) for envelope in repeated - again]
+        again |= repeated
+    return not todo
+
+
+def _repeats(
+    node: Node,
+    event: Event,
+    hosts: Mapping[NodeId, Node],
+    emitted: Collection[tuple[NodeId, Output]],
+) -> set[Envelope] | None:
+    """The messages that a node would send; None if `event` changed anything else."""
+    if any(isinstance(role, Timed) for role in roles_of(node.actor)):
+        return None
+    try:
+        after, effects = node.actor.step(event)
+    except Exception:  # that would happen
+        return None
+    inner, here = core(event), role_of(event, node.initial.me)
+    rung = {(here, inner.timer)} if isinstance(inner, Timeout) else set()
+    repeated: set[Envelope] = set()
+    for role, effect in by_role(node.initial.me, effects):
+        match effect:
+            case Send(to, msg):
+                repeated |= {(role, to, msg)} if to in hosts else set()
+            case SetTimer(timer) if (role, timer) in node.timers:
+                rung.discard((role, timer))
+            case CancelTimer(timer) if (role, timer) not in node.timers:
+                pass
+            case Emit(output) if (role, output) in emitted:
+                pass
+            case Ignore():
+                pass
+            case _:
+                return None
+    return None if rung or after != node.actor else repeated

@@ -1,0 +1,124 @@
+"""Runs a recorded trace again, step by step, and tests whether every step is the same."""
+
+from __future__ import annotations
+
+import base64
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import (
+    Actor,
+    Crash,
+    Header,
+    Kind,
+    Record,
+    Trace,
+    UsageError,
+    World,
+    messages_of,
+)
+from quorate.properties.ballot_cycles import repeats
+from quorate.protocols import class_at
+from quorate.runtime import boot
+from quorate.runtime.durable import Image
+from quorate.workbench.sim.execution import Execution, Impossible
+from quorate.workbench.sim.monitor import NO_DEADLOCK
+from quorate.workbench.traces.reading import final, read, read_header, unheard
+
+
+class Replay(msgspec.Struct, frozen=True):
+    """The result of a replay: the violated property, the first difference, and a line per step."""
+
+    violated: str | None
+    steps: int
+    difference: str | None
+    lines: tuple[str, ...]
+
+    @property
+    def verdict(self) -> str:
+        """ "differs"; if it does not, the result of the run: "holds" or "violated"."""
+        return "differs" if self.difference else "violated" if self.violated else "holds"
+
+
+def _again(execution: Execution, record: Record, heard: bool) -> str:
+    """Repeat a recorded step, and return its line. Raises Impossible if the step differs."""
+    step = execution.happen(record.node, record.event, heard)
+    again = step.record(record.at_us, record.cause)
+    has_effects = step.error is None and not isinstance(record.event, Crash)
+    if has_effects and again.digest != record.digest:
+        raise Impossible("its effects differ from those recorded")
+    return again.line
+
+
+def _end(world: World, execution: Execution, header: Header) -> str | None:
+    """Judge the end of the run. Returns how it differs from the header, if it does.
+
+    If several properties broke, the one that the header names counts.
+    """
+    judge, name = execution.judge, header.violated
+    judge.everything()
+    kinds = {prop.name: prop.kind for prop in world.properties}
+    if judge.violated is None and (
+        kinds.get(name or "") is not Kind.AT_REST or execution.at_rest()
+    ):
+        judge.ended(name)
+    if name is not None and name not in judge.broken:
+        execution.gone.clear()  # the recording may end before a node that was down returned
+        judge.everything()
+    if name in judge.broken:
+        judge.violated = name
+    if (name or "").startswith(NO_DEADLOCK):
+        return None  # what happens within the network is not recorded
+    if name not in (None, judge.violated):
+        return f"the end: {name} is not violated here, but it is in the trace"
+    return None
+
+
+def replay(world: World, trace: Trace) -> Replay:
+    """Run `trace` again in `world`, up to the first record that differs.
+
+    A run that repeats itself must end in the state in which its loop began, except that its rounds
+    may be higher.
+    """
+    loop = -1 if trace.header.loop is None else trace.header.loop
+    begun: Any = None
+    execution = Execution(world)
+    silent, stops = unheard(trace.records), final(trace.records)
+    lines: list[str] = []
+    for index, record in enumerate(trace.records):
+        begun = execution.state() if index == loop else begun
+        if index in stops:
+            execution.gone.add(record.node)
+        try:
+            lines.append(_again(execution, record, index not in silent))
+        except (Impossible, UsageError) as problem:
+            where = f"record {index + 1}, {record.node}: {problem}"
+            return Replay(execution.judge.violated, index + 1, where, tuple(lines))
+    difference = _end(world, execution, trace.header)
+    if begun is not None and not repeats(begun, execution.state(), world.rounds):
+        difference = difference or f"the end: it is not as it was before record {loop + 1}"
+    return Replay(execution.judge.violated, len(lines), difference, tuple(lines))
+
+
+def load(path: Path) -> tuple[Actor, Trace]:
+    """A real node as it was when its recording began, and the recording.
+
+    Raises UsageError if the file is not such a recording, or if its actors are not found.
+    """
+    settings = read_header(path).settings
+    if "nodes" in settings:  # see traces.merge
+        raise UsageError(f"{path} is merged from {settings['nodes']} recordings: replay those")
+    if not {"initial", "durable"} <= settings.keys():
+        raise UsageError(f"{path} is not the recording of a node")
+    try:
+        image = Image(boot.read(settings["initial"], class_at))
+    except (TypeError, KeyError) as error:
+        raise UsageError(
+            f"{path} is of another version of Quorate, or of this protocol: replay it with that "
+            f"one ({error})"
+        ) from error
+    image.apply(base64.b64decode(settings["durable"]))
+    actor = image.restore()
+    return actor, read(path, messages_of((actor,)))

@@ -1,0 +1,160 @@
+"""Scenarios: which nodes suffer which faults, and when, as data.
+
+A scenario is a list of acts, in order. An act waits for its time and then, if it names a class of
+message, until one arrives. So it can hit the leader without knowing in advance which node leads.
+"""
+
+from __future__ import annotations
+
+import enum
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import NodeId, Note, Receive, Record, UsageError, core
+from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.partitions import split
+
+SENDER, RECEIVER = "sender", "receiver"
+
+
+class Deed(enum.Enum):
+    """What an act does."""
+
+    PARTITION = "partition"  # no message passes between `sides`
+    MEND = "mend"  # all links work again
+    CRASH = "crash"  # `nodes` lose what is not on disk, and stay down until the end of all faults
+    RESTART = "restart"  # they restart earlier
+    STOP = "stop"  # they crash and never return
+    PAUSE = "pause"  # they handle nothing
+    RESUME = "resume"  # they catch up on everything, in order
+    SAY = "say"  # nothing happens, except for `says`
+
+
+class Act(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Does something to nodes, at `at_ms` or later.
+
+    If `once` names a class of message, the act then waits until one arrives. "sender" and
+    "receiver" are the nodes of that message. "rest" on a side stands for all nodes that are on no
+    side. `says`: a narrator's comment, in which {nodes} stands for the nodes.
+    """
+
+    do: Deed
+    at_ms: int = 0
+    once: str = ""
+    nodes: tuple[NodeId, ...] = ()
+    sides: tuple[tuple[NodeId, ...], ...] = ()
+    says: str = ""
+
+
+class Scenario(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Acts, with the settings of the world and of the faults.
+
+    All faults end after `unsafe_ms`. `shows`: the point of the scenario. `violates`: the property
+    that it should break, if any; with the settings `instead`, nothing breaks. `finds`: the results
+    of a search over all runs.
+    """
+
+    name: str
+    shows: str
+    settings: dict[str, Any] = {}
+    acts: tuple[Act, ...] = ()
+    violates: str = ""
+    instead: dict[str, Any] = {}
+    finds: tuple[str, ...] = ()
+
+
+def read_scenario(path: Path) -> Scenario:
+    """Read a scenario from a TOML or JSON file. Raises UsageError for anything else."""
+    decode = msgspec.json.decode if path.suffix == ".json" else msgspec.toml.decode
+    try:
+        return decode(path.read_bytes(), type=Scenario)
+    except OSError as error:
+        raise UsageError(f"cannot read {path}: {error.strerror}") from error
+    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+        raise UsageError(f"{path} is not a scenario: {error}") from error
+
+
+def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_max: int) -> None:
+    """Run until a virtual time, with each act in its turn."""
+    for act in acts:
+        _refuse_unknown(simulation, act)
+    for act in acts:
+        at_us = max(min(act.at_ms * 1000, until_us), simulation.now_us)
+        simulation.run(at_us, steps_max)
+        if not simulation.heap:  # nothing else happens until then
+            simulation.now_us = at_us
+        arrival: Record | None = None
+        if act.once:
+            arrival = _await(simulation, act.once, until_us, steps_max)
+            if arrival is None:
+                simulation.nemesis.notes.append(
+                    Note(until_us, f"no {act.once} arrives: no {act.do.value}")
+                )
+                break
+        _perform(simulation, act, arrival)
+    simulation.run(until_us, steps_max)
+
+
+def _await(simulation: Simulation, kind: str, until_us: int, steps_max: int) -> Record | None:
+    """Run step by step until just after a message of a class has arrived."""
+    records = simulation.recorder.records
+    seen, before = len(records), -1
+    while before < simulation.steps < steps_max:
+        before = simulation.steps
+        simulation.run(until_us, before + 1)
+        for record in records[seen:]:
+            event = core(record.event)
+            if isinstance(event, Receive) and type(event.msg).__name__ == kind:
+                return record
+        seen = len(records)
+    return None
+
+
+def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
+    who = {name: index for index, name in enumerate(node.me for node in simulation.nodes)}
+    if arrival is not None:
+        who[SENDER] = simulation.hosts[core(arrival.event).src].index
+        who[RECEIVER] = who[arrival.node]
+    if act.says:
+        names = [simulation.nodes[who[name]].me for name in act.nodes]
+        text = act.says.replace("{nodes}", " and ".join(names))
+        simulation.nemesis.notes.append(Note(simulation.now_us, text))
+    if act.do is Deed.PARTITION:
+        sides = [[who[name] for name in side if name != "rest"] for side in act.sides]
+        rest = [i for i in range(len(simulation.nodes)) if not any(i in side for side in sides)]
+        for side, given in zip(sides, act.sides, strict=True):
+            side += rest if "rest" in given else []
+        simulation.nemesis.set_cut(split(*sides))
+    elif act.do is Deed.MEND:
+        simulation.nemesis.set_cut(frozenset())
+    for name in act.nodes:
+        node = simulation.nodes[who[name]]
+        if act.do is Deed.STOP:
+            simulation.fault_budget.lose(node)
+        if act.do in (Deed.CRASH, Deed.STOP) and node.up:
+            simulation.crash(node)
+            node.incarnation += 1  # so that it does not come back by itself
+        elif act.do is Deed.RESTART:
+            simulation.restart(node)
+        elif act.do is Deed.PAUSE:
+            node.awake = False
+        elif act.do is Deed.RESUME and node.up and not node.awake:
+            simulation.resume(node)
+
+
+def _refuse_unknown(simulation: Simulation, act: Act) -> None:
+    what = f"the scenario's {act.do.value}"
+    if act.do is Deed.PARTITION and len(act.sides) < 2:
+        raise UsageError(f'{what} needs two sides, as in sides = [["n1"], ["rest"]]')
+    if act.do not in (Deed.PARTITION, Deed.MEND, Deed.SAY) and not act.nodes:
+        raise UsageError(f'{what} needs a node, as in nodes = ["n1"]')
+    known = [node.me for node in simulation.nodes]
+    sides = {name for side in act.sides for name in side} - {"rest"}
+    roles = {SENDER, RECEIVER} if act.once else set()
+    for name in sorted({*act.nodes, *sides} - {*known, *roles}):
+        raise UsageError(
+            f"{what} names {name!r}; there is {', '.join(known)}"
+            + ("" if act.once else ", and sender or receiver where it says `once`")
+        )

@@ -1,0 +1,332 @@
+"""Shrinks a failing trace to a small one that fails in the same way.
+
+Oracle       The same property must be violated; the run itself may differ.
+Steps        Chunks of steps are dropped, then single steps, until no step can go. Steps that depend
+             on a dropped one change accordingly, or are dropped with it.
+Crashes      A crash is moved between steps, and loses no writes, if the failure allows it.
+Settings     Each number among the world's settings is lowered as far as the failure allows.
+At rest      The run must end at rest: no pending timer or message may change anything.
+Eventually   After the remaining steps, faults cease. The world goes on under a fair schedule, as in
+             the simulator, with every message that the first run did not lose. The property must
+             still not come to hold for good. These further steps end the trace, up to the first
+             state that recurs, if there is one, because the run may then repeat itself forever.
+Synchronous  No step is dropped. In that model no message is late, so a run with fewer steps might
+             not be possible.
+Source       Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, IEEE TSE
+             28(2) 2002; Scott et al., Minimizing Faulty Executions, NSDI 2016
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import Crash, Kind, Property, Record, Trace, UsageError, World
+from quorate.protocols import settings_of
+from quorate.workbench.adversary import arm
+from quorate.workbench.mutants import build_world, world_maker
+from quorate.workbench.sim.causal_trace import (
+    Script,
+    ScriptEntry,
+    ScriptRun,
+    common,
+    is_timed,
+    perform,
+    recorded,
+    script_of,
+)
+from quorate.workbench.sim.execution import Impossible
+from quorate.workbench.sim.fair_suffix import Lost, comes_to_hold, ending
+from quorate.workbench.sim.monitor import NO_DEADLOCK
+
+Build = Callable[[Mapping[str, Any]], World]
+Progress = Callable[[int, int], None]
+SHORT = 20  # steps: few enough for a person to follow, so there is no need to go on
+PAIRS_MAX = 60
+
+
+class Shrunk(msgspec.Struct, frozen=True, kw_only=True):
+    """A small trace, with its number of steps `before` and `after`, and the number of runs.
+
+    `after` leaves out the steps that follow once faults have ceased.
+    """
+
+    trace: Trace
+    before: int
+    after: int
+    runs: int
+
+
+def shrink(trace: Trace, progress: Progress | None = None) -> Shrunk:
+    """Find a small trace that violates the same property as `trace`, in the same world.
+
+    Any executor may have recorded `trace`. `progress` gets the number of runs and of steps. An
+    interruption (Ctrl-C) ends the search early. Raises UsageError for a trace that violates
+    nothing, or that does not replay.
+    """
+    header = trace.header
+    taken = settings_of(world_maker(header.protocol, header.world, header.mutant))
+    numbers = {
+        name: int(header.settings.get(name, value))
+        for name, value in taken.items()
+        if type(value) is int
+    }
+
+    def build(changed: Mapping[str, Any]) -> World:
+        settings = {**header.settings, **changed}
+        world = build_world(header.protocol, header.world, settings, header.mutant)
+        return arm(world, header.adversaries)
+
+    return shrink_in(build, trace, numbers, progress)
+
+
+def shrink_in(
+    build: Build,
+    trace: Trace,
+    numbers: Mapping[str, int] = {},
+    progress: Progress | None = None,
+) -> Shrunk:
+    """The same for any world: `build` makes it, given new values for some of its `numbers`.
+
+    `numbers`: the settings with which the trace was made.
+    """
+    return _Search(build, trace, numbers, progress).run()
+
+
+class _Search:
+    def __init__(
+        self,
+        build: Build,
+        trace: Trace,
+        numbers: Mapping[str, int],
+        progress: Progress | None,
+    ) -> None:
+        name = trace.header.violated
+        if name is None:
+            raise UsageError("this trace violates no property: there is nothing to shrink")
+        if name.startswith(NO_DEADLOCK):
+            raise UsageError("a deadlock of links cannot be shrunk: it has no steps of its own")
+        if trace.header.loop is not None:
+            raise UsageError("a run that repeats itself forever cannot be shrunk: see it whole")
+        self._build, self._trace, self._progress = build, trace, progress
+        self._left = dict(numbers)
+        self._changed: dict[str, int] = {}
+        self._world = build({})
+        self._name = common(name)
+        of_kind = {prop.name: prop.kind for prop in self._world.properties}
+        self._kind = of_kind.get(name, Kind.ALWAYS)
+        self._timed = is_timed(self._world)
+        self._runs = 0
+        self._best: ScriptRun
+        self._lost = Lost()
+
+    def run(self) -> Shrunk:
+        try:
+            script = script_of(self._world, self._trace)
+        except Impossible as problem:
+            raise UsageError(f"the trace does not replay: {problem}") from None
+        arrived = {entry.cause for entry in script}
+        whole = perform(self._world, script, self._name)
+        processes = whole.execution.processes.values()
+        self._lost = Lost(
+            frozenset(ref for ref in whole.refs if ref not in arrived),
+            frozenset(each.initial.me for each in processes if each.started and not each.up),
+        )
+        if not self._try_readings(script):
+            raise UsageError(f"the trace does not violate {self._name} when it is run again")
+        if self._world.synchronous:
+            return self._result()
+        with suppress(KeyboardInterrupt):  # the best result so far counts
+            self._nodes()
+            self._chunks()
+            while self._singles() or self._crashes() or self._numbers() or self._pairs():
+                pass
+            self._tidy()
+        return self._result()
+
+    def _result(self) -> Shrunk:
+        records = recorded(self._best, self._timed)
+        kept = len(records)
+        if self._kind is Kind.EVENTUALLY:
+            tail = ending(self._world, self._best, self._lost, self._awaited(self._world))
+            records += _following(records, tail, self._timed)
+        header = self._trace.header
+        named = msgspec.structs.replace(
+            header,
+            executor="shrink",
+            settings={**header.settings, **self._changed},
+            violated=self._violated(),
+        )
+        return Shrunk(
+            trace=Trace(named, records),
+            before=len(self._trace.records),
+            after=kept,
+            runs=self._runs,
+        )
+
+    def _violated(self) -> str:
+        """The full name of the violation in the run that was found."""
+        broken = self._best.execution.judge.broken
+        return next((name for name in sorted(broken) if common(name) == self._name), self._name)
+
+    # The oracle.
+
+    def _try(
+        self,
+        script: Iterable[ScriptEntry],
+        world: World | None = None,
+        changed: dict[str, int] | None = None,
+    ) -> bool:
+        """Whether a script still fails in the same way; if so, the result is kept.
+
+        `world` and `changed`: a world with other numbers, and these numbers.
+        """
+        self._runs += 1
+        world, changed = world or self._world, changed or self._changed
+        performed = perform(world, tuple(script), self._name)
+        if not self._fails(performed, world):
+            return False
+        self._best, self._world, self._changed = performed, world, changed
+        if self._progress is not None:
+            self._progress(self._runs, len(performed.script))
+        return True
+
+    def _try_readings(self, script: Script) -> bool:
+        """Whether the whole trace fails.
+
+        A node that is down at the end of the trace may have stopped for good, or have been about to
+        return. Of the two readings, the one that fails later is kept.
+        """
+        returning = tuple(entry._replace(final=False) for entry in script)
+        found = [self._best for each in dict.fromkeys((script, returning)) if self._try(each)]
+        if found:
+            self._best = max(found, key=lambda performed: len(performed.script))
+        return bool(found)
+
+    def _fails(self, performed: ScriptRun, world: World) -> bool:
+        execution = performed.execution
+        if self._kind is Kind.EVENTUALLY:
+            return not comes_to_hold(world, performed, self._lost, self._awaited(world))
+        if self._kind is Kind.AT_REST and execution.at_rest():
+            execution.judge.rest()
+        else:
+            execution.judge.everything()
+        return self._name in map(common, execution.judge.broken)
+
+    def _awaited(self, world: World) -> Property:
+        """The property that never comes to hold."""
+        return next(prop for prop in world.properties if prop.name == self._name)
+
+    # Ways to make a script smaller. Most return whether they did.
+
+    @property
+    def _script(self) -> list[ScriptEntry]:
+        return self._best.script
+
+    def _nodes(self) -> None:
+        for node in sorted({entry.node for entry in self._script}):
+            self._try(entry for entry in self._script if entry.node != node)
+
+    def _chunks(self) -> None:
+        size = len(self._script) // 2
+        while size > 1:
+            end = len(self._script)
+            while end > 0:
+                self._try((*self._script[: max(end - size, 0)], *self._script[end:]))
+                end = min(end - size, len(self._script))
+            size //= 2
+
+    def _singles(self) -> bool:
+        """Drop steps one by one, the last first."""
+        before, end = len(self._script), len(self._script)
+        while end > 0:
+            kept = self._try((*self._script[: end - 1], *self._script[end:]))
+            end = len(self._script) if kept else end - 1
+        return len(self._script) < before
+
+    def _pairs(self) -> bool:
+        """Drop two steps of which neither can be dropped alone, such as a detour."""
+        if not SHORT < len(self._script) <= PAIRS_MAX:
+            return False
+        for late in range(len(self._script) - 1, 0, -1):
+            for early in range(late):
+                some = self._script
+                if self._try((*some[:early], *some[early + 1 : late], *some[late + 1 :])):
+                    return True
+        return False
+
+    def _crashes(self) -> bool:
+        """Make crashes plain: between steps, and without lost writes."""
+        changed = False
+        for entry in self._script:
+            if isinstance(entry.event, Crash) and entry.event != Crash():
+                plain = entry._replace(event=Crash(), cause=None)
+                changed |= self._try(self._plain(entry, plain))
+        return changed
+
+    def _plain(self, old: ScriptEntry, new: ScriptEntry) -> Iterable[ScriptEntry]:
+        """The script with one crash replaced; steps that only that crash kept unheard are heard."""
+        at = self._script.index(old)
+        earlier = [i for i in range(at) if self._script[i].node == old.node]
+        hushed: set[int] = set()
+        for index in reversed(earlier):
+            if self._script[index].heard:
+                break
+            hushed.add(index)
+        for index, entry in enumerate(self._script):
+            yield new if entry is old else entry._replace(heard=entry.heard or index in hushed)
+
+    def _numbers(self) -> bool:
+        """Lower the numbers among the settings."""
+        changed = False
+        for name, value in sorted(self._left.items()):
+            for lower in sorted({*range(1, min(value, 4)), value // 2, value - 1}):
+                if 0 < lower < value and self._lower(name, lower):
+                    changed = True
+                    break
+        return changed
+
+    def _lower(self, name: str, value: int) -> bool:
+        changed = {**self._changed, name: value}
+        try:
+            world = self._build(changed)
+        except Exception:  # a world may not support every number
+            return False
+        if not self._try(self._script, world, changed):
+            return False
+        self._left[name] = value
+        return True
+
+    # The most readable order: causes first, each close to its effects.
+
+    def _tidy(self) -> None:
+        if self._timed:
+            return
+        left, order = list(self._script), list[ScriptEntry]()
+        while left:
+            entry = next((e for e in left if order and _follows(e, order[-1], left)), left[0])
+            left.remove(entry)
+            order.append(entry)
+        best = self._best
+        if self._try(order) and len(self._script) > len(best.script):
+            self._best = best
+
+
+def _following(
+    records: tuple[Record, ...], tail: tuple[Record, ...], timed: bool
+) -> tuple[Record, ...]:
+    """`tail`, with times that continue those of `records`."""
+    last = records[-1].at_us if records else -1
+    return tuple(
+        msgspec.structs.replace(record, at_us=last + (record.at_us if timed else number))
+        for number, record in enumerate(tail, start=1)
+    )
+
+
+def _follows(entry: ScriptEntry, last: ScriptEntry, left: list[ScriptEntry]) -> bool:
+    """Whether `entry` was caused by `last`, and its node has nothing else to do before it."""
+    caused = entry.cause is not None and entry.cause[0] == last.number
+    return caused and next(e for e in left if e.node == entry.node) is entry

@@ -1,0 +1,237 @@
+"""Specifications in the style of TLA+: variables, and actions that give the possible next states.
+
+    class DieHard(Spec):
+        small: int = 0
+        big: int = 0
+
+        @action
+        def pour(self) -> States:
+            poured = min(self.small, 5 - self.big)
+            return self.replace(small=self.small - poured, big=self.big + poured)
+
+        @always
+        def unsolved(self) -> bool:
+            return self.big != 4
+
+`quorate check FILE.py` explores every state. Variables hold immutable values. Keep the state of
+single processes in a Map and messages in a frozenset. The checker tracks each entry separately, and
+runs an action again only if an entry that it reads has changed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from inspect import Parameter, Signature, get_annotations, signature
+from itertools import product
+from typing import Any, ClassVar, NoReturn, Self, TypeAlias, dataclass_transform, overload
+
+from quorate.errors import UsageError
+from quorate.kernel.maps import Map
+
+__all__ = [
+    "Action", "Map", "Promise", "Spec", "States", "action", "always", "at_rest", "eventually",
+    "leads_to", "sometimes",
+]  # fmt: skip
+
+Function = Callable[..., Any]
+
+States: TypeAlias = Any
+"""What an action returns: the next state, an iterable of several, or None if it is not enabled.
+
+`initial` returns an iterable. The type is Any, because only then do type checkers accept a function
+that may end without a return."""
+
+
+class Action:
+    """A named part of the next-state relation.
+
+    `over`: for each argument, its values or a function of the specification that returns them.
+    """
+
+    def __init__(self, of: Function, over: dict[str, Any], fair: bool) -> None:
+        self.of, self.fair = of, fair
+        self.name = of.__name__
+        self.__doc__ = of.__doc__
+        try:
+            signature(of).bind(self, **over)
+        except TypeError as error:
+            raise UsageError(
+                f"{self.name}: {error}; @action needs each argument, with all its values"
+            ) from None
+        self.over = {name: _values(name, each) for name, each in over.items()}
+
+    def choices(self, state: Spec) -> Iterator[dict[str, Any]]:
+        """Every combination of arguments that the action is tried with."""
+        values = [each(state) if callable(each) else each for each in self.over.values()]
+        return (dict(zip(self.over, chosen, strict=True)) for chosen in product(*values))
+
+
+def _values(name: str, given: Any) -> Any:
+    if callable(given) and not isinstance(given, Iterable):  # an Enum is callable, too
+        return given
+    if isinstance(given, str) or not isinstance(given, Iterable):
+        raise UsageError(f"@action takes all values of {name}: write {name}=({given!r},)")
+    return tuple(given)
+
+
+class Promise:
+    """A property of a specification: a predicate on states, and when it must hold.
+
+    `source`: for `leads_to`, the predicate that must be followed by `holds`.
+    """
+
+    def __init__(self, kind: str, holds: Function, source: Function | None = None) -> None:
+        self.kind, self.holds, self.source = kind, holds, source
+        self.name = holds.__name__.replace("_", " ")
+        self.__doc__ = holds.__doc__
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        self.name = name.replace("_", " ")
+
+
+@overload
+def action(of: Function, /) -> Action: ...
+@overload
+def action(*, fair: bool = False, **over: Any) -> Callable[[Function], Action]: ...
+def action(of: Function | None = None, /, *, fair: bool = False, **over: Any) -> Any:
+    """Make a method an action: it returns the next state or yields several; None if not enabled.
+
+    Give each argument of the method as a keyword, with all its values or with a function of the
+    specification that returns them: `@action(node=range(3))`. `fair`: for each choice of arguments,
+    an action that stays enabled is eventually taken (weak fairness).
+    """
+    if of is not None:
+        return Action(of, {}, fair)
+    return lambda function: Action(function, over, fair)
+
+
+def always(holds: Function) -> Promise:
+    """Holds in every state (an invariant)."""
+    return Promise("always", holds)
+
+
+def sometimes(holds: Function) -> Promise:
+    """Holds in some state: a check that the specification does anything at all."""
+    return Promise("sometimes", holds)
+
+
+def at_rest(holds: Function) -> Promise:
+    """Holds in every state that no action changes. Without this, any deadlock is allowed."""
+    return Promise("at rest", holds)
+
+
+def eventually(holds: Function) -> Promise:
+    """Holds at least once in every fair run."""
+    return Promise("eventually", holds)
+
+
+def leads_to(source: Function, holds: Function) -> Promise:
+    """In every fair run, once `source` holds, `holds` does too, at once or later."""
+    return Promise("leads to", holds, source)
+
+
+@dataclass_transform(kw_only_default=True, frozen_default=True)
+class Spec:
+    """A state of a specification. A subclass declares its variables, with their initial values.
+
+    Constants are variables that no action changes. `fair`: names given by `next`; such a step is
+    eventually taken if it stays possible. `symmetric`: groups of interchangeable strings, such as
+    the names of nodes, for `--symmetry`.
+    """
+
+    fair: ClassVar[tuple[str, ...]] = ()
+    symmetric: ClassVar[tuple[tuple[str, ...], ...]] = ()
+    variables: ClassVar[dict[str, Any]] = {}
+    """The names of all variables, with their initial values."""
+
+    def __init_subclass__(cls) -> None:
+        names = [name for name, k in get_annotations(cls).items() if "ClassVar" not in str(k)]
+        for name in names:
+            if name == "variables" or callable(getattr(Spec, name, None)):
+                raise UsageError(f"{cls.__name__}.{name} hides a part of Spec: rename it")
+            if not hasattr(cls, name):
+                raise UsageError(f"{cls.__name__}.{name} has no initial value: {name}: … = …")
+        if isinstance(cls.fair, str):
+            raise UsageError(f"{cls.__name__}.fair takes a tuple: write ({cls.fair!r},)")
+        # Including those of a parent, whose values may be overridden here.
+        cls.variables = {name: getattr(cls, name) for name in (*cls.variables, *names)}
+        cls.__signature__ = Signature(  # type: ignore[attr-defined]
+            [
+                Parameter(name, Parameter.KEYWORD_ONLY, default=v)
+                for name, v in cls.variables.items()
+            ]
+        )
+
+    def __init__(self, **values: Any) -> None:
+        for name in values:
+            if name not in self.variables:
+                raise UsageError(
+                    f"{type(self).__name__} has no variable {name!r}; "
+                    f"it has: {', '.join(self.variables)}"
+                )
+        self.__dict__.update(self.variables, **values)
+
+    def __setattr__(self, name: str, value: Any) -> NoReturn:
+        raise UsageError(f"self.{name} = … changes a state: return self.replace({name}=…)")
+
+    def replace(self, **values: Any) -> Self:
+        """This state with new values for some variables."""
+        return type(self)(**{**named(self), **values})
+
+    def initial(self) -> Iterable[Self]:
+        """The initial states; by default one, with the declared values of all variables."""
+        return (self,)
+
+    def next(self) -> Iterable[tuple[str, Self]]:
+        """Further next states, besides those of actions, each with a name for the step."""
+        return ()
+
+    def within(self) -> bool:
+        """Whether to explore this state: override it to keep a search finite."""
+        return True
+
+    def from_log(self, line: dict[str, Any]) -> dict[str, Any] | None:
+        """Translate a line of a system's log into names of this specification; None to skip it.
+
+        By default, logs must use the names of its actions and variables.
+        """
+        return line
+
+    def __eq__(self, other: object) -> bool:
+        alike = isinstance(other, type(self)) or isinstance(self, type(other))
+        return alike and self._values() == other._values()  # type: ignore[attr-defined]
+
+    def __hash__(self) -> int:
+        return hash(self._values())
+
+    def _values(self) -> tuple[Any, ...]:
+        return tuple(named(self).values())
+
+    def __repr__(self) -> str:
+        values = ", ".join(f"{name}={value!r}" for name, value in named(self).items())
+        return f"{type(self).__name__}({values})"
+
+
+def named(state: Spec) -> dict[str, Any]:
+    """The variables of a state by name."""
+    return {name: getattr(state, name) for name in state.variables}
+
+
+def initials(spec: Spec) -> list[Spec]:
+    """The initial states of a specification; `initial` may also return a single one."""
+    found: Any = spec.initial()
+    if isinstance(found, Spec):
+        return [found]
+    some = list(found) if isinstance(found, Iterable) else [found]
+    for each in some:
+        if not isinstance(each, type(spec)):
+            raise UsageError(f"initial gives {each!r}, not a state: use self.replace")
+    return some
+
+
+def members(spec: type[Spec], kind: type) -> list[Any]:
+    """The actions or promises of a specification, inherited ones first."""
+    found = {
+        name: getattr(spec, name) for parent in reversed(spec.__mro__) for name in vars(parent)
+    }
+    return [each for each in found.values() if isinstance(each, kind)]

@@ -1,0 +1,134 @@
+"""The command `quorate lecture cap`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.runtime import run
+from quorate.workbench.studies.cap.experiment import (
+    SIDES,
+    Plan,
+    StoreResult,
+    simulate_store,
+    summed_up,
+)
+from quorate.workbench.studies.cap.live import run_all
+from quorate.workbench.studies.cap.stores import STORES
+from quorate.workbench.studies.plots import picture
+
+Live = Annotated[bool, typer.Option("--live", help="For cap: use real processes and disks.")]
+Runs = Annotated[
+    int | None, typer.Option(min=1, help="For cap: number of runs; 10, or 1 with --live.")
+]
+Plot = Annotated[
+    Path | None,
+    typer.Option(
+        metavar="FILE", help="For cap: draw the share of calls answered: .svg, .png, .pdf."
+    ),
+]
+
+RUNS = 10
+PHASES = {"before": "before", "during": "during", "after": "after"}
+ROWS = {
+    "linearizable": "linearizable",
+    "sequential": "sequentially consistent",
+    "sessions": "session guarantees",
+    "converged": "all read the same at the end",
+}
+LIVE = Plan(calls=40, cut=10, mend=20, reads=12, pace_ms=150)
+"""For real time, with margins for a busy machine."""
+
+
+class CapFigures(msgspec.Struct, frozen=True):
+    """What `--json` prints."""
+
+    plan: Plan
+    runs: int
+    live: bool
+    rows: list[StoreResult]
+
+
+def cap(runs: int | None, live: bool, plot: Path | None, json: bool) -> int:
+    """Run the experiment, and report it."""
+    figures = measure(runs or (1 if live else RUNS), LIVE if live else Plan(), live)
+    if plot is not None:
+        draw(figures, plot)
+    if json:
+        terminal.print_json(figures)
+    else:
+        show(figures)
+    return 0 if all(row.is_as_expected(figures.runs) for row in figures.rows) else 1
+
+
+def measure(runs: int, plan: Plan, live: bool = False) -> CapFigures:
+    """Run every store with seeds 0, 1, …, each of which draws other calls."""
+    transcripts = []
+    with terminal.ticker() as tick:
+        for seed in range(runs):
+            if tick:
+                tick.show(f"run {seed + 1} of {runs}")
+            transcripts.append(
+                run(run_all(plan, seed))
+                if live
+                else [simulate_store(store, plan, seed) for store in STORES]
+            )
+        by_store = zip(STORES, zip(*transcripts, strict=True), strict=True)
+        return CapFigures(plan, runs, live, [summed_up(store, each) for store, each in by_store])
+
+
+def show(figures: CapFigures) -> None:
+    """The figures as a table."""
+    plan = figures.plan
+    where = "processes of this machine" if figures.live else "simulated sites"
+    terminal.say(
+        f"Three {where}, each with a replica and a client that reads or writes every "
+        f"{plan.pace_ms} ms. From call {plan.cut} to call {plan.mend} of {plan.calls}, the network "
+        "is partitioned: two of them are the majority, the third is the minority."
+    )
+    print()
+    lines = [
+        (f"answered {words}, {side}", *(f"{row.answered[side][phase]:.0%}" for row in figures.rows))
+        for phase, words in PHASES.items()
+        for side in SIDES
+    ]
+    lines += [
+        (words, *(_held(row, name, figures.runs) for row in figures.rows))
+        for name, words in ROWS.items()
+    ]
+    lines.append(("writes reordered", *(f"{row.moved:,}" for row in figures.rows)))
+    lines.append(("answered writes that are lost", *(f"{row.lost:,}" for row in figures.rows)))
+    terminal.table(("", *(row.kind for row in figures.rows)), lines)
+    print()
+    terminal.say(
+        "; ".join(f"{row.kind}: {row.protocol}" for row in figures.rows) + " with votes=2."
+    )
+
+
+def _held(row: StoreResult, name: str, runs: int) -> str:
+    unknown = f", {row.unknown[name]} unknown" if row.unknown[name] else ""
+    return f"{row.holds[name]} of {runs}{unknown}"
+
+
+def draw(figures: CapFigures, path: Path) -> None:
+    """Draw what share of calls is answered on each side, over time, a row for each store."""
+    plan = figures.plan
+    with picture(path, (7, 6)) as figure:
+        every = figure.subplots(len(figures.rows), sharex=True)
+        for axes, row in zip(every, figures.rows, strict=True):
+            for side, style in zip(SIDES, ("-", "--"), strict=True):
+                shares = row.series[side]
+                seconds = [number * plan.pace_ms / 1_000 for number in range(len(shares))]
+                axes.plot(seconds, [100 * each for each in shares], style, label=side)
+            begin, end = (call * plan.pace_ms / 1_000 for call in (plan.cut, plan.mend))
+            axes.axvspan(begin, end, color="grey", alpha=0.2, lw=0)
+            axes.set_title(f"{row.kind}: {row.protocol}", loc="left", fontsize="medium")
+            axes.set_ylim(-8, 108)
+            axes.set_yticks((0, 50, 100))
+        every[0].legend(loc="lower right")
+        figure.supylabel("calls answered, %", fontsize="medium")
+        every[-1].set_xlabel("time, s; the network is cut where it is grey")

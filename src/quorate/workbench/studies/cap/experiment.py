@@ -1,0 +1,299 @@
+"""One run of the CAP experiment, and what is measured in its outputs.
+
+The network is cut between the first two sites and the third, and mended later. Clients then go on,
+and only read at the end. Outputs are evaluated in the same way whether the run was simulated or
+took place on real processes.
+"""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from collections.abc import Iterable, Sequence
+
+import msgspec
+
+from quorate.kernel import NodeId, Observer, Output, World
+from quorate.properties.convergence import Dot, Held
+from quorate.properties.history.models import Operation, Register, Value
+from quorate.properties.history.sequential import check_sequential
+from quorate.properties.linearizable import Called, History, Returned, check_history
+from quorate.properties.register import Conflict
+from quorate.properties.sessions import Sessions
+from quorate.protocols import bayou
+from quorate.workbench.sim import Faults
+from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.partitions import split
+from quorate.workbench.studies.cap.stores import WARM_MS, Store, Task
+
+SITES = 3
+SIDES = {"majority": ("c1", "c2"), "minority": ("c3",)}
+KEYS = ("x", "y", "z")
+NETWORK = "network"
+STEPS_MAX = 1_000_000
+BEFORE, DURING, AFTER = "before", "during", "after"
+PHASES = BEFORE, DURING, AFTER
+SATISFIED = "linearizable", "sequential", "sessions", "converged"
+
+Transcript = tuple[tuple[NodeId, Output], ...]
+"""The outputs of a run, in order."""
+
+
+class Cut(Output, frozen=True):
+    """The network is cut between the sides."""
+
+
+class Mended(Output, frozen=True):
+    """All links work again."""
+
+
+class Clerk(Observer, frozen=True):
+    """Records every output."""
+
+    transcript: Transcript = ()
+
+    def see(self, node: NodeId, output: Output) -> Clerk:
+        """See Observer."""
+        return Clerk(self.me, (*self.transcript, (node, output)))
+
+
+class Plan(msgspec.Struct, frozen=True, kw_only=True):
+    """Each client makes `calls` calls, one every `pace_ms`, of which the last `reads` are reads.
+
+    The network is cut before call number `cut`, counted from 0, and mended before `mend`.
+    """
+
+    calls: int = 60
+    cut: int = 15
+    mend: int = 30
+    reads: int = 15
+    pace_ms: int = 100
+
+    def tasks(self, seed: int) -> tuple[tuple[Task, ...], ...]:
+        """The calls of each client."""
+        draw = random.Random(f"{seed}/cap")
+        return tuple(self._tasks(draw, f"c{site}") for site in range(1, SITES + 1))
+
+    def _tasks(self, draw: random.Random, client: NodeId) -> tuple[Task, ...]:
+        tasks: list[Task] = []
+        for number in range(self.calls):
+            if number < self.calls - self.reads:
+                writes = draw.random() < 0.5
+                tasks.append((draw.choice(KEYS), f"{client}.{number}" if writes else None))
+            else:
+                tasks.append((KEYS[number % len(KEYS)], None))
+        return tuple(tasks)
+
+
+class Call(msgspec.Struct, frozen=True):
+    """A client's call: was it answered before the next one, and in which phase of the network?
+
+    If the phase changed meanwhile, a call without an answer counts as made during the partition,
+    and one with an answer as made outside it.
+    """
+
+    client: NodeId
+    number: int
+    phase: str
+    answered: bool
+
+
+def calls_of(transcript: Transcript) -> list[Call]:
+    """Every call of a run."""
+    phase, calls = BEFORE, list[Call]()
+    made: Counter[NodeId] = Counter()
+    begun: dict[NodeId, str] = {}
+
+    def end(client: NodeId, answered: bool) -> None:
+        phases = begun.pop(client), phase
+        met = next((each for each in phases if (each == DURING) != answered), phase)
+        calls.append(Call(client, made[client] - 1, met, answered))
+
+    for node, output in transcript:
+        if isinstance(output, Cut | Mended):
+            phase = DURING if isinstance(output, Cut) else AFTER
+        elif isinstance(output, Called | Returned) and node in begun:
+            end(node, isinstance(output, Returned))
+        if isinstance(output, Called):
+            made[node] += 1
+            begun[node] = phase
+    for client in tuple(begun):
+        end(client, False)
+    return calls
+
+
+def history_of(transcript: Transcript) -> tuple[Operation, ...]:
+    """The operations of the clients."""
+    history = History("history")
+    for node, output in transcript:
+        history = history.see(node, output)
+    return history.operations
+
+
+class Guarantees(msgspec.Struct, frozen=True, kw_only=True):
+    """Verdicts on one run: "holds", "violated" or "unknown".
+
+    `moved` and `lost` count answered writes that changed places in the order, or are lost.
+    """
+
+    linearizable: str
+    sequential: str
+    sessions: str
+    converged: str
+    moved: int
+    lost: int
+
+
+def guarantees(transcript: Transcript) -> Guarantees:
+    """Check one run."""
+    operations = history_of(transcript)
+    lost = {(f.key, value) for _, f in transcript if isinstance(f, Conflict) for value in f.lost}
+    return Guarantees(
+        linearizable=check_history(operations, Register()).verdict,
+        sequential=check_sequential(operations).verdict,
+        sessions=_verdict(_keep_what_they_saw(transcript)),
+        converged=_verdict(_agree_in_the_end(operations)),
+        moved=_moved(transcript),
+        lost=len(lost),
+    )
+
+
+def _verdict(holds: bool) -> str:
+    return "holds" if holds else "violated"
+
+
+def _keep_what_they_saw(transcript: Transcript) -> bool:
+    """The four session guarantees.
+
+    Where replicas output the writes they hold, these are checked. Elsewhere there is one sequence
+    of versions, and a client loses a value if it reads after a conflict that dropped it.
+    """
+    if any(isinstance(output, Held) for _, output in transcript):
+        sessions = Sessions("sessions")
+        for node, output in transcript:
+            sessions = sessions.see(node, output)
+        return not sessions.broken.intersection(promise.name for promise in bayou.SESSIONS)
+    saw: dict[NodeId, set[tuple[Value, Value]]] = {}
+    lost: set[tuple[Value, Value]] = set()
+    called: dict[NodeId, Called] = {}
+    for node, output in transcript:
+        if isinstance(output, Conflict):
+            lost |= {(output.key, value) for value in output.lost}
+        elif isinstance(output, Called):
+            called[node] = output
+        elif isinstance(output, Returned):
+            key, written = called[node].key, called[node].argument
+            mine = saw.setdefault(node, set())
+            if written is None and any(each[0] == key for each in mine & lost):
+                return False
+            mine.add((key, output.result if written is None else written))
+    return True
+
+
+def _agree_in_the_end(operations: Iterable[Operation]) -> bool:
+    """Return whether the last reads of each key returned the same to all clients."""
+    reads = [op for op in operations if op.name == "read" and op.returned is not None]
+    last = {(op.process, op.key): op.result for op in reads}
+    return len({(key, result) for (_, key), result in last.items()}) == len(KEYS)
+
+
+def _moved(transcript: Transcript) -> int:
+    """The number of writes that some replica undid after the partition, to apply others first."""
+    held: dict[NodeId, tuple[Dot, ...]] = {}
+    moved: set[Dot] = set()
+    mended = False
+    for node, output in transcript:
+        mended |= isinstance(output, Mended)
+        if isinstance(output, Held):
+            before, held[node] = held.get(node, ()), output.writes
+            pairs = enumerate(zip(before, output.writes, strict=False))
+            first = next((at for at, (old, new) in pairs if old != new), len(before))
+            moved.update(before[first:] if mended else ())
+    return len(moved)
+
+
+def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
+    """Run a store in virtual time, with no fault but the partition."""
+    world = World(
+        processes=store.sites(plan.tasks(seed), plan.pace_ms),
+        properties=(),
+        observers=(Clerk("clerk"),),
+    )
+    simulation = Simulation(world, seed, Faults())
+    simulation.start()
+
+    def until(call: int) -> None:
+        simulation.run(round((WARM_MS + (call - 0.2) * plan.pace_ms) * 1_000), STEPS_MAX)
+
+    until(plan.cut)
+    simulation.nemesis.set_cut(split([0, 1], [2]))
+    simulation.judge.output(NETWORK, Cut())
+    until(plan.mend)
+    simulation.nemesis.set_cut(frozenset())
+    simulation.judge.output(NETWORK, Mended())
+    until(plan.calls + 1)
+    (clerk,) = simulation.judge.view().roles(Clerk)
+    return clerk.transcript
+
+
+class StoreResult(msgspec.Struct, frozen=True, kw_only=True):
+    """All runs of one store.
+
+    `answered` is the share of calls by side and phase, and `series` by side and number of the call.
+    `holds` counts the runs in which each guarantee held, and `unknown` those without a verdict.
+    """
+
+    kind: str
+    protocol: str
+    answered: dict[str, dict[str, float]]
+    holds: dict[str, int]
+    unknown: dict[str, int]
+    moved: int
+    lost: int
+    series: dict[str, list[float]]
+
+    def is_as_expected(self, runs: int) -> bool:
+        """Return whether the store either stays consistent and refuses the minority's calls, or
+        answers them and is inconsistent: for a while (AP), or until somebody repairs it (CA)."""
+        refuses = self.answered["minority"][DURING] == 0
+        if self.kind in ("AP", "CA"):
+            kept = self.holds["sessions"] == runs
+            return not refuses and self.holds["linearizable"] < runs and kept == (self.kind == "AP")
+        return refuses and self.holds["linearizable"] == runs
+
+
+def summed_up(store: Store, runs: Sequence[Transcript]) -> StoreResult:
+    """Sum up the runs of one store."""
+    calls = [call for run in runs for call in calls_of(run)]
+    found = [guarantees(run) for run in runs]
+    counts = {
+        verdict: {name: sum(getattr(one, name) == verdict for one in found) for name in SATISFIED}
+        for verdict in ("holds", "unknown")
+    }
+    by_side = {
+        side: [call for call in calls if call.client in clients] for side, clients in SIDES.items()
+    }
+    return StoreResult(
+        kind=store.kind,
+        protocol=store.protocol,
+        answered={
+            side: {phase: _share(call for call in each if call.phase == phase) for phase in PHASES}
+            for side, each in by_side.items()
+        },
+        holds=counts["holds"],
+        unknown=counts["unknown"],
+        moved=sum(one.moved for one in found),
+        lost=sum(one.lost for one in found),
+        series={
+            side: [
+                _share(call for call in each if call.number == number)
+                for number in range(max(call.number for call in each) + 1)
+            ]
+            for side, each in by_side.items()
+        },
+    )
+
+
+def _share(calls: Iterable[Call]) -> float:
+    answered = [call.answered for call in calls]
+    return round(sum(answered) / len(answered), 4) if answered else 0.0

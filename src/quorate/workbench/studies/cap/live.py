@@ -1,0 +1,57 @@
+"""The CAP experiment on processes of this machine, with real sockets and disks."""
+
+from __future__ import annotations
+
+import asyncio
+import tempfile
+from collections import Counter
+from pathlib import Path
+
+from quorate.kernel import NodeId, Output
+from quorate.properties.linearizable import Called
+from quorate.workbench.studies.cap.experiment import NETWORK, Cut, Mended, Plan, Transcript
+from quorate.workbench.studies.cap.processes import Ensemble
+from quorate.workbench.studies.cap.stores import STORES, Store
+
+LIMIT_S = 300.0
+MAJORITY, MINORITY = ("n1", "n2"), ("n3",)
+
+
+async def run_all(plan: Plan, seed: int) -> list[Transcript]:
+    """Run all stores once, at the same time."""
+    return await asyncio.gather(*(run_store(store, plan, seed) for store in STORES))
+
+
+async def run_store(store: Store, plan: Plan, seed: int) -> Transcript:
+    """Run a store in real time. The network is cut, and mended, once all clients have got so far.
+
+    Raises TimeoutError if that takes more than five minutes.
+    """
+    sites = store.sites(plan.tasks(seed), plan.pace_ms)
+    calls = Counter[NodeId]()
+    told = asyncio.Event()
+
+    def on_output(role: NodeId, output: Output) -> None:
+        if isinstance(output, Called):
+            calls[role] += 1
+            told.set()
+
+    async def until(number: int) -> None:
+        while len(calls) < len(sites) or min(calls.values()) < number:
+            told.clear()
+            await told.wait()
+
+    with tempfile.TemporaryDirectory(prefix="quorate-cap-") as directory:
+        async with (
+            asyncio.timeout(LIMIT_S),
+            Ensemble(sites, Path(directory), on_output) as ensemble,
+        ):
+            await until(plan.cut)
+            ensemble.switch.split(MAJORITY, MINORITY)
+            ensemble.note(NETWORK, Cut())
+            await until(plan.mend)
+            ensemble.note(NETWORK, Mended())
+            ensemble.switch.cut(())
+            await until(plan.calls)
+            await asyncio.sleep(plan.pace_ms / 1_000)  # for the last answers
+        return tuple((role, output) for _, role, output in ensemble.emitted)

@@ -1,0 +1,89 @@
+"""The quality and the classes of all failure detectors: `quorate bench detectors`."""
+
+from __future__ import annotations
+
+from itertools import product
+from typing import Annotated
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.workbench.studies.detectors.classes import (
+    CLASSIFIED,
+    MODELS,
+    Membership,
+    classify,
+    show_classes,
+)
+from quorate.workbench.studies.detectors.quality import (
+    DETECTORS,
+    FAULTS,
+    NODES,
+    SEEDS,
+    WATCHED_MS,
+    Metric,
+    first_ask,
+    grade,
+    show_quality,
+)
+
+
+class DetectorFigures(msgspec.Struct, frozen=True):
+    """What `--json` prints."""
+
+    nodes: int
+    watched_ms: int
+    seeds: int
+    rows: list[Metric]
+    classes: list[Membership]
+
+
+def detectors_command(
+    seeds: Annotated[
+        int, typer.Option(min=1, help="For each detector and each kind of faults or model.")
+    ] = SEEDS,
+    json: terminal.Json = False,
+) -> int:
+    """Detection time, mistakes and class of every failure detector, under the same seeded faults.
+
+    Time is virtual, so that the same seeds give the same figures on any machine.
+    """
+    figures = measure(seeds)
+    if json:
+        terminal.print_json(figures)
+    else:
+        show(figures)
+    return 0 if all(row.measured <= (row.limit or row.measured) for row in figures.rows) else 1
+
+
+def measure(seeds: int) -> DetectorFigures:
+    """Run all detectors."""
+    rows: list[Metric] = []
+    graded = product(DETECTORS, FAULTS)
+    for detector, kind in terminal.progress(graded, lambda each: f"{each[0].name}: {each[1]}"):
+        rows += grade(detector, kind, seeds)
+    rows += map(first_ask, (4, 8, 16))
+    classified = product(CLASSIFIED, MODELS)
+    classes = [
+        classify(detector, model, seeds)
+        for detector, model in terminal.progress(
+            classified, lambda each: f"{each[0].name}: {each[1].name}"
+        )
+    ]
+    return DetectorFigures(NODES, WATCHED_MS, seeds, rows, classes)
+
+
+def show(figures: DetectorFigures) -> None:
+    """Print the figures as tables."""
+    terminal.say(
+        f"{figures.nodes} nodes watch each other; {figures.seeds} seeds, "
+        f"{figures.watched_ms / 1000:.0f} s of virtual time each. T_D: detection time, from a "
+        "failure until a node suspects the failed one for good. λ_M: mistakes a minute of one node "
+        "about another. T_M: duration of a mistake. P_A: probability that a node is right about a "
+        "live one. messages: sent by one node."
+    )
+    print()
+    show_quality(figures.rows)
+    print()
+    show_classes(figures.classes)

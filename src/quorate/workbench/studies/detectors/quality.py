@@ -1,0 +1,279 @@
+"""How soon does a failure detector notice a failure, and how often is it wrong?
+
+Five nodes watch each other. In some runs nobody fails, and every suspicion is a mistake; in others
+one node stops. A detector that is quick to suspect makes more mistakes or sends more messages.
+
+Source: Chen, Toueg and Aguilera, On the Quality of Service of Failure Detectors, IEEE Transactions
+on Computers 51(5) 2002, section 2.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterable, Iterator, Mapping
+from statistics import fmean
+from typing import Any
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.kernel import NodeId, Output, World
+from quorate.properties.detection import Suspected, Trusted
+from quorate.protocols import build_world
+from quorate.protocols.failure_detector import REST_MS, TRIES
+from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.faults import Faults, Timing
+from quorate.workbench.sim.monitor import RunJudge
+
+NODES = 5
+SEEDS = 10
+WARM_UP_MS = 5_000  # adaptive detectors learn first; mistakes until then do not count
+WATCHED_MS = 30_000  # how long mistakes are counted
+AFTER_MS = 10_000  # the longest detection time
+STEPS_MAX = 10_000_000
+DELAY_MS = 2  # the longest delay of a message without faults
+
+
+class Detector(msgspec.Struct, frozen=True):
+    """A failure detector with its settings, and its longest detection time without faults."""
+
+    name: str
+    protocol: str
+    settings: Mapping[str, Any]
+    bound_ms: int | None
+    world: str = "main"
+
+    def build(self) -> World:
+        """Its world, without the properties that are usually checked."""
+        world = build_world(self.protocol, self.world, {"nodes": NODES, **self.settings})
+        return msgspec.structs.replace(world, properties=())
+
+
+PING_MS, BEAT_WAIT_MS, SUSPICION_MS, PERIOD_MS = 20, 250, 300, 100
+PINGS_MS = REST_MS[1] + TRIES * PING_MS + DELAY_MS
+ROUNDS_MS = 2 * (NODES - 1) * PERIOD_MS + SUSPICION_MS  # SWIM, section 4.3: within two rounds
+FIXED = {"patience": "fixed"}
+
+DETECTORS = (
+    Detector("ping, fixed", "failure_detector", FIXED | {"wait_ms": PING_MS}, PINGS_MS),
+    Detector("ping, growing", "failure_detector", {"wait_ms": PING_MS}, PINGS_MS),
+    Detector(
+        "heartbeat, fixed",
+        "heartbeat",
+        FIXED | {"wait_ms": BEAT_WAIT_MS},
+        BEAT_WAIT_MS + DELAY_MS,
+    ),
+    Detector("heartbeat, growing", "heartbeat", {"wait_ms": BEAT_WAIT_MS}, BEAT_WAIT_MS + DELAY_MS),
+    Detector("phi = 3", "phi_accrual", {"threshold": 3}, None),
+    Detector("phi = 8", "phi_accrual", {"threshold": 8}, None),
+    Detector("SWIM, fixed", "swim", FIXED | {"suspicion_ms": SUSPICION_MS}, ROUNDS_MS),
+    Detector("SWIM, growing", "swim", {"suspicion_ms": SUSPICION_MS}, ROUNDS_MS),
+)
+
+NO_FAULTS = "no faults"
+FAULTS: Mapping[str, Faults] = {
+    NO_FAULTS: Faults(),
+    "loss 10 %": Faults(loss=0.1),
+    "10 % late by up to 300 ms": Faults(slow=0.1, slow_us=300_000),
+    "asynchronous": Faults(timing=Timing.ASYNCHRONOUS),
+}
+"""Detectors are compared under each of these."""
+
+
+class Metric(msgspec.Struct, frozen=True, kw_only=True):
+    """One quantity of one detector under one kind of faults.
+
+    `bound` is the largest value allowed or, for a mean, the expected value.
+    """
+
+    detector: str
+    faults: str
+    quantity: str
+    measured: float
+    unit: str
+    bound: float | None = None
+
+    @property
+    def limit(self) -> float | None:
+        """The largest value that is allowed, if there is one."""
+        return self.bound if self.unit == "ms" else None
+
+
+class OutputRecorder(RunJudge):
+    """Keeps every output with its time, in µs."""
+
+    def __init__(self, world: World, simulation: Simulation) -> None:
+        super().__init__(world, dict)
+        self.told: list[tuple[int, NodeId, Output]] = []
+        self._simulation = simulation
+
+    def output(self, node: NodeId, output: Output) -> None:
+        """A node emitted an output, now."""
+        self.told.append((self._simulation.now_us, node, output))
+
+
+class Suspicion(msgspec.Struct, frozen=True):
+    """A node suspected another one between these times; None: until the end of the run."""
+
+    by: NodeId
+    node: NodeId
+    since_us: int
+    until_us: int | None = None
+
+
+def suspicions(told: list[tuple[int, NodeId, Output]]) -> Iterator[Suspicion]:
+    """Every suspicion in the outputs of a run."""
+    since: dict[tuple[NodeId, NodeId], int] = {}
+    for at_us, by, output in told:
+        if isinstance(output, Suspected):
+            since.setdefault((by, output.node), at_us)
+        elif isinstance(output, Trusted) and (by, output.node) in since:
+            yield Suspicion(by, output.node, since.pop((by, output.node)), at_us)
+    for (by, node), at_us in since.items():
+        yield Suspicion(by, node, at_us)
+
+
+def recorded(world: World, seed: int, faults: Faults) -> tuple[Simulation, OutputRecorder]:
+    """A simulation that has started, and the recorder of its outputs."""
+    simulation = Simulation(world, seed, faults)
+    simulation.judge = recorder = OutputRecorder(world, simulation)
+    simulation.start()
+    return simulation, recorder
+
+
+def _mistakes(detector: Detector, faults: Faults, seeds: int) -> tuple[list[float], float, float]:
+    """Measure runs in which no node fails. Returns the duration of each mistake in ms, the mistakes
+    that one node makes about another in a minute, and the messages that a node sends in a
+    second."""
+    durations: list[float] = []
+    messages = 0
+    end_us = (WARM_UP_MS + WATCHED_MS) * 1000
+    for seed in range(seeds):
+        simulation, recorder = recorded(detector.build(), seed, faults)
+        simulation.run(end_us, STEPS_MAX)
+        messages += simulation.deliveries + simulation.lost
+        durations += [
+            ((each.until_us or end_us) - each.since_us) / 1000
+            for each in suspicions(recorder.told)
+            if each.since_us >= WARM_UP_MS * 1000
+        ]
+    pairs = NODES * (NODES - 1)
+    rate = len(durations) / seeds / pairs / (WATCHED_MS / 60_000)
+    return durations, rate, messages / seeds / NODES / (end_us / 1e6)
+
+
+def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[float]:
+    """The time, in ms, until each other node suspects a stopped node for good."""
+    times = []
+    for seed in range(seeds):
+        draw = random.Random(f"{seed}/failure")
+        at_us = (WARM_UP_MS + draw.randrange(1_000)) * 1000 + draw.randrange(1_000)
+        simulation, recorder = recorded(detector.build(), seed, faults)
+        simulation.run(at_us, STEPS_MAX)
+        failed = simulation.nodes[-1]
+        failed.gone = True
+        simulation.crash(failed)
+        simulation.run(at_us + AFTER_MS * 1000, STEPS_MAX)
+        times += [
+            max(each.since_us - at_us, 0) / 1000
+            for each in suspicions(recorder.told)
+            if each.node == failed.me and each.by != failed.me and each.until_us is None
+        ]
+    if len(times) < seeds * (NODES - 1):  # the mean would leave out the slowest
+        raise AssertionError(f"{detector.name}: a failure was not noticed within {AFTER_MS} ms")
+    return times
+
+
+def grade(detector: Detector, kind: str, seeds: int = SEEDS) -> Iterator[Metric]:
+    """Measure one detector under one of FAULTS."""
+    faults = FAULTS[kind]
+    detections = _detection_times(detector, faults, seeds)
+    durations, rate, messages = _mistakes(detector, faults, seeds)
+    bound = detector.bound_ms if kind == NO_FAULTS else None
+    accuracy = 1 - rate * fmean(durations or [0]) / 60_000
+
+    def metric(quantity: str, measured: float, unit: str, bound: float | None = None) -> Metric:
+        return Metric(
+            detector=detector.name,
+            faults=kind,
+            quantity=quantity,
+            measured=round(measured, 6),
+            unit=unit,
+            bound=bound,
+        )
+
+    yield metric("detection time T_D, mean", fmean(detections), "ms")
+    yield metric("detection time T_D, most", max(detections), "ms", bound)
+    yield metric("mistake rate λ_M", rate, "1/min")
+    if durations:
+        yield metric("mistake duration T_M, mean", fmean(durations), "ms")
+    yield metric("query accuracy P_A", accuracy, "")
+    yield metric("messages", messages, "1/s")
+
+
+def periods_to_ask(nodes: int, periods: int) -> list[int]:
+    """Periods until some node pings a failed one, in SWIM without a fixed order of turns.
+
+    There is one entry for each time that it is pinged, over `periods` periods.
+    """
+    world = build_world("swim", settings={"nodes": nodes, "in_turn": False})
+    simulation, _ = recorded(msgspec.structs.replace(world, properties=()), 0, Faults())
+    failed = simulation.nodes[-1]
+    failed.gone = True
+    simulation.crash(failed)
+    waits, wait = [], 0
+    for period in range(periods):
+        simulation.run((period * PERIOD_MS + PERIOD_MS // 2) * 1000, STEPS_MAX)
+        wait += 1
+        live: list[Any] = [node.actor for node in simulation.nodes if node is not failed]
+        if any(actor.asked == failed.me for actor in live):
+            waits.append(wait)
+            wait = 0
+    return waits
+
+
+def first_ask(nodes: int, periods: int = 2_000) -> Metric:
+    """The mean of `periods_to_ask`, with the value that SWIM's paper expects."""
+    return Metric(
+        detector=f"SWIM, not in turn, {nodes} nodes",
+        faults=NO_FAULTS,
+        quantity="periods until a failed node is asked, mean",
+        measured=round(fmean(periods_to_ask(nodes, periods)), 6),
+        unit="periods",
+        bound=round(1 / (1 - (1 - 1 / (nodes - 1)) ** (nodes - 1)), 6),
+    )
+
+
+COLUMNS = {
+    "detection time T_D, mean": "T_D ms, mean",
+    "detection time T_D, most": "max",
+    "mistake rate λ_M": "λ_M /min",
+    "mistake duration T_M, mean": "T_M ms",
+    "query accuracy P_A": "P_A",
+    "messages": "messages /s",
+}
+
+
+def show_quality(metrics: Iterable[Metric]) -> None:
+    """Print a table for each of FAULTS, and one for `first_ask`."""
+    cells: dict[str, dict[str, dict[str, str]]] = {}
+    asked = []
+    for each in metrics:
+        if each.unit == "periods":
+            asked.append((each.detector, f"{each.measured:.3f}", f"{each.bound:.3f}"))
+        else:
+            rows = cells.setdefault(each.faults, {})
+            rows.setdefault(each.detector, {})[each.quantity] = _figure(each)
+    for faults, rows in cells.items():
+        terminal.table(
+            (faults, *COLUMNS.values()),
+            [(name, *(row.get(key, "–") for key in COLUMNS)) for name, row in rows.items()],
+        )
+        print()
+    terminal.table(("SWIM, periods until a failed node is asked", "mean", "expected"), asked)
+
+
+def _figure(metric: Metric) -> str:
+    digits = {"1/min": 2, "": 4}.get(metric.unit, 0)
+    limit = f"≤{metric.limit:.0f}" if metric.limit else ""
+    return f"{metric.measured:,.{digits}f}{limit}"

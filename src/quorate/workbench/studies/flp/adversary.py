@@ -1,0 +1,216 @@
+"""Can a schedule keep a protocol from ever deciding, although no process fails?
+
+This is the adversary of the theorem's proof. The processes take turns, one in each stage. It takes
+its oldest pending message, or a timer if there is none, after as few steps of others as leave
+several decisions reachable (lemma 3). Runs in which one process or another is slow show that they
+are reachable. Every message arrives and no process starves, but nothing is decided in as many
+stages as asked for.
+
+Source: Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process,
+JACM 32(2) 1985, section 3; Constable, Effectively Nonblocking Consensus Procedures Can Execute
+Forever, 2008, on such an adversary as a program.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator
+from typing import Any, NamedTuple
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.kernel import (
+    Event,
+    For,
+    Header,
+    Network,
+    Receive,
+    Start,
+    Timeout,
+    Trace,
+    UsageError,
+    World,
+    address,
+    core,
+)
+from quorate.workbench import display
+from quorate.workbench.modelcheck.counterexample import retrace
+from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.model import Envelope, Model
+from quorate.workbench.studies.flp.theorem import Decision, decision_of
+
+RUN_MAX = 300  # steps of a run that shows a reachable decision
+DETOURS_MAX = 400  # states explored in one stage
+
+
+class Stall(msgspec.Struct, frozen=True):
+    """A run in which nothing is decided.
+
+    `turns` counts the stages of each process; `decisions` are those that were reachable at first.
+    `stuck` is the process whose stage could not be completed, if that ended the run.
+    """
+
+    stages: int
+    turns: dict[str, int]
+    decisions: tuple[Hashable, ...]
+    stuck: str | None
+    trace: Trace
+
+    def to_json(self) -> dict[str, Any]:
+        """The result without its run."""
+        data = msgspec.structs.asdict(self)
+        return data | {"steps": len(data.pop("trace").records)}
+
+
+class _State(NamedTuple):
+    locals: tuple[Local, ...]
+    flight: tuple[Envelope, ...] = ()  # in the order of sending
+
+
+Step = tuple[int, Event]
+
+
+def stall(
+    world: World, stages: int, *, decision: Decision = decision_of, header: Header | None = None
+) -> Stall:
+    """Keep a world from deciding for `stages` stages, or until no suitable schedule is found.
+
+    If none is found, there may still be one. Raises UsageError for a protocol that flips coins.
+    """
+    adversary = _Adversary(world, decision)
+    state, path = adversary.begin()
+    decisions = adversary.reachable(state)
+    names = [process.me for process in world.processes]
+    turns = dict.fromkeys(names, 0)
+    stuck = None if len(decisions) > 1 else names[0]
+    completed = 0
+    while completed < stages and stuck is None:
+        process = completed % len(names)
+        if next(adversary.pending(state, process), None) is not None:
+            found = adversary.stage(state, process)
+            if found is None:
+                stuck = names[process]
+                break
+            state, steps = found
+            path += steps
+            turns[names[process]] += 1
+        completed += 1
+    records = retrace(adversary.model, [(process, (event,)) for process, event in path])
+    trace = Trace(header or Header(protocol="", executor="check"), records)
+    return Stall(completed, turns, tuple(sorted(decisions, key=str)), stuck, trace)
+
+
+class _Adversary:
+    def __init__(self, world: World, decision: Decision) -> None:
+        self.model = Model(world, Network.MULTISET, 0)
+        self._decision = decision
+        self._known: dict[tuple[int, Local, Event], tuple[Local, tuple[Envelope, ...]]] = {}
+        self._reachable: dict[_State, frozenset[Hashable]] = {}
+
+    def begin(self) -> tuple[_State, list[Step]]:
+        """The state after every process has started, and the steps to it."""
+        state = _State(tuple(Local(initial) for initial in self.model.initials))
+        path: list[Step] = [(process, Start()) for process in range(len(self.model.initials))]
+        for step in path:
+            state = self.after(state, step)
+        return state, path
+
+    def pending(self, state: _State, process: int) -> Iterator[Event]:
+        """Events that a process can take: messages, the oldest first, then timers."""
+        initial, local = self.model.initials[process], state.locals[process]
+        for src, to, msg in state.flight:
+            if self.model.hosts[to] == process:
+                yield address(initial, to, Receive(src, msg))
+        for role, timer in local.armed():
+            yield address(initial, role, Timeout(timer))
+
+    def after(self, state: _State, step: Step) -> _State:
+        """The state after one step."""
+        process, event = step
+        before = state.locals[process]
+        key = (process, before, event)
+        if key not in self._known:
+            local, _, sent = self.model.happen(process, before, event)
+            if local.offers:
+                raise UsageError(f"{local.actor.me} flips coins: a decision cannot be kept open")
+            self._known[key] = local, tuple(sent)
+        local, more = self._known[key]
+        flight = list(state.flight)
+        inner = core(event)
+        if type(inner) is Receive:
+            to = event.role if isinstance(event, For) else before.actor.me
+            flight.remove((inner.src, to, inner.msg))
+        locals = (*state.locals[:process], local, *state.locals[process + 1 :])
+        return _State(locals, (*flight, *more))
+
+    def decided(self, state: _State) -> Hashable | None:
+        """The decision that has been made, if any."""
+        outputs = (output for local in state.locals for _, output in local.outputs)
+        return next((d for d in map(self._decision, outputs) if d is not None), None)
+
+    def reachable(self, state: _State) -> frozenset[Hashable]:
+        """The decisions of runs in which one process or another is slow, or none."""
+        known = self._reachable.get(state)
+        if known is None:
+            slow = (None, *range(len(state.locals)))
+            found = {self._run(state, each, heard) for each in slow for heard in (True, False)}
+            known = self._reachable[state] = frozenset(found - {None})
+        return known
+
+    def _run(self, state: _State, slow: int | None, heard: bool) -> Hashable | None:
+        """The decision of a run in which one process takes no steps.
+
+        Its messages arrive only if `heard`; timers fire when there are no messages.
+        """
+        others = [process for process in range(len(state.locals)) if process != slow]
+        if not heard:
+            kept = (each for each in state.flight if self.model.hosts[each[0]] != slow)
+            state = state._replace(flight=tuple(kept))
+        for _ in range(RUN_MAX):
+            if (value := self.decided(state)) is not None:
+                return value
+            steps = [
+                (p, e) for p in others if (e := next(self.pending(state, p), None)) is not None
+            ]
+            step = next((s for s in steps if not _is_timer(s[1])), steps[0] if steps else None)
+            if step is None:
+                return None
+            state = self.after(state, step)
+        return None
+
+    def stage(self, state: _State, process: int) -> tuple[_State, list[Step]] | None:
+        """Steps that end with the first pending event of a process and keep the decision open."""
+        due = (process, next(self.pending(state, process)))
+        seen = {state}
+        waiting: list[tuple[_State, list[Step]]] = [(state, [])]
+        for here, path in waiting:
+            after = self.after(here, due)
+            if self.decided(after) is None and len(self.reachable(after)) > 1:
+                return after, [*path, due]
+            for other in range(len(here.locals)):
+                for event in self.pending(here, other):
+                    if (other, event) == due:
+                        continue
+                    there = self.after(here, (other, event))
+                    # The event must still be due then: a process may have cancelled its timer.
+                    gone = due[1] not in self.pending(there, process)
+                    if there not in seen and not gone and len(seen) < DETOURS_MAX:
+                        seen.add(there)
+                        waiting.append((there, [*path, (other, event)]))
+        return None
+
+
+def _is_timer(event: Event) -> bool:
+    return type(core(event)) is Timeout
+
+
+def show(run: Stall) -> None:
+    """Print the run, and the number of turns of each process."""
+    display.narrate(display.lines_of(run.trace), None, "", None)
+    print()
+    terminal.say(f"{run.stages} stages, {len(run.trace.records)} steps, and nothing is decided.")
+    reachable = ", ".join(map(str, run.decisions)) or "none"
+    terminal.say(f"Decisions that were reachable at the beginning: {reachable}.")
+    terminal.table(("node", "turns"), [(name, str(count)) for name, count in run.turns.items()])
+    if run.stuck:
+        terminal.say(f"No schedule was found that keeps the decision open in {run.stuck}'s turn.")

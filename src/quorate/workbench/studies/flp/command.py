@@ -1,0 +1,131 @@
+"""The command `quorate flp`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Annotated, Any, Protocol, TypeVar
+
+import typer
+
+from quorate._util import terminal
+from quorate.kernel import Header, Network, Trace, UsageError, World
+from quorate.protocols import build_world, worlds_of
+from quorate.workbench import display
+from quorate.workbench.studies.flp import adversary, point_of_no_return, theorem
+from quorate.workbench.studies.flp.theorem import STATES_MAX
+
+ONE = "this one"
+
+
+WorldName = Annotated[
+    str | None, typer.Option(metavar="NAME", help="Default: small if it exists, otherwise main.")
+]
+Inputs = Annotated[
+    str | None,
+    typer.Option(
+        metavar="NAME=A,B,…", help="One initial configuration for each value of a setting."
+    ),
+]
+StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
+Stages = Annotated[
+    int, typer.Option(min=0, help="Instead, prevent a decision for this many stages.")
+]
+Point = Annotated[
+    bool,
+    typer.Option("--point-of-no-return", help="Instead, show the step that settles the decision."),
+]
+
+
+def flp_command(
+    protocol: display.ProtocolName,
+    world: WorldName = None,
+    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    inputs: Inputs = None,
+    network: Annotated[Network | None, typer.Option(help="Default: the world's.")] = None,
+    states_max: StatesMax = STATES_MAX,
+    stages: Stages = 0,
+    point: Point = False,
+    trace: display.TraceFile = None,
+    json: terminal.Json = False,
+) -> int:
+    """Find out what a consensus protocol gives up: safety, fault tolerance or termination.
+
+    After Fischer, Lynch and Paterson, a deterministic protocol has a run in which nodes disagree,
+    or a live node waits forever once another has stopped, or no node ever decides although none
+    stops and every message arrives. The exit code is 2 if no such run was found.
+
+    --stages plays the adversary of their proof: in each stage one node, in turn, takes its oldest
+    pending message, after such other steps as keep the decision open.
+    """
+    if world is None:
+        world = "small" if "small" in worlds_of(protocol) else "main"
+    headers = _headers(protocol, world, display.parse_settings(settings), inputs)
+    worlds = {
+        name: build_world(header.protocol, header.world, header.settings)
+        for name, header in headers.items()
+    }
+    if point:
+        return _point_of_no_return(worlds, headers, network, states_max, trace, json)
+    if stages:
+        name, first = next(iter(worlds.items()))
+        stalled = adversary.stall(first, stages, header=headers[name])
+        _print(stalled, adversary.show, stalled.trace, trace, json)
+        return 2 if stalled.stuck else 0
+    result = theorem.flp(worlds, network=network, states_max=states_max, headers=headers)
+    run = result.given_up.trace if result.given_up else None
+    _print(result, theorem.show, run, trace, json)
+    return 0 if result.given_up else 2
+
+
+def _point_of_no_return(
+    worlds: Mapping[str, World],
+    headers: Mapping[str, Header],
+    network: Network | None,
+    states_max: int,
+    trace: Path | None,
+    json: bool,
+) -> int:
+    if ONE not in worlds:
+        raise UsageError("--point-of-no-return takes a single world: set its inputs with --set")
+    found = point_of_no_return.points_of_no_return(
+        worlds[ONE], network=network, states_max=states_max, header=headers[ONE]
+    )
+    run = found.points[0].trace if found.points else None
+    _print(found, point_of_no_return.show, run, trace, json)
+    return 0 if found.points else 2
+
+
+class _Jsonable(Protocol):
+    def to_json(self) -> dict[str, Any]: ...
+
+
+Result = TypeVar("Result", bound=_Jsonable)
+
+
+def _print(
+    result: Result, show: Callable[[Result], None], run: Trace | None, path: Path | None, json: bool
+) -> None:
+    if path is not None and run is not None:
+        display.write_trace(run, path)
+    if json:
+        terminal.print_json(result.to_json())
+    else:
+        show(result)
+
+
+def _headers(
+    protocol: str, world: str, settings: Mapping[str, str], inputs: str | None
+) -> dict[str, Header]:
+    """The headers of traces from each initial configuration, by its name."""
+    base = dict(settings)
+    given = {ONE: base}
+    if inputs is not None:
+        name, equals, values = inputs.partition("=")
+        if not (name and equals and values):
+            raise UsageError(f"--inputs takes NAME=A,B,…, not {inputs!r}")
+        given = {value: {**base, name: value} for value in values.split(",")}
+    return {
+        name: Header(protocol=protocol, world=world, settings=dict(each), executor="check")
+        for name, each in given.items()
+    }

@@ -1,0 +1,161 @@
+"""Which step settles the decision?
+
+A state is bivalent if several decisions can be reached from it, and univalent if only one can. The
+state space is searched for the steps that lead from bivalent to univalent states. States in which a
+limit of the world stops a role are left out, since the limit itself may rule out a decision.
+
+Source: Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process,
+JACM 32(2) 1985, section 3.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable
+from typing import Any
+
+import msgspec
+import numpy as np
+import numpy.typing as npt
+
+from quorate._util import terminal
+from quorate.kernel import (
+    Header,
+    Network,
+    Receive,
+    Trace,
+    TraceEvent,
+    UsageError,
+    View,
+    World,
+    core,
+)
+from quorate.workbench import display
+from quorate.workbench.modelcheck.liveness.fairness import Runs, explore
+from quorate.workbench.modelcheck.liveness.graph import Mask, Short
+from quorate.workbench.modelcheck.liveness.scc import Lasso
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.search import Limits, Progress
+from quorate.workbench.studies.flp.theorem import STATES_MAX, Decision, decision_of
+
+
+class Point(msgspec.Struct, frozen=True):
+    """A shortest path to a state from which only `decision` can be reached.
+
+    `steps` counts all steps of the state space that settle it, by message or event.
+    """
+
+    decision: Hashable
+    trace: Trace
+    steps: dict[str, int]
+
+
+class PointsOfNoReturn(msgspec.Struct, frozen=True):
+    """One point for each decision, the nearest first; the number of states, and of those that are
+    `open`, that is, bivalent."""
+
+    points: tuple[Point, ...]
+    states: int
+    open: int
+
+    def to_json(self) -> dict[str, Any]:
+        """The result without its runs; `after` is the length of the path to each point."""
+        points = [
+            {"decision": each.decision, "steps": each.steps, "after": len(each.trace.records)}
+            for each in self.points
+        ]
+        return {"states": self.states, "open": self.open, "points": points}
+
+
+def points_of_no_return(
+    world: World,
+    *,
+    decision: Decision = decision_of,
+    network: Network | None = None,
+    states_max: int = STATES_MAX,
+    header: Header | None = None,
+    progress: Progress | None = None,
+) -> PointsOfNoReturn:
+    """Explore a world without crashes, and find the steps that settle the decision.
+
+    Raises UsageError if it has more than `states_max` states, since reachable decisions are then
+    unknown.
+    """
+    links = world.network if network is None else network
+    runs = explore(Model(world, links, 0), Limits(states_max), progress)
+    graph = runs.graph
+    if graph.cut is not None:
+        raise UsageError(f"the world is too large to be explored to its end: {graph.cut}")
+    where, decisions = graph.where, set[Hashable]()
+
+    def decided(view: View) -> set[Hashable]:
+        return {value for _, output in view.emitted if (value := decision(output)) is not None}
+
+    def note(view: View) -> bool:
+        decisions.update(decided(view))
+        return False
+
+    where(note, False)
+    bounded = where(world.bounded) if world.bounded else np.zeros(len(graph), dtype=bool)
+    target, source = graph.target, graph.sources()
+    order = sorted(decisions, key=str)
+    reach = [
+        _before(where(lambda view, value=value: value in decided(view), False), source, target)
+        for value in order
+    ]
+    several = np.sum(reach, axis=0) > 1
+    settles = several[source] & ~several[target] & ~bounded[target]
+    points = []
+    for value, can in zip(order, reach, strict=True):
+        steps = np.flatnonzero(settles & can[target])
+        if len(steps):
+            points.append(_point(runs, value, steps, header))
+    points.sort(key=lambda point: len(point.trace.records))
+    return PointsOfNoReturn(tuple(points), len(graph), int(several.sum()))
+
+
+def _before(states: Mask, source: Short, target: Short) -> Mask:
+    """All states from which one of `states` can be reached."""
+    reach, count = states.copy(), -1
+    while count != (count := int(reach.sum())):
+        reach[source[reach[target]]] = True
+    return reach
+
+
+def _point(
+    runs: Runs, value: Hashable, steps: npt.NDArray[np.intp], header: Header | None
+) -> Point:
+    graph = runs.graph
+    last = int(steps[0])  # states are numbered in the order of their distance
+    _, path = graph.path(graph.source(last))
+    lasso = Lasso(int(graph.target[last]), (*path, last), ())
+    kinds: Counter[str] = Counter()
+    told: dict[int, str] = {}
+    for step in steps.tolist():
+        label = graph.label[step]
+        if label not in told:
+            told[label] = _told(graph.event(step)[1])
+        kinds[told[label]] += 1
+    trace = runs.trace(lasso, header or Header(protocol="", executor="check"))
+    return Point(value, trace, dict(kinds.most_common()))
+
+
+def _told(trace_events: tuple[TraceEvent, ...]) -> str:
+    event = core(trace_events[-1])
+    return type(event.msg).__name__ if isinstance(event, Receive) else type(event).__name__
+
+
+def show(found: PointsOfNoReturn) -> None:
+    """Print the path to each point, and the kinds of step that settle the decision."""
+    print(f"{found.states:,} states, {found.open:,} of them bivalent")
+    for each in found.points:
+        kinds = ", ".join(f"{kind} {count} times" for kind, count in each.steps.items())
+        print()
+        terminal.say(
+            f"After the last of these steps, {each.decision} is the only decision that can be "
+            f"reached. In the whole state space such a step is: {kinds}."
+        )
+        print()
+        display.narrate(display.lines_of(each.trace), None, "", None)
+    if not found.points:
+        print("no step settles a decision before a limit of the world does")

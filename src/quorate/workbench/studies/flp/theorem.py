@@ -1,0 +1,254 @@
+"""What does a consensus protocol give up: safety, fault tolerance or termination?
+
+No deterministic protocol for asynchronous links has all three. So one that can decide either way
+has a run in which nodes disagree, or a live node waits forever once another has stopped, or no node
+ever decides although none stops and every message arrives. The state space is searched for each.
+
+Source: Fischer, Lynch and Paterson, Impossibility of Distributed Consensus with One Faulty Process,
+JACM 32(2) 1985.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Mapping
+from typing import Any
+
+import msgspec
+import numpy as np
+
+from quorate._util import terminal
+from quorate.kernel import (
+    Crash,
+    Header,
+    Kind,
+    Network,
+    NodeId,
+    Output,
+    Trace,
+    UsageError,
+    View,
+    World,
+)
+from quorate.properties import commit, consensus
+from quorate.workbench import display
+from quorate.workbench.modelcheck.liveness.ballots import ballots_grow
+from quorate.workbench.modelcheck.liveness.fairness import Runs, explore, explore_folded
+from quorate.workbench.modelcheck.liveness.scc import Lasso
+from quorate.workbench.modelcheck.local import Local, Way
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.search import Limits, Progress
+
+STATES_MAX = 500_000
+DISAGREES = "nodes disagree"
+BLOCKS = "one node stops, another waits forever"
+NEVER = "no node stops, and none ever decides"
+VIOLATIONS = (DISAGREES, BLOCKS, NEVER)
+
+Decision = Callable[[Output], Hashable | None]
+"""The decision in an output; None for other outputs."""
+
+
+def decision_of(output: Output) -> Hashable | None:
+    """The value, or the outcome of a transaction, in an output of `quorate.properties`."""
+    if isinstance(output, consensus.Decided):
+        return output.value
+    return output.outcome.value if isinstance(output, commit.Decided) else None
+
+
+class Violation(msgspec.Struct, frozen=True):
+    """One of VIOLATIONS. `result` is "found", with a run from an initial configuration; "excluded"
+    for all runs of all configurations; or "not found" in the part that was explored."""
+
+    name: str
+    result: str
+    initial: str | None = None
+    trace: Trace | None = None
+
+
+class Initial(msgspec.Struct, frozen=True):
+    """An initial configuration and the decisions that can be reached from it.
+
+    One decision makes it univalent, several bivalent; there may be more unless `complete`.
+    """
+
+    name: str
+    decisions: tuple[Hashable, ...]
+    complete: bool
+
+
+class FlpResult(msgspec.Struct, frozen=True):
+    """Each of VIOLATIONS, in that order, and the initial configurations of a protocol."""
+
+    violations: tuple[Violation, ...]
+    initials: tuple[Initial, ...]
+
+    @property
+    def given_up(self) -> Violation | None:
+        """The first violation that was found."""
+        return next((each for each in self.violations if each.result == "found"), None)
+
+    @property
+    def bivalent(self) -> tuple[str, ...]:
+        """The initial configurations from which several decisions can be reached."""
+        return tuple(one.name for one in self.initials if len(one.decisions) > 1)
+
+    def to_json(self) -> dict[str, Any]:
+        """The result without its runs."""
+        return {
+            "gives_up": self.given_up.name if self.given_up else None,
+            "violations": {each.name: each.result for each in self.violations},
+            "decisions": {one.name: one.decisions for one in self.initials},
+            "bivalent": self.bivalent,
+        }
+
+
+def flp(
+    worlds: Mapping[str, World],
+    *,
+    decision: Decision = decision_of,
+    network: Network | None = None,
+    states_max: int = STATES_MAX,
+    headers: Mapping[str, Header] = {},
+    progress: Progress | None = None,
+) -> FlpResult:
+    """Explore a protocol from each of its initial configurations, which are worlds by name.
+
+    At most one node stops, of those that the world allows to crash; none if ballots grow without
+    end. `network` replaces the world's own. Every message arrives, possibly more than once if the
+    network is a set. `headers` are those of the traces, by name. Raises UsageError for a protocol
+    that flips coins, to which the theorem does not apply.
+    """
+    found: dict[str, Violation] = {}
+    excluded = set(VIOLATIONS)
+    initials = []
+    for name, world in worlds.items():
+        links = world.network if network is None else network
+        header = headers.get(name, Header(protocol="", executor="check"))
+        decisions: set[Hashable] = set()
+        complete = False
+        for runs in _explored(world, links, states_max, progress):
+            search = _Search(runs, decision)
+            decisions |= search.decisions
+            complete = runs.graph.cut is None and runs.ballots is None
+            if not complete or world.bounds:
+                excluded.clear()
+            for violation, trace in search.violations(header):
+                found.setdefault(violation, Violation(violation, "found", name, trace))
+            if found:
+                break
+        initials.append(Initial(name, tuple(sorted(decisions, key=str)), complete))
+    violations = (
+        found.get(each) or Violation(each, "excluded" if each in excluded else "not found")
+        for each in VIOLATIONS
+    )
+    return FlpResult(tuple(violations), tuple(initials))
+
+
+class _Stopping(Model):
+    """A model in which a crashed node never restarts."""
+
+    def __init__(self, world: World, network: Network, crashes: int) -> None:
+        super().__init__(world, network, crashes)
+        self.stops = True
+
+    def _end(self, process: int, before: Local, crash: Crash, budget: int) -> Iterator[Way]:
+        down, effects, sent = self.happen(process, before, crash)
+        stopped = Local(self.initials[process], outputs=down.outputs, up=False)
+        yield Way((crash,), stopped, sent, self.said(process, effects), 1)
+
+
+def _explored(
+    world: World, network: Network, states_max: int, progress: Progress | None
+) -> Iterator[Runs]:
+    model = Model(world, network, 0)
+    if ballots_grow(model):
+        yield from explore_folded(model, progress)
+    else:
+        yield explore(_Stopping(world, network, 1), Limits(states_max), progress)
+
+
+class _Search:
+    """Looks for violations in the runs from one initial configuration."""
+
+    def __init__(self, runs: Runs, decision: Decision) -> None:
+        self._runs, self._decision = runs, decision
+        self._refuse_coins(runs.graph.model)
+        self.decisions: set[Hashable] = set()
+        self._deciders: set[NodeId] = set()
+        where = runs.graph.where
+        self._disagree = where(self._disagreeing, False)
+        self._undecided = where(lambda view: not self._decided(view), False)
+        self._waiting = where(self._some_waits)
+
+    @staticmethod
+    def _refuse_coins(model: Model) -> None:
+        for initial, locals in zip(model.initials, model.locals, strict=True):
+            if any(local.offers for local in locals):
+                raise UsageError(f"{initial.me} flips coins: this is about deterministic protocols")
+
+    def _decided(self, view: View) -> dict[NodeId, Hashable]:
+        pairs = ((node, self._decision(output)) for node, output in view.emitted)
+        return {node: value for node, value in pairs if value is not None}
+
+    def _disagreeing(self, view: View) -> bool:
+        decided = self._decided(view)
+        self.decisions |= set(decided.values())
+        self._deciders |= decided.keys()
+        return len(set(decided.values())) > 1
+
+    def _some_waits(self, view: View) -> bool:
+        return bool((self._deciders & view.actors.keys()) - self._decided(view).keys())
+
+    def violations(self, header: Header) -> Iterator[tuple[str, Trace]]:
+        """Each of VIOLATIONS that occurs, with a run."""
+        if self._disagree.any():
+            first = int(np.flatnonzero(self._disagree)[0])
+            stem = tuple(self._runs.graph.path(first)[1])
+            yield DISAGREES, self._trace(Lasso(first, stem, ()), DISAGREES, header)
+        whole = self._runs.whole
+        for violation, states in (
+            (BLOCKS, self._waiting & ~whole),
+            (NEVER, self._undecided & whole),
+        ):
+            lasso, _ = self._runs.run_in(np.flatnonzero(states))
+            if lasso is not None:
+                yield violation, self._trace(lasso, violation, header)
+
+    def _trace(self, lasso: Lasso, violation: str, header: Header) -> Trace:
+        """A run; its header names the property of the world that it violates, if there is one."""
+        graph = self._runs.graph
+        view = graph.view(lasso.at)
+        kind = Kind.ALWAYS if violation == DISAGREES else Kind.EVENTUALLY
+        broken = (
+            prop.name
+            for prop in graph.model.world.properties
+            if prop.kind is kind and prop.per is None and not prop.holds(view)
+        )
+        named = msgspec.structs.replace(header, violated=next(broken, None))
+        return self._runs.trace(lasso, named)
+
+
+def show(result: FlpResult) -> None:
+    """Print the violations and the initial configurations, and the run of the first violation."""
+    terminal.table(
+        ("what goes wrong", "result", "initial configuration"),
+        [(each.name, each.result, each.initial or "") for each in result.violations],
+    )
+    print()
+    terminal.table(
+        ("initial configuration", "reachable decisions", "valence"),
+        [
+            (
+                one.name,
+                ", ".join(map(str, one.decisions)) + ("" if one.complete else " at least"),
+                "bivalent" if one.name in result.bivalent else "univalent" if one.complete else "",
+            )
+            for one in result.initials
+        ],
+    )
+    given_up = result.given_up
+    if given_up is not None and given_up.trace is not None:
+        print(f"\n{given_up.name[0].upper()}{given_up.name[1:]}:\n")
+        display.draw(given_up.trace)
+        print()
+        display.narrate(display.lines_of(given_up.trace), None, "", given_up.trace.header.loop)

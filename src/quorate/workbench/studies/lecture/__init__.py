@@ -1,0 +1,65 @@
+"""Are the claims of a university lecture on consensus and distributed commit true?
+
+Each claim stands under the heading of its slide, with the paper that it goes back to and with runs
+that show it: checked exhaustively, simulated with many seeds, or with faults at chosen moments. A
+claim holds if every run has the outcome that the lecture says, which may be a violation.
+
+Command: `quorate lecture`.
+"""
+
+from __future__ import annotations
+
+from quorate.protocols import unknown
+from quorate.workbench.studies.lecture import (
+    byzantine,
+    cap,
+    commit,
+    consensus,
+    coordination,
+    groups,
+    impossibility,
+    leaders,
+    nodes,
+    paxos,
+    paxos_commit,
+    practical_bft,
+    self_interest,
+    two_generals,
+    uniformity,
+    variants,
+)
+from quorate.workbench.studies.lecture.claim import Claim, Finding, verdict_of
+from quorate.workbench.studies.lecture.outline import HEADINGS
+
+PARTS = (
+    nodes,
+    self_interest,
+    coordination,
+    variants,
+    impossibility,
+    consensus,
+    two_generals,
+    commit,
+    leaders,
+    paxos,
+    uniformity,
+    paxos_commit,
+    byzantine,
+    practical_bft,
+    groups,
+    cap,
+)
+
+
+def claims() -> tuple[Claim, ...]:
+    """Every claim, in the order of the lecture's headings; under one heading, in that of PARTS."""
+    every = [claim for part in PARTS for claim in part.CLAIMS]
+    return tuple(sorted(every, key=lambda claim: HEADINGS.index(claim.section)))
+
+
+def find_claim(name: str) -> Claim:
+    """The claim of that name. Raises UsageError, with the names there are, for any other."""
+    known = {claim.name: claim for claim in claims()}
+    if name not in known:
+        raise unknown("claim", name, known)
+    return known[name]

@@ -1,0 +1,329 @@
+"""Claims on Byzantine generals."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from quorate.kernel import Header, Network, NodeId, Trace
+from quorate.protocols import build_world
+from quorate.protocols.byzantine_generals import Says, paths
+from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.studies.lecture.behaviours import withstands
+from quorate.workbench.studies.lecture.claim import Claim, Finding, checked
+from quorate.workbench.studies.lockstep import Lockstep, Seat, staged
+from quorate.workbench.studies.three_generals import census, hexagon, refuted
+
+GENERALS, SIGNED = "byzantine_generals", "signed_generals"
+LAMPORT = "Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982"
+SIZES = range(4, 11)
+
+Lies = Mapping[tuple[NodeId, NodeId], str]
+"""The lies: who says to whom an order that he was not told."""
+
+
+class Told(NamedTuple):
+    """A run in the lecture's notation, message by message; what every loyal lieutenant was told, by
+    path; what each obeys; and the run itself."""
+
+    said: str
+    told: dict[NodeId, Any]
+    obeyed: dict[NodeId, str]
+    trace: Trace
+
+
+def tell(generals: int, traitor: NodeId, order: str, lies: Lies) -> Told:
+    """Let the generals exchange orders. One of them is a traitor, and tells `lies`."""
+    settings = {"generals": generals, "order": order, "traitors": ""}
+    header = Header(protocol=GENERALS, settings=settings, executor="check")
+    world = build_world(GENERALS, "main", settings)
+    names = [process.me for process in world.processes]
+    model = Model(world, Network.FIFO, 0)
+    said: list[str] = []
+
+    def twisted(seat: int, to: NodeId, message: Any) -> Says:
+        told = lies.get((names[seat], to), message.order) if names[seat] == traitor else None
+        spoken = Says(told or message.order, message.path)
+        said.append(f"{names[seat]}→{to} {spoken!r}")
+        return spoken
+
+    seats = [Seat(model, number) for number in range(generals)]
+    run = Lockstep(seats, lambda _, to: names.index(to), twisted)
+    loyal = {number: number for number, name in enumerate(names) if name != traitor}
+    trace = staged(world, run, loyal, frozenset({traitor}), header).trace
+    lieutenants: dict[NodeId, Any] = {
+        names[seat]: run.actor(seat) for seat in loyal if names[seat] != names[0]
+    }
+    return Told(
+        ", ".join(said),
+        {name: each.told for name, each in lieutenants.items()},
+        {name: each.verdict() for name, each in lieutenants.items()},
+        trace,
+    )
+
+
+def _says(what: str, expected: str, told: Told) -> Finding:
+    return Finding(what=what, expected=expected, found=told.said, trace=told.trace)
+
+
+def _three() -> tuple[Finding, ...]:
+    subordinate = tell(3, "p3", "v", {("p3", "p2"): "u"})
+    commander = tell(3, "p1", "v", {("p1", "p2"): "w", ("p1", "p3"): "x"})
+    alike = tell(3, "p1", "v", {("p1", "p3"): "u"})
+    same = subordinate.told["p2"] == alike.told["p2"]
+    return (
+        _says(
+            "p3 is faulty",
+            "p1→p2 1:v, p1→p3 1:v, p2→p3 2:1:v, p3→p2 3:1:u",
+            subordinate,
+        ),
+        _says(
+            "p1, the commander, is faulty",
+            "p1→p2 1:w, p1→p3 1:x, p2→p3 2:1:w, p3→p2 3:1:x",
+            commander,
+        ),
+        Finding(
+            what="what p2 receives in the first case, and in the second if w = v and x = u",
+            expected="the same",
+            found="the same" if same else "something else",
+            detail="so p2 does the same in both",
+        ),
+    )
+
+
+def _impossible() -> tuple[Finding, ...]:
+    found = census()
+    headers = [
+        Header(protocol=GENERALS, world="three", settings={"order": order}, executor="check")
+        for order in ("attack", "retreat")
+    ]
+    one, two = (build_world(h.protocol, h.world, h.settings) for h in headers)
+    scene = refuted(hexagon((one, two), (headers[0], headers[1])))
+    assert scene is not None
+    assert scene.staged is not None
+    return (
+        Finding(
+            what="deterministic two-round protocols that withstand a traitor",
+            expected="0",
+            found=str(found.survive),
+            detail=f"of {found.protocols:,}",
+            command="quorate impossible",
+        ),
+        Finding(
+            what="properties that oral messages violate among three generals",
+            expected="agreement, obedience",
+            found=", ".join(scene.staged.violated),
+            command=f"quorate impossible {GENERALS}",
+            trace=scene.staged.trace,
+        ),
+        *(
+            checked(
+                f"three generals; {traitor} may say anything",
+                GENERALS,
+                "obedience",
+                "violated",
+                world="main",
+                settings={"generals": 3, "traitors": traitor},
+            )
+            for traitor in ("p2", "p3")
+        ),
+    )
+
+
+def _four() -> tuple[Finding, ...]:
+    subordinate = tell(4, "p3", "v", {("p3", "p2"): "u", ("p3", "p4"): "w"})
+    lies = {("p1", "p2"): "u", ("p1", "p3"): "w", ("p1", "p4"): "v"}
+    commander = tell(4, "p1", "v", lies)
+    return (
+        _says(
+            "p3 is faulty",
+            "p1→p2 1:v, p1→p3 1:v, p1→p4 1:v, p2→p3 2:1:v, p2→p4 2:1:v, "
+            "p3→p2 3:1:u, p3→p4 3:1:w, p4→p2 4:1:v, p4→p3 4:1:v",
+            subordinate,
+        ),
+        _obey("by majority vote", subordinate, "p2: v, p4: v"),
+        _says(
+            "p1, the commander, is faulty",
+            "p1→p2 1:u, p1→p3 1:w, p1→p4 1:v, p2→p3 2:1:u, p2→p4 2:1:u, "
+            "p3→p2 3:1:w, p3→p4 3:1:w, p4→p2 4:1:v, p4→p3 4:1:v",
+            commander,
+        ),
+        _obey("without a majority", commander, "p2: retreat, p3: retreat, p4: retreat"),
+        *(
+            checked(
+                f"any behaviour of {traitor}",
+                GENERALS,
+                judged,
+                "holds",
+                world="main",
+                settings={"traitors": traitor},
+            )
+            for traitor in ("p1", "p2")
+            for judged in ("agreement", "obedience")
+        ),
+    )
+
+
+def _obey(what: str, told: Told, expected: str) -> Finding:
+    found = ", ".join(f"{name}: {order}" for name, order in told.obeyed.items())
+    return Finding(
+        what=f"orders that the loyal lieutenants obey, {what}", expected=expected, found=found
+    )
+
+
+def _messages() -> tuple[Finding, ...]:
+    calm = Faults(unsafe_ms=0, delay_us=(1_000, 1_000))
+    findings = []
+    for faults in (1, 2):
+        counts = []
+        for generals in SIZES:
+            settings = {"generals": generals, "faults": faults, "traitors": ""}
+            world = build_world(GENERALS, "main", settings)
+            counts.append(simulate(world, seed=0, faults=calm).deliveries)
+        findings.append(
+            Finding(
+                what=f"messages among {SIZES[0]} to {SIZES[-1]} generals in {faults + 1} rounds",
+                expected=", ".join(str(paths(n, faults + 1)) for n in SIZES),
+                found=", ".join(map(str, counts)),
+                command=f"quorate bench cost {GENERALS}",
+            )
+        )
+    return tuple(findings)
+
+
+def _enough() -> Finding:
+    """How many generals it takes to withstand each number of traitors, whatever they say."""
+    least = [next(n for n in range(2, 9) if withstands(n, faults)) for faults in (1, 2)]
+    return Finding(
+        what="generals needed to withstand one traitor, and two, whatever they say",
+        expected="4, 7",
+        found=", ".join(map(str, least)),
+        detail="two among seven have 2⁴⁰ ways to lie",
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="one-third-is-too-many",
+        section="Lamport’s 1982 Result, Generalized by Pease",
+        says="Three generals cannot agree if one may lie, even with synchronous messages.",
+        source=f"{LAMPORT}, section 2; Fischer, Lynch and Merritt, Easy Impossibility Proofs, 1986",
+        protocols=(GENERALS,),
+        show=_impossible,
+    ),
+    Claim(
+        name="three-generals",
+        section="Impossibility with three byzantine generals",
+        says="A subordinate cannot tell a faulty commander from a faulty subordinate.",
+        source=f"{LAMPORT}, section 1, figures 1 and 2",
+        protocols=(GENERALS,),
+        show=_three,
+    ),
+    Claim(
+        name="four-generals",
+        section="Solution with four byzantine generals",
+        says="Four generals can tolerate one liar: the others vote.",
+        source=f"{LAMPORT}, section 3, figures 3 and 4",
+        protocols=(GENERALS,),
+        show=_four,
+    ),
+    Claim(
+        name="less-than-one-third",
+        section="Summary: Byzantine Consensus",
+        says="A solution exists if fewer than one third are faulty: n > 3f.",
+        source=f"{LAMPORT}, theorem 1",
+        protocols=(GENERALS,),
+        show=lambda: (_enough(),),
+    ),
+    Claim(
+        name="only-in-step",
+        section="Summary: Byzantine Consensus",
+        says="It works only if communication is synchronous.",
+        source=f"{LAMPORT}, section 3, assumption A3",
+        protocols=(GENERALS,),
+        show=lambda: (
+            checked("messages that arrive in their round", GENERALS, "agreement", "holds"),
+            checked(
+                "messages that may be late, although nobody lies",
+                GENERALS,
+                "agreement",
+                "violated",
+                world="main",
+                settings={"generals": 3, "traitors": ""},
+                network=Network.FIFO,
+            ),
+        ),
+    ),
+    Claim(
+        name="one-round-more-than-traitors",
+        section="Summary: Byzantine Consensus",
+        says="As in fail-stop consensus, f faults take f + 1 rounds.",
+        source="Dolev and Strong, Authenticated Algorithms for Byzantine Agreement, 1983",
+        protocols=(GENERALS, SIGNED),
+        show=lambda: (
+            checked(
+                "one round, one traitor",
+                GENERALS,
+                "agreement",
+                "violated",
+                settings={"faults": 0},
+            ),
+            checked("two rounds", GENERALS, "agreement", "holds"),
+            checked(
+                "signed messages, two rounds, two traitors",
+                SIGNED,
+                "agreement",
+                "violated",
+                world="main",
+                settings={"traitors": "p1,p3"},
+            ),
+            checked(
+                "signed messages, three rounds, two traitors",
+                SIGNED,
+                "agreement",
+                "holds",
+                world="main",
+                settings={"traitors": "p1,p3", "faults": 2},
+            ),
+        ),
+    ),
+    Claim(
+        name="exponentially-many-messages",
+        section="Summary: Byzantine Consensus",
+        says="The number of messages grows exponentially with the number of rounds.",
+        source=f"{LAMPORT}, section 3",
+        protocols=(GENERALS,),
+        show=_messages,
+    ),
+    Claim(
+        name="signatures-make-it-easier",
+        section="Summary: Byzantine Consensus",
+        says="With signed messages and synchronous rounds, even three can withstand one traitor.",
+        source=f"{LAMPORT}, section 4",
+        protocols=(SIGNED, GENERALS),
+        show=lambda: (
+            checked(
+                "three generals with signed messages; the commander is a traitor",
+                SIGNED,
+                "agreement",
+                "holds",
+            ),
+            checked(
+                "a lieutenant is the traitor",
+                SIGNED,
+                "obedience",
+                "holds",
+                settings={"traitors": "p3"},
+            ),
+            checked(
+                "three generals with unsigned messages",
+                GENERALS,
+                "obedience",
+                "violated",
+                world="main",
+                settings={"generals": 3, "traitors": "p3"},
+            ),
+        ),
+    ),
+)

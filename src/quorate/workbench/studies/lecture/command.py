@@ -1,0 +1,151 @@
+"""The command `quorate lecture`."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from typing import Annotated, Any
+
+import typer
+
+from quorate._util import terminal
+from quorate.kernel import UsageError
+from quorate.workbench import display
+from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
+from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim, verdict_of
+from quorate.workbench.studies.lecture.outline import chapter_of
+
+LINES_MAX = 48
+"""The most lines of a diagram. The command beside it draws the whole."""
+
+
+def lecture_command(
+    claim: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="CLAIM",
+            help="A claim, to see its runs; a protocol, for the claims about it; or cap, for the "
+            "CAP experiment.",
+        ),
+    ] = None,
+    listed: Annotated[bool, typer.Option("--list", help="List the claims; run nothing.")] = False,
+    live: Live = False,
+    runs: Runs = None,
+    plot: Plot = None,
+    json: terminal.Json = False,
+) -> int:
+    """Check the claims of a university lecture on consensus and distributed commit by runs."""
+    if listed:
+        if claim is not None:
+            raise UsageError("--list shows all claims: leave out the claim")
+        return _list(json)
+    if claim == "cap":
+        return cap(runs, live, plot, json)
+    if live or runs or plot:
+        raise UsageError("--live, --runs and --plot are for `quorate lecture cap`")
+    about = tuple(each for each in claims() if claim in (None, *each.protocols))
+    chosen = about or (find_claim(claim or ""),)
+    with terminal.ticker() as tick:
+        rows = list(_run(chosen, bool(about), tick, json))
+    failed = [row["name"] for row in rows if row["verdict"] != "holds"]
+    if json:
+        terminal.print_json(rows)
+    elif about:
+        what = f"These do not hold: {', '.join(failed)}" if failed else f"All {len(rows)} hold"
+        print()
+        terminal.say(f"{what}. To see the runs of one: quorate lecture CLAIM")
+    return 1 if failed else 0
+
+
+def _run(
+    chosen: tuple[Claim, ...], in_short: bool, tick: terminal.Ticker | None, quiet: bool
+) -> Iterator[dict[str, Any]]:
+    """Check claims one after the other, and report each."""
+    chapter = ""
+    for number, each in enumerate(chosen, start=1):
+        if tick:
+            tick.show(f"{each.name}: {number} of {len(chosen)}")
+        found = each.show()
+        if not quiet and in_short:
+            if chapter_of(each.section) != chapter:
+                chapter = chapter_of(each.section)
+                print(f"\n{chapter}")
+            _line(f"{_mark(verdict_of(found) == 'holds')} {each.name}", each)
+            sys.stdout.flush()
+        elif not quiet:
+            _show(each, found)
+        yield _data(each, found)
+
+
+def _list(json: bool) -> int:
+    if json:
+        terminal.print_json(
+            [{"name": c.name, "section": c.section, "says": c.says} for c in claims()]
+        )
+        return 0
+    section = ""
+    for each in claims():
+        if each.section != section:
+            section = each.section
+            print(f"\n{section}")
+        _line(each.name, each)
+    return 0
+
+
+def _mark(agrees: bool) -> str:
+    return "✓" if agrees else "✗"
+
+
+def _line(name: str, claim: Claim) -> None:
+    print(f"  {name}")
+    print(terminal.wrapped(f"      {claim.says}", "      "))
+
+
+def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
+    terminal.say(claim.says)
+    print()
+    terminal.entry("Lecture", claim.section, 9)
+    terminal.entry("Paper", claim.source, 9)
+    terminal.entry(
+        "Code", ", ".join(f"quorate show {name} --source" for name in claim.protocols), 9
+    )
+    terminal.entry("Verdict", verdict_of(findings), 9)
+    for finding in findings:
+        print()
+        print(terminal.wrapped(f"{_mark(finding.agrees)} {finding.what}", "  "))
+        detail = f" ({finding.detail})" if finding.detail else ""
+        print(terminal.wrapped(f"  {_result(finding)}{detail}", "  "))
+        if finding.command:
+            print(f"  $ {finding.command}")
+        if finding.trace is not None:
+            print()
+            display.draw(finding.trace, LINES_MAX)
+
+
+def _result(finding: Finding) -> str:
+    if not finding.agrees:
+        return f"{finding.found}, not {finding.expected}"
+    return f"{finding.found}, as expected" if finding.found == "violated" else finding.found
+
+
+def _data(claim: Claim, findings: tuple[Finding, ...]) -> dict[str, Any]:
+    return {
+        "name": claim.name,
+        "chapter": chapter_of(claim.section),
+        "section": claim.section,
+        "says": claim.says,
+        "source": claim.source,
+        "protocols": claim.protocols,
+        "verdict": verdict_of(findings),
+        "findings": [
+            {
+                "what": f.what,
+                "expected": f.expected,
+                "found": f.found,
+                "detail": f.detail,
+                "command": f.command,
+                "trace_length": len(f.trace.records) if f.trace else None,
+            }
+            for f in findings
+        ],
+    }

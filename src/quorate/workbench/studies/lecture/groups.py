@@ -1,0 +1,138 @@
+"""Claims on groups: how the members agree on who belongs to the group."""
+
+from __future__ import annotations
+
+from quorate.kernel import Header
+from quorate.properties.views import Installed
+from quorate.protocols import build_world
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.scenario import Act, Deed
+from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.spacetime import SpaceTime, retell
+
+VIEWS = "views"
+SECTION = "Aside: View Changes"
+RICCIARDI = "Ricciardi and Birman, Using Process Groups to Implement Failure Detection, PODC 1991"
+BIRMAN = "Birman and Joseph, Exploiting Virtual Synchrony in Distributed Systems, SOSP 1987"
+SAME, SURVIVORS = "view agreement", "virtual synchrony"
+SPLIT = {"partition_rate": 1.0, "partition_ms": "1000,5000"}
+LOST_MS, SOON_MS = 1_000, 1_000
+
+
+def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -> SpaceTime:
+    """A run in which messages take 1 ms, and nothing but these acts goes wrong."""
+    built = build_world(VIEWS, world, settings)
+    faults = Faults(unsafe_ms=3 * SOON_MS, delay_us=(1_000, 1_000))
+    header = Header(protocol=VIEWS, world=world, settings=settings, executor="sim")
+    trace = simulate(built, seed=0, faults=faults, header=header, acts=acts).trace
+    assert trace is not None  # a run with a header is traced
+    return retell(trace, built.processes)
+
+
+def _soon(members: int) -> Finding:
+    """How long the others take to go on without a member that stops."""
+    lost = Act(do=Deed.STOP, at_ms=LOST_MS, nodes=("n1",))
+    diagram = _calm("main", {"nodes": members}, (lost,))
+    emitted = ((step.at_us, output) for step in diagram.steps for _, output in step.outputs)
+    entered = [
+        at for at, output in emitted if isinstance(output, Installed) and output.view.number == 2
+    ]
+    taken_ms = max(entered) // 1_000 - LOST_MS if len(entered) == members - 1 else None
+    return Finding(
+        what=f"one of {members} members stops: the others install the next view",
+        expected=f"within {SOON_MS} ms",
+        found=f"within {SOON_MS} ms" if taken_ms and taken_ms <= SOON_MS else "too late",
+        detail=f"after {taken_ms} ms",
+    )
+
+
+def _linear() -> Finding:
+    """The cost of a view change in which a node joins: a message to each member and a reply."""
+    sizes = range(2, 9)
+    calm: dict[str, object] = {"messages": 0, "crashes": 0, "crashing": 0}
+    found = [
+        measure(_calm("small", {"nodes": size + 1, "members": size, **calm})).messages - size - 1
+        for size in sizes
+    ]
+    return Finding(
+        what=f"messages for a view change among {sizes[0]} to {sizes[-1]} members",
+        expected=", ".join(str(5 * (size - 1)) for size in sizes),
+        found=", ".join(map(str, found)),
+        detail="5·(n - 1)",
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="survivors-agree-on-the-new-view",
+        section=SECTION,
+        says="Whatever is lost or fails, the others agree on a new view, quickly and cheaply.",
+        source=RICCIARDI,
+        protocols=(VIEWS,),
+        show=lambda: (
+            checked("every schedule with a crash and a join", VIEWS, SAME, "holds"),
+            simulated("random crashes, partitions and message loss", VIEWS, 60),
+            _soon(3),
+            _soon(7),
+            _linear(),
+        ),
+    ),
+    Claim(
+        name="view-changes-are-ordered-with-messages",
+        section=SECTION,
+        says="Members that move to the next view have delivered the same messages in this one.",
+        source=BIRMAN,
+        protocols=(VIEWS,),
+        show=lambda: (
+            checked("every schedule with a crash and a join", VIEWS, SURVIVORS, "holds"),
+            checked(
+                "members that do not first exchange what they have received",
+                VIEWS,
+                SURVIVORS,
+                "violated",
+                mutant="leaves_out_the_rest",
+            ),
+            checked(
+                "members that keep sending during the view change",
+                VIEWS,
+                SURVIVORS,
+                "violated",
+                mutant="goes_on_saying",
+            ),
+        ),
+    ),
+    Claim(
+        name="a-partition-leaves-one-group",
+        section=SECTION,
+        says="A partitioned group continues in its majority, or on both sides until they merge.",
+        source=RICCIARDI,
+        protocols=(VIEWS,),
+        show=lambda: (
+            simulated("random partitions", VIEWS, 30, faults=SPLIT),
+            checked("half of the group continues", VIEWS, SAME, "violated", mutant="half_goes_on"),
+            simulated(
+                "random partitions, and each side continues",
+                VIEWS,
+                30,
+                settings={"primary": False},
+                faults=SPLIT,
+            ),
+        ),
+    ),
+    Claim(
+        name="a-view-change-is-consensus",
+        section=SECTION,
+        says="Agreeing on the next view is consensus: without the rules of Paxos there may be two.",
+        source="Lamport, Paxos Made Simple 2001, section 2.2",
+        protocols=(VIEWS, "paxos"),
+        show=lambda: tuple(
+            checked(what, VIEWS, SAME, "violated", mutant=mutant)
+            for what, mutant in (
+                ("a leader does not learn what members accepted before", "forgets_votes"),
+                ("members accept proposals of earlier leaders", "heeds_any_ballot"),
+                ("what a member accepted does not survive a crash", "forgets_pledge"),
+            )
+        ),
+    ),
+)

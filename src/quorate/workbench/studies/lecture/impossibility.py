@@ -1,0 +1,163 @@
+"""Claims on the impossibility of consensus in an asynchronous system."""
+
+from __future__ import annotations
+
+from quorate.kernel import Header, Output
+from quorate.properties.delivery import Delivered
+from quorate.protocols import build_world
+from quorate.workbench.sim.scripted import Down, Moment, Split, run_exactly
+from quorate.workbench.studies.flp.adversary import stall
+from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, NEVER, flp
+from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
+
+FISCHER = "Fischer, Lynch and Paterson, Impossibility of Distributed Consensus, JACM 1985"
+FLOODING, ABCAST, HEARTBEAT = "flooding_consensus", "abcast_by_consensus", "heartbeat"
+PARTED = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
+
+
+def gives_up(what: str, protocol: str, world: str, expected: str, **settings: int) -> Finding:
+    """What a protocol gives up: safety, fault tolerance or termination."""
+    header = Header(protocol=protocol, world=world, settings=dict(settings), executor="check")
+    worlds = {world: build_world(protocol, world, settings)}
+    violation = flp(worlds, headers={world: header}).given_up
+    return Finding(
+        what=what,
+        expected=expected,
+        found=violation.name if violation else "nothing",
+        command=" ".join(
+            [f"quorate flp {protocol} --world {world}"]
+            + [f"--set {name}={value}" for name, value in settings.items()]
+        ),
+        trace=violation.trace if violation else None,
+    )
+
+
+def _bivalent(waits: int, expected: str) -> Finding:
+    """From which of the votes 000, 001, 011 and 111 a naive vote can decide either way."""
+    worlds = {
+        votes: build_world(FLOODING, "patient", {"votes": votes, "waits": waits, "crashes": 0})
+        for votes in ("000", "001", "011", "111")
+    }
+    return Finding(
+        what=f"votes with which three nodes, each waiting for {waits}, can decide either way",
+        expected=expected,
+        found=", ".join(flp(worlds).bivalent) or "none",
+        detail=f"of {', '.join(worlds)}",
+        command=f"quorate flp {FLOODING} --world patient --set waits={waits} "
+        f"--inputs votes={','.join(worlds)}",
+    )
+
+
+def _stalled(what: str, protocol: str, world: str, stages: int) -> Finding:
+    """The adversary of the proof, against a protocol."""
+    header = Header(protocol=protocol, world=world, executor="check")
+    run = stall(build_world(protocol, world), stages, header=header)
+    turns = min(count for count in run.turns.values() if count)
+    return Finding(
+        what=f"{what}: stages without a decision, a failure or starvation",
+        expected=str(stages),
+        found=str(run.stages),
+        detail=f"at least {turns} turns for each node that has work; at first, it could decide "
+        f"{' or '.join(map(str, run.decisions))}",
+        command=f"quorate flp {protocol} --world {world} --stages {stages}",
+        trace=run.trace,
+    )
+
+
+def _first(output: Output) -> str | None:
+    """The message that a member delivers first."""
+    return output.message if isinstance(output, Delivered) and output.number == 1 else None
+
+
+def _unordered() -> Finding:
+    """The adversary of the proof, against ordered multicast: nobody ever delivers a message."""
+    world = build_world(ABCAST, settings={"messages": 1, "senders": 2})
+    run = stall(world, 30, decision=_first)
+    return Finding(
+        what="ordered multicast: stages without a delivery, a failure or starvation",
+        expected="30",
+        found=str(run.stages),
+        detail=f"at first {' or '.join(map(str, run.decisions))} could have been delivered",
+    )
+
+
+def _looks_alike() -> Finding:
+    """Compare the steps of a node when both others are down with those when it is cut off."""
+    world = build_world(HEARTBEAT, settings={"nodes": 3})
+    down = [Down(at=Moment(node=name, event="start"), sent=0) for name in ("n2", "n3")]
+    cut = Split(side=frozenset({"n1"}))
+    failed, apart = (
+        [
+            (each.at_us, each.event, each.digest)
+            for each in run_exactly(world, faults, until_ms=10_000).trace.records
+            if each.node == "n1"
+        ]
+        for faults in (down, (cut,))
+    )
+    return Finding(
+        what="what a node sees if the others have failed, and if it is cut off from them",
+        expected="the same",
+        found="the same" if failed == apart else "something else",
+        detail=f"{len(failed)} steps in 10 s",
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="bivalent-initial-configurations",
+        section="Fischer-Lynch-Patterson (1985)",
+        says="If no single node is indispensable, some initial state leaves the decision open.",
+        source=f"{FISCHER}, lemma 2",
+        protocols=(FLOODING,),
+        show=lambda: (
+            _bivalent(2, "011"),
+            gives_up("the price of waiting for two votes", FLOODING, "patient", DISAGREES, waits=2),
+            _bivalent(3, "none"),
+            gives_up("the price of waiting for three votes", FLOODING, "patient", BLOCKS, waits=3),
+        ),
+    ),
+    Claim(
+        name="flp-takes-its-toll",
+        section="Fischer-Lynch-Patterson (1985)",
+        says="No asynchronous protocol is safe, tolerates a stopped node and always decides.",
+        source=FISCHER,
+        protocols=("two_phase_commit", "paxos"),
+        show=lambda: (
+            gives_up("two-phase commit", "two_phase_commit", "small", BLOCKS),
+            gives_up("Paxos with two competing leaders", "paxos", "duel", NEVER),
+        ),
+    ),
+    Claim(
+        name="an-undeciding-schedule",
+        section="Fischer-Lynch-Patterson (1985)",
+        says="A slow process can rise from the dead at exactly the wrong time, again and again.",
+        source=f"{FISCHER}, lemma 3",
+        protocols=("paxos", "chandra_toueg"),
+        show=lambda: (
+            _stalled("Paxos with two competing leaders", "paxos", "duel", 30),
+            _stalled("Chandra-Toueg", "chandra_toueg", "main", 90),
+        ),
+    ),
+    Claim(
+        name="so-is-order-and-commit",
+        section="Consensus in Practice I",
+        says="The same goes for ordered multicast, commit and replication: none can be guaranteed.",
+        source=f"{FISCHER}; Chandra and Toueg, Unreliable Failure Detectors, JACM 1996, section 7",
+        protocols=(ABCAST, "two_phase_commit"),
+        show=lambda: (
+            _unordered(),
+            gives_up("commit", "two_phase_commit", "small", BLOCKS),
+        ),
+    ),
+    Claim(
+        name="cut-off-or-failed",
+        section="A network partition",
+        says="A node that is cut off sees the same as if all others had failed.",
+        source="The lecture; Gilbert and Lynch, Brewer’s Conjecture, SIGACT News 2002",
+        protocols=(HEARTBEAT, "multi_paxos"),
+        show=lambda: (
+            _looks_alike(),
+            simulated("a log that only a majority can extend", "multi_paxos", 20, faults=PARTED),
+        ),
+    ),
+)

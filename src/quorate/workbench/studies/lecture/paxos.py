@@ -1,0 +1,350 @@
+"""Claims on Paxos."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+
+import msgspec
+
+from quorate.kernel import Header, View, forces, sometimes
+from quorate.properties.consensus import Decided
+from quorate.protocols import build_world, find
+from quorate.protocols.paxos import Acceptor
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.sim.scripted import Down, Fault, run_exactly
+from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
+from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+from quorate.workbench.studies.lecture.impossibility import NEVER, gives_up
+from quorate.workbench.traces.meter import measure
+
+SIMPLE = "Lamport, Paxos Made Simple, 2001, section 2.2"
+
+
+def _safe() -> tuple[Finding, ...]:
+    return (
+        checked("every schedule of two rivals", "paxos", "agreement", "holds"),
+        checked(
+            "every schedule of two rivals and a crash", "paxos", "agreement", "holds", crashes=1
+        ),
+    )
+
+
+def _lacking(mutant: str, what: str, kills: str = "agreement") -> Finding:
+    """Paxos without one of its checks, which must break a property."""
+    return checked(what, "paxos", kills, "violated", mutant=mutant)
+
+
+def _a_majority_voted(view: View) -> bool:
+    acceptors = list(view.roles(Acceptor))
+    votes = [acceptor.vote for acceptor in acceptors if acceptor.vote is not None]
+    return any(2 * votes.count(vote) > len(acceptors) for vote in votes)
+
+
+_UNHEARD = sometimes(
+    "chosen, and nobody knows",
+    lambda view: _a_majority_voted(view) and not any(view.outputs(Decided)),
+    reads_actors=True,
+)
+
+
+def _unheard_success() -> tuple[Finding, ...]:
+    world = build_world("paxos", "small")
+    watched = msgspec.structs.replace(world, properties=(_UNHEARD, *world.properties))
+    result = check(watched)
+    fared = {verdict.name: verdict.verdict for verdict in result.verdicts}
+    return (
+        Finding(
+            what="some schedule: a majority has voted for a value, and no node knows",
+            expected="holds",
+            found=fared[_UNHEARD.name],
+            detail=f"{result.distinct:,} states",
+        ),
+        Finding(
+            what="every schedule, including those: agreement",
+            expected="holds",
+            found=fared["agreement"],
+            detail=f"{result.distinct:,} states",
+        ),
+    )
+
+
+def _pace() -> tuple[Finding, ...]:
+    diagram = failure_free_diagram(find("paxos"))
+    cost = measure(diagram)
+    writes = Counter(step.role for step in diagram.steps if forces(step.effects))
+    agents = [role for role in writes if role.startswith("a")]
+    return (
+        Finding(
+            what="message round trips until a learner knows the value",
+            expected="2.5",
+            found=str(cost.delays / 2),
+            detail=f"{cost.messages} messages",
+            command="quorate bench cost paxos",
+        ),
+        Finding(
+            what="forced writes of each agent that delay a message",
+            expected="2",
+            found=", ".join(sorted({str(writes[agent]) for agent in agents})),
+            detail=f"{len(agents)} agents",
+        ),
+    )
+
+
+RIVALS = {"proposers": 3}
+UNTIL_MS = 2_000
+STEPS = 60
+"""How many steps of a run are tested. It decides long before the last, but goes on repeating the
+result."""
+
+
+def _fared(what: str, faults: Iterable[Fault]) -> Finding:
+    """Run Paxos once with each of the faults: do all properties hold?"""
+    world = build_world("paxos")
+    broken: set[str] = set()
+    runs = 0
+    for fault in faults:
+        judge = run_exactly(world, (fault,), UNTIL_MS).judge
+        judge.states()
+        runs += 1
+        broken |= judge.broken | ({unmet} if (unmet := judge.settled()) else set())
+    return Finding(
+        what=f"{what}: agreement, validity, termination",
+        expected="holds",
+        found="violated" if broken else "holds",
+        detail=", ".join(sorted(broken)) or f"{runs} runs",
+    )
+
+
+def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
+    """A node goes down at each step that it takes in a failure-free run, after each number of sends
+    in the step, for good or for 50 ms."""
+    steps = run_exactly(build_world("paxos"), (), UNTIL_MS).steps[:STEPS]
+    cuts = [(at, sent) for at, sends in steps if at.node == node for sent in (*range(sends), None)]
+    return tuple(
+        _fared(
+            f"{what} fails at any step, {how}", [Down(at=at, sent=n, back_ms=ms) for at, n in cuts]
+        )
+        for how, ms in (("for good", None), ("and restarts with its stable storage", 50))
+    )
+
+
+def _each_loss() -> Finding:
+    """Lose each message of a failure-free run, one at a time."""
+    messages = run_exactly(build_world("paxos"), (), UNTIL_MS).messages[:STEPS]
+    lost = [msgspec.structs.replace(each, arrives_ms=()) for each in messages]
+    return _fared("any one message is lost", lost)
+
+
+def _settled() -> Finding:
+    """Which steps of Paxos, in any state, leave only one decision."""
+    header = Header(protocol="paxos", world="late", executor="check")
+    (point,) = points_of_no_return(build_world("paxos", "late"), header=header).points
+    return Finding(
+        what="the step after which no other value can be decided",
+        expected="an agent accepts: Accept",
+        found=f"an agent accepts: {', '.join(point.steps)}",
+        detail=f"in all {sum(point.steps.values())} states with such a step; the last one is below",
+        command="quorate flp paxos --world late --point-of-no-return",
+        trace=point.trace,
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="a-master-lease",
+        section="Paxos in Practice",
+        says="A primary is king as long as it holds a master lease, which consensus renews.",
+        source="Chandra, Griesemer and Redstone, Paxos Made Live, PODC 2007, section 5.2",
+        protocols=("master_lease",),
+        show=lambda: (
+            checked(
+                "one replica leads, and another may take over",
+                "master_lease",
+                "no two holders",
+                "holds",
+            ),
+            checked(
+                "a master that never checks its clock",
+                "master_lease",
+                "no two holders",
+                "violated",
+                mutant="holds_on",
+            ),
+            simulated("reads under the lease, without asking others", "master_lease", 20),
+            simulated(
+                "a leader that reads without a lease",
+                "master_lease",
+                80,
+                mutant="needs_no_lease",
+                breaks="linearizable register",
+            ),
+        ),
+    ),
+    Claim(
+        name="paxos-is-safe",
+        section="Paxos: Properties",
+        says="Consensus by Paxos is stable: once reached, it is never violated, whoever leads.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=_safe,
+    ),
+    Claim(
+        name="ballots-are-unique",
+        section="Phase 1: Proposing a Round",
+        says="A new leader chooses a ballot that nobody has used, not even itself before a crash.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (_lacking("reuses_ballot", "a ballot reused after a crash"),),
+    ),
+    Claim(
+        name="agents-log-before-they-answer",
+        section="The Agents",
+        says="Agents keep the ballot they promised and the value they accepted in stable storage.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (
+            _lacking("forgets_promise", "an agent loses its promise in a crash"),
+            _lacking("forgets_vote", "an agent loses its vote in a crash"),
+        ),
+    ),
+    Claim(
+        name="agents-deny-old-ballots",
+        section="The Agents",
+        says="An agent denies a ballot that is older than one it has promised.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (
+            _lacking("promises_late", "agents promise older ballots"),
+            _lacking("accepts_late", "agents accept values in older ballots"),
+        ),
+    ),
+    Claim(
+        name="a-suitable-value",
+        section="Leader: Choosing a Suitable Value",
+        says="A leader takes over the most recent value that any responding agent has accepted.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (
+            _lacking("ignores_votes", "a leader that ignores accepted values"),
+            _lacking("takes_first_vote", "a leader that adopts any of them, not the latest"),
+        ),
+    ),
+    Claim(
+        name="the-point-of-no-return",
+        section="A Paxos Round",
+        says="Once a majority of agents has accepted, there is no way back, even if nobody knows.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (_settled(),),
+    ),
+    Claim(
+        name="success-that-nobody-knows",
+        section="What Happens After Success?",
+        says="A round can succeed without the leader or any agent knowing; even so, it is final.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=_unheard_success,
+    ),
+    Claim(
+        name="majorities-intersect",
+        section="More on Safety",
+        says="Success requires a majority, and any two of them share an agent that remembers.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (
+            _lacking("quorum_too_small", "quorums that need not intersect"),
+            checked(
+                "three promises and one acceptance",
+                "paxos",
+                "agreement",
+                "holds",
+                world="flexible",
+            ),
+            checked(
+                "two promises and one acceptance",
+                "paxos",
+                "agreement",
+                "violated",
+                world="flexible",
+                settings={"phase1": 2},
+            ),
+        ),
+    ),
+    Claim(
+        name="agents-fail",
+        section="Some Failure Cases",
+        says="If an agent fails, continue without it, or let it restart with its stable storage.",
+        source="Lamport, Paxos Made Simple, 2001, section 2.2",
+        protocols=("paxos",),
+        show=lambda: _each_crash("a1", "an agent"),
+    ),
+    Claim(
+        name="leaders-fail",
+        section="Some Failure Cases",
+        says="If a leader fails, follow a new one, which finds out if the round succeeded.",
+        source="Lamport, Paxos Made Simple, 2001, section 2.4",
+        protocols=("paxos",),
+        show=lambda: _each_crash("p1", "a leader"),
+    ),
+    Claim(
+        name="leaders-race",
+        section="Some Failure Cases",
+        says="Leaders race, and one of them gets through in the end. Or does it?",
+        source="Lamport, Paxos Made Simple, 2001, section 2.4",
+        protocols=("paxos",),
+        show=lambda: (
+            gives_up("two leaders that race forever", "paxos", "duel", NEVER),
+            simulated("three leaders with random timeouts", "paxos", 50, settings=RIVALS),
+        ),
+    ),
+    Claim(
+        name="another-round",
+        section="Some Failure Cases",
+        says="If messages are lost, start another round.",
+        source="Lamport, Paxos Made Simple, 2001, section 2.4",
+        protocols=("paxos",),
+        show=lambda: (
+            _each_loss(),
+            simulated("random crashes, partitions and message loss", "paxos", 100),
+        ),
+    ),
+    Claim(
+        name="dynamic-uniformity",
+        section="Dynamic Uniformity in Paxos",
+        says="Later rounds keep what a majority has accepted, even if those who accepted it crash.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=lambda: (
+            checked(
+                "every schedule with a crash",
+                "paxos",
+                "dynamic uniformity",
+                "holds",
+                world="uniform",
+            ),
+            _lacking(
+                "decides_early",
+                "a leader that acts before a majority has accepted",
+                "dynamic uniformity",
+            ),
+        ),
+    ),
+    Claim(
+        name="a-log-of-decisions",
+        section="Keith Marzullo on Paxos",
+        says="Servers run a sequence of consensus instances, each of which selects one command.",
+        source="Lamport, Paxos Made Simple, 2001, section 3",
+        protocols=("multi_paxos",),
+        show=lambda: (simulated("random crashes, partitions and message loss", "multi_paxos", 50),),
+    ),
+    Claim(
+        name="paxos-is-not-so-slow",
+        section="Is Paxos “Unacceptably Sluggish”?",
+        says="Without conflict or failure, Paxos takes 2.5 round trips and two writes per agent.",
+        source=SIMPLE,
+        protocols=("paxos",),
+        show=_pace,
+    ),
+)

@@ -1,0 +1,162 @@
+"""Claims on services that tolerate traitors in practice."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from quorate.properties.replication import Accepted, Committed
+from quorate.protocols import build_world, find
+from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
+from quorate.workbench.sim.scripted import Down, Fate, Fault, Growing, Moment, run_exactly
+from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
+from quorate.workbench.traces.meter import measure
+
+PBFT = "pbft"
+CASTRO = "Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002"
+STEPS = {"Request": 1, "PrePrepare": 3, "Prepare": 9, "Commit": 12, "Reply": 4}
+"""The number of messages in each step, with a client and four replicas."""
+
+
+def _steps() -> Finding:
+    """The messages sent for one request to four replicas, step by step."""
+    diagram = failure_free_diagram(find(PBFT))
+    counts = Counter(type(message.msg).__name__ for message in diagram.messages)
+    _, trace = failure_free_run(find(PBFT))
+    return Finding(
+        what="one request, four replicas: messages of each step",
+        expected=_listed(STEPS),
+        found=_listed({name: counts[name] for name in STEPS}),
+        detail=f"{counts.total()} in all",
+        trace=trace,
+    )
+
+
+def _listed(counts: dict[str, int]) -> str:
+    return ", ".join(f"{name} {count}" for name, count in counts.items())
+
+
+def _messages() -> Finding:
+    sizes = (4, 7, 10, 13)
+    found = [measure(failure_free_diagram(find(PBFT), {"nodes": n})).messages for n in sizes]
+    return Finding(
+        what=f"messages for a request among {', '.join(map(str, sizes))} replicas",
+        expected=", ".join(str(2 * n**2 - n + 1) for n in sizes),
+        found=", ".join(map(str, found)),
+        detail="2n² - n + 1",
+        command=f"quorate bench cost {PBFT}",
+    )
+
+
+def _replaced() -> Finding:
+    """The primary goes down for good as soon as it has the request."""
+    world = build_world(PBFT, settings={"clients": 1, "operations": 1})
+    down = Down(at=Moment(node="r1", event="Request"), before=True)
+    view = run_exactly(world, (down,), until_ms=5_000).judge.view()
+    views = {output.view for _, output in view.outputs(Committed)}
+    return Finding(
+        what="the primary stops: the view in which the request is committed",
+        expected="1, and the client has its result",
+        found=", ".join(map(str, sorted(views)))
+        + (", and the client has its result" if view.outputs(Accepted) else ""),
+        detail="views begin at 0",
+    )
+
+
+def _answered(what: str, delay: Fault, expected: int) -> Finding:
+    """How many of six requests are answered within a minute, if messages are delayed."""
+    world = build_world(PBFT, settings={"clients": 1, "operations": 6})
+    view = run_exactly(world, (delay,), until_ms=60_000).judge.view()
+    return Finding(
+        what=f"{what}: requests answered within a minute, of 6",
+        expected=str(expected),
+        found=str(len(view.outputs(Accepted))),
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="compare-notes-and-vote",
+        section="Byzantine Fault Tolerance",
+        says="Replicate functions, compare notes and vote: the outcome is right even if some lie.",
+        source=f"{CASTRO}, section 3",
+        protocols=(PBFT,),
+        show=lambda: (
+            simulated(
+                "one of four replicas runs twice under one name",
+                PBFT,
+                20,
+                adversaries={"r1": "twins"},
+            ),
+            simulated(
+                "a client that believes a single replica",
+                PBFT,
+                20,
+                mutant="believes_one_reply",
+                breaks="true results",
+            ),
+        ),
+    ),
+    Claim(
+        name="groupthink",
+        section="Byzantine Fault Tolerance",
+        says="PBFT assumes independent faults: f + 1 replicas with the same fault are believed.",
+        source=f"{CASTRO}, section 2; Knight and Leveson, An Experimental Evaluation of the "
+        "Assumption of Independence in Multiversion Programming, 1986",
+        protocols=(PBFT,),
+        show=lambda: (
+            simulated(
+                "one of four replicas is faulty", PBFT, 20, adversaries={"r1": "equivocator"}
+            ),
+            simulated(
+                "two of four have the same fault",
+                PBFT,
+                60,
+                adversaries={"r1": "equivocator", "r2": "equivocator"},
+                breaks="true results",
+            ),
+        ),
+    ),
+    Claim(
+        name="a-primary-orders-and-is-replaced",
+        section="Practical BFT: Overview",
+        says="A primary orders the requests; if it appears to fail, a new view replaces it.",
+        source=f"{CASTRO}, sections 4.1 and 4.4",
+        protocols=(PBFT,),
+        show=lambda: (
+            _replaced(),
+            simulated("a silent primary", PBFT, 20, adversaries={"r1": "silent"}),
+            simulated(
+                "a new view that ignores what the previous one prepared",
+                PBFT,
+                200,
+                mutant="ignores_votes",
+                breaks="replica agreement",
+            ),
+        ),
+    ),
+    Claim(
+        name="accept-commit-reply",
+        section="BFT Protocol Summary",
+        says="Replicas tell each other what they accept and what they commit, then reply.",
+        source=f"{CASTRO}, section 4.2",
+        protocols=(PBFT,),
+        show=lambda: (_messages(), _steps()),
+    ),
+    Claim(
+        name="delays-may-not-grow-for-ever",
+        section="Weak Synchrony",
+        says="PBFT is live if delays grow slower than time: timeouts double until they suffice.",
+        source=f"{CASTRO}, sections 2.2 and 4.5.2",
+        protocols=(PBFT,),
+        show=lambda: (
+            _answered(
+                "each message takes 600 ms, and the first timeout is 500 ms",
+                Fate(arrives_ms=(600,)),
+                6,
+            ),
+            _answered(
+                "each message takes twice as long as the run has lasted", Growing(times=2), 1
+            ),
+        ),
+    ),
+)

@@ -1,0 +1,133 @@
+"""Claims on nodes that deviate out of self-interest, and on incentives.
+
+A rational node omits messages if that costs it nothing. A protocol is an equilibrium if there are
+no such messages as long as all others follow it.
+
+Source: Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005, section 2.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from quorate.kernel import NodeId, Output, World, roles_of
+from quorate.properties.replication import Accepted
+from quorate.protocols import build_world
+from quorate.workbench.adversary import arm
+from quorate.workbench.sim import Task
+from quorate.workbench.sim.scripted import run_exactly
+from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
+from quorate.workbench.traces.spacetime import retell
+
+SECTION = "Node faults and failures"
+BAR = "Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005"
+PBFT, TWO = "pbft", "two_phase_commit"
+REPLICAS = ("r1", "r2", "r3", "r4")
+REQUESTS, UNTIL_MS = 8, 3_000
+SETTINGS = {"clients": 1, "operations": REQUESTS}
+ALL, LEFT = "Checkpoint, Commit, Prepare, Reply", "Reply"
+"""The messages that a replica can omit, without an incentive to send them and with one."""
+RECIPROCAL = dict.fromkeys(REPLICAS, "reciprocal")
+
+
+def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
+    """The kinds of message that a node can leave out, while all others follow the protocol, and
+    still have the same outputs at the same times. Found by trial, the most frequent kind first."""
+    wanted = outcome(world, node, until_ms)
+    mine = {
+        role.me for process in world.processes if process.me == node for role in roles_of(process)
+    }
+    sent = Counter(
+        each.message for each in run_exactly(world, until_ms=until_ms).messages if each.src in mine
+    )
+    saved: frozenset[str] = frozenset()
+    for kind, _ in sent.most_common():
+        more = saved | {kind}
+        if outcome(saving(world, {node: more}), node, until_ms) == wanted:
+            saved = more
+    return saved
+
+
+def saving(world: World, kinds: dict[NodeId, frozenset[str]]) -> World:
+    """The world with nodes that do not send these kinds of message."""
+    return arm(world, [(node, f"selfish:{'+'.join(sorted(of))}") for node, of in kinds.items()])
+
+
+def outcome(world: World, node: NodeId, until_ms: int) -> list[tuple[int, NodeId, Output]]:
+    """The outputs of a node in a failure-free run, with their times."""
+    ran = run_exactly(world, until_ms=until_ms)
+    steps = retell(ran.trace, world.processes).steps
+    names = [process.me for process in world.processes]
+    return [
+        (step.at_us, role, output)
+        for step in steps
+        if names[step.node] == node
+        for role, output in step.outputs
+    ]
+
+
+def _replicas(incentive: bool) -> World:
+    world = build_world(PBFT, settings=SETTINGS)
+    return arm(world, RECIPROCAL.items()) if incentive else world
+
+
+def _spared(what: str, world: World, node: NodeId, expected: str) -> Finding:
+    """The messages that a node can omit if it is the only one to do so."""
+    return Finding(
+        what=f"messages that {what} can omit without changing its own outcome",
+        expected=expected,
+        found=", ".join(sorted(spared(world, node, UNTIL_MS))) or "nothing",
+    )
+
+
+def _answered(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: int) -> Finding:
+    """How many requests are answered if each of these nodes omits all that it can."""
+    kinds = (LEFT if incentive else ALL).replace(", ", "+")
+    selfish = dict.fromkeys(nodes, f"selfish:{kinds}")
+    task = Task(
+        protocol=PBFT,
+        settings=SETTINGS,
+        adversaries=tuple(((RECIPROCAL if incentive else {}) | selfish).items()),
+        swarm=False,
+    )
+    view = run_exactly(task.build(), until_ms=UNTIL_MS).judge.view()
+    return Finding(
+        what=f"{what}: requests answered, of {REQUESTS}",
+        expected=str(expected),
+        found=str(len(view.outputs(Accepted))),
+        command=task.command(0),
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="rational-nodes-do-less",
+        section=SECTION,
+        says="Selfish nodes are not Byzantine, yet more than f of them stop everything.",
+        source=f"{BAR}, section 2",
+        protocols=(PBFT, TWO),
+        show=lambda: (
+            _spared("a participant in 2PC", build_world(TWO), "rm2", "nothing"),
+            _spared("a replica in PBFT", _replicas(False), "r2", ALL),
+            _answered("one of four replicas omits them", False, ("r2",), REQUESTS),
+            _answered("two of four replicas omit them", False, ("r2", "r3"), 0),
+        ),
+    ),
+    Claim(
+        name="no-work-no-answer",
+        section=SECTION,
+        says="Rational behaviour is predictable, and can be controlled by incentives.",
+        source=f"{BAR}, section 3",
+        protocols=(PBFT,),
+        show=lambda: (
+            _spared(
+                "a replica among reciprocating ones",
+                _replicas(True),
+                "r2",
+                LEFT,
+            ),
+            _answered("two of four replicas omit them", True, ("r2", "r3"), REQUESTS),
+            simulated("reciprocating replicas", PBFT, 10, adversaries=RECIPROCAL),
+        ),
+    ),
+)

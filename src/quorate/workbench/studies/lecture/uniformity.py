@@ -1,0 +1,107 @@
+"""Claims on ABCAST: the cost and the use of dynamic uniformity, and its equivalence to
+consensus."""
+
+from __future__ import annotations
+
+from quorate.protocols import find
+from quorate.workbench.studies.cost import size_rows
+from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+
+SEQUENCER, TOKEN, STAMPS = "abcast_by_sequencer", "abcast_by_token", "abcast_by_timestamps"
+FORTH, BACK = "abcast_by_consensus", "consensus_by_abcast"
+TURNOVER = {"members": 2, "speakers": 1, "views": 2, "crashing": 1, "crashes": 1}
+CHANDRA = "Chandra and Toueg, Unreliable Failure Detectors, JACM 43(2) 1996, section 7"
+BSS = "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991"
+NODES = 5
+
+
+def _price(protocol: str, what: str, expected: str) -> Finding:
+    """Messages and delays of a multicast, first if it is not uniform and then if it is."""
+    found = []
+    for uniform in (False, True):
+        rows = size_rows(find(protocol), {"nodes": NODES, "uniform": uniform})
+        cost = {row.quantity: row.measured for row in rows}
+        found.append(f"{cost['messages']} in {cost['delays']}")
+    return Finding(
+        what=f"{what}: messages in message delays, without uniformity and with it",
+        expected=expected,
+        found=", ".join(found),
+        detail=f"{NODES} members",
+        command=f"quorate bench cost {protocol}",
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="uniformity-is-costly",
+        section="Ken Birman on Paxos",
+        says="Dynamic uniformity is costly: without it, ABCAST by token passing is far cheaper.",
+        source=BSS,
+        protocols=(TOKEN, SEQUENCER, STAMPS),
+        show=lambda: (
+            _price(TOKEN, "a token that the sender holds", "4 in 1, 12 in 3"),
+            _price(SEQUENCER, "a sequencer", "8 in 2, 23 in 4"),
+            _price(STAMPS, "timestamps", "12 in 3, 24 in 5"),
+            checked("all still deliver in one order", TOKEN, "total order", "holds",
+                    settings=TURNOVER),
+        ),
+    ),
+    Claim(
+        name="cash-that-nobody-remembers",
+        section="Paxos vs. ABCAST",
+        says="Issue cash only once no crash can erase the withdrawal: dynamic uniformity.",
+        source="Hadzilacos and Toueg, Fault-Tolerant Broadcasts and Related Problems, 1994",
+        protocols=(SEQUENCER,),
+        show=lambda: tuple(
+            checked(
+                what, SEQUENCER, "uniform agreement", verdict, world="cash",
+                settings={"uniform": uniform},
+            )
+            for what, verdict, uniform in (
+                ("a machine that pays as soon as a cheap ABCAST allows", "violated", False),
+                ("a machine that pays when all others know of it", "holds", True),
+            )
+        ),
+    ),
+    Claim(
+        name="consensus-on-each-next-message",
+        section="Paxos vs. ABCAST",
+        says="To order messages of many senders, run an instance of consensus for each position.",
+        source=CHANDRA,
+        protocols=(FORTH,),
+        show=lambda: (
+            checked("every schedule", FORTH, "uniform total order", "holds"),
+            simulated("random crashes, partitions and message loss", FORTH, 30),
+        ),
+    ),
+    Claim(
+        name="abcast-is-consensus",
+        section="Keith Marzullo on Paxos",
+        says="Consensus and dynamically uniform ABCAST are equivalent: each provides the other.",
+        source=CHANDRA,
+        protocols=(FORTH, BACK),
+        show=lambda: (
+            checked("ABCAST from consensus", FORTH, "uniform total order", "holds"),
+            checked("consensus from uniform ABCAST", BACK, "agreement", "holds"),
+            checked("consensus from non-uniform ABCAST", BACK, "agreement", "violated",
+                    mutant="is_not_uniform"),
+        ),
+    ),
+    Claim(
+        name="paxos-elects-the-primary",
+        section="Paxos: Summary",
+        says="Paxos often elects the primary of a primary-based system, which then does the work.",
+        source="Budhiraja, Marzullo, Schneider and Toueg, The Primary-Backup Approach, 1993",
+        protocols=("primary_backup", "views"),
+        show=lambda: (
+            checked("every schedule in which the primary may crash", "primary_backup",
+                    "linearizable counter", "holds"),
+            checked("a primary that reads without its backups, and may have been replaced",
+                    "primary_backup", "linearizable counter", "violated",
+                    mutant="reads_by_itself"),
+            checked("members that ignore earlier votes", "views", "view agreement", "violated",
+                    mutant="forgets_votes"),
+            simulated("random crashes, partitions and message loss", "primary_backup", 40),
+        ),
+    ),
+)  # fmt: skip

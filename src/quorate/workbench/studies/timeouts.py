@@ -1,0 +1,159 @@
+"""How long should a proposer in Paxos wait before it starts another round?
+
+With a short timeout, rival proposers interrupt each other's rounds; with a long one, nothing is
+decided for a while after a leader has failed. Three proposers compete here, the leader stops, and
+the time until some node decides is measured in virtual time, for many seeds of each timeout.
+
+Source: Lampson, How to Build a Highly Available System Using Consensus, WDAG 1996.
+Command: `quorate bench timeouts`.
+"""
+
+from __future__ import annotations
+
+import statistics
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Annotated
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.kernel import Header, View, World, always
+from quorate.properties.consensus import Decided
+from quorate.protocols import build_world
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.run import Run, simulate
+from quorate.workbench.sim.scenario import Act, Deed
+from quorate.workbench.studies.plots import log_log
+
+TIMEOUTS_MS = (20, 40, 60, 80, 120, 160, 240, 320, 640, 1_280, 2_560, 5_120)
+DELAY_US = (5_000, 45_000)
+DELAY_MS = sum(DELAY_US) / 2_000
+LOSS = 0.1
+LIMIT_MS = 10_000
+STOP = Act(do=Deed.STOP, at_ms=60, nodes=("p3",))
+"""The proposer with the highest ballot stops after a majority has promised it."""
+SEEDS = 100
+
+
+class DecisionTimes(msgspec.Struct, frozen=True):
+    """Virtual time until the first decision with one timeout, over all seeds.
+
+    Runs without a decision count with the limit. `low_ms` and `high_ms` are the first and the ninth
+    decile; `deliveries` is the mean number of messages.
+    """
+
+    timeout_ms: int
+    seeds: int
+    decided: int
+    median_ms: int
+    low_ms: int
+    high_ms: int
+    deliveries: float
+
+
+class TimeoutFigures(msgspec.Struct, frozen=True):
+    """What `--json` prints. `delay_ms` is the mean delay of a message."""
+
+    delay_ms: float
+    loss: float
+    limit_ms: int
+    rows: list[DecisionTimes]
+
+
+def _decided(view: View) -> bool:
+    return any(view.outputs(Decided))
+
+
+UNDECIDED = always("undecided", lambda view: not _decided(view))
+"""The first decision violates it, which ends the run."""
+
+
+def sweep(seeds: int = SEEDS, timeouts_ms: Sequence[int] = TIMEOUTS_MS) -> Iterator[DecisionTimes]:
+    """Measure one timeout after the other."""
+    for timeout_ms in timeouts_ms:
+        world = rivals(timeout_ms)
+        runs = [_run(world, seed) for seed in range(seeds)]
+        times = sorted(run.virtual_ms if run.violated else LIMIT_MS for run in runs)
+        yield DecisionTimes(
+            timeout_ms=timeout_ms,
+            seeds=seeds,
+            decided=sum(run.violated is not None for run in runs),
+            median_ms=int(statistics.median(times)),
+            low_ms=times[seeds // 10],
+            high_ms=times[seeds - 1 - seeds // 10],
+            deliveries=statistics.fmean(run.deliveries for run in runs),
+        )
+
+
+def rivals(timeout_ms: int) -> World:
+    """Three proposers and five acceptors; each timeout is drawn from one to two `timeout_ms`."""
+    world = build_world("paxos", settings={"proposers": 3, "acceptors": 5, "retry_ms": timeout_ms})
+    return msgspec.structs.replace(world, properties=(UNDECIDED,))
+
+
+def _run(world: World, seed: int) -> Run:
+    faults = Faults(loss=LOSS, delay_us=DELAY_US, unsafe_ms=LIMIT_MS, heal_ms=0)
+    header = Header(protocol="paxos", executor="sim")
+    return simulate(world, seed=seed, faults=faults, header=header, acts=(STOP,))
+
+
+def timeouts_command(
+    seeds: Annotated[int, typer.Option(min=10, help="Runs of each timeout.")] = SEEDS,
+    plot: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", help="Draw times against timeouts: .svg, .png, .pdf."),
+    ] = None,
+    json: terminal.Json = False,
+) -> int:
+    """How long three rivals in Paxos take to decide, by how long each waits before a new round.
+
+    Time is virtual, so that the same seeds give the same figures on any machine.
+    """
+    rows = list(terminal.progress(sweep(seeds), lambda row: f"{row.timeout_ms} ms"))
+    if plot is not None:
+        draw(rows, plot)
+    if json:
+        terminal.print_json(TimeoutFigures(DELAY_MS, LOSS, LIMIT_MS, rows))
+    else:
+        show(rows)
+    return 0
+
+
+def show(rows: Sequence[DecisionTimes]) -> None:
+    """Print the figures as a table."""
+    terminal.table(
+        ("timeout ms", "decided", "median ms", "10 %", "90 %", "deliveries"),
+        [
+            (
+                f"{row.timeout_ms:,}",
+                f"{row.decided} of {row.seeds}",
+                f"{row.median_ms:,}",
+                f"{row.low_ms:,}",
+                f"{row.high_ms:,}",
+                f"{row.deliveries:,.0f}",
+            )
+            for row in rows
+        ],
+    )
+    terminal.say(
+        f"Messages take {DELAY_MS:g} ms on average, {LOSS:.0%} are lost, and the first leader "
+        "stops. Each timeout is drawn from one to two times the value shown. Runs without a "
+        f"decision count with {LIMIT_MS:,} ms."
+    )
+
+
+def draw(rows: Sequence[DecisionTimes], path: Path) -> None:
+    """Draw times against timeouts, both logarithmic. Raises UsageError without matplotlib."""
+    with log_log(
+        path, "timeout of a proposer, at least, ms", "time until some node decides, ms"
+    ) as axes:
+        x = [row.timeout_ms for row in rows]
+        low, high = [row.low_ms for row in rows], [row.high_ms for row in rows]
+        axes.fill_between(x, low, high, alpha=0.2, label="eight of ten seeds")
+        axes.plot(x, [row.median_ms for row in rows], "o-", label="median")
+        axes.axvline(
+            4 * DELAY_MS, color="grey", ls="--", label="a round without rivals: four delays"
+        )
+        axes.axhline(LIMIT_MS, color="grey", ls=":", label="not decided by then")

@@ -1,0 +1,248 @@
+"""What does dynamic uniformity cost?
+
+A multicast is uniform if nobody delivers a message that survivors of a crash may never deliver.
+Atomic broadcast exists with and without uniformity; consensus on each message always provides it.
+All are compared on the same seeds, with five nodes of which one multicasts: messages, message
+delays and forced writes (fsync) of a failure-free run, latency, and load on the busiest node.
+
+Source: Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 9(3)
+1991. Command: `quorate bench uniformity`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Annotated, Any
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.kernel import NodeId, Output
+from quorate.properties.consensus import Decided, Proposed
+from quorate.properties.delivery import Delivered, Multicast
+from quorate.properties.log import Appended, Offered
+from quorate.protocols import build_world, find
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.studies.cost import expected, size_rows
+from quorate.workbench.studies.detectors.quality import recorded
+from quorate.workbench.studies.plots import picture
+from quorate.workbench.traces.meter import loads
+
+NODES = 5
+MESSAGES = 20
+SEEDS = 10
+LIMIT_S = 60
+STEPS_MAX = 10_000_000
+FAULTS = Faults(delay_us=(500, 2_000), slow=0.01, slow_us=20_000, disk_us=1_000)
+HANDLE_US = 10
+"""Assumed time that a node takes to send or to receive a message."""
+
+ORDERED = {"nodes": NODES, "crashing": 0, "messages": MESSAGES}
+
+
+class Flavour(msgspec.Struct, frozen=True):
+    """A way to deliver messages in one order.
+
+    `sizes` are the settings that its cost depends on; `load` those with which one node multicasts
+    one message after the other.
+    """
+
+    name: str
+    protocol: str
+    uniform: bool
+    sizes: Mapping[str, Any]
+    load: Mapping[str, Any]
+
+
+def _group(name: str, protocol: str, speakers: int) -> Iterator[Flavour]:
+    for uniform in (False, True):
+        sizes = {"nodes": NODES, "uniform": uniform}
+        load = {**ORDERED, "speakers": speakers, "uniform": uniform}
+        yield Flavour(name, protocol, uniform, sizes, load)
+
+
+FLAVOURS = (
+    *_group("token", "abcast_by_token", 1),
+    *_group("sequencer", "abcast_by_sequencer", -1),
+    *_group("timestamps", "abcast_by_timestamps", 1),
+    Flavour(
+        "Multi-Paxos",
+        "multi_paxos",
+        True,
+        {"nodes": NODES},
+        {"nodes": NODES, "clients": 1, "values": MESSAGES, "truncate": 0},
+    ),
+    Flavour(
+        "Paxos",
+        "paxos",
+        True,
+        {"acceptors": NODES, "learners": 1},
+        {"acceptors": NODES, "learners": 1, "proposers": 1},
+    ),
+    Flavour(
+        "Chandra-Toueg",
+        "abcast_by_consensus",
+        True,
+        {"nodes": NODES},
+        {"nodes": NODES, "messages": MESSAGES, "senders": 1},
+    ),
+)
+
+
+class DeliveryCost(msgspec.Struct, frozen=True, kw_only=True):
+    """The cost of one message with one flavour.
+
+    `costs` are pairs of the measured figure and that of the formula. Latency is the time until the
+    sender knows the place of its message in the order. `busiest` is the number of messages that the
+    busiest node sends and receives, and `per_second` the rate that this allows.
+    """
+
+    flavour: str
+    protocol: str
+    uniform: bool
+    costs: dict[str, tuple[int, int]]
+    p50_ms: float
+    p99_ms: float
+    busiest: int
+    per_second: int
+
+
+class UniformityFigures(msgspec.Struct, frozen=True):
+    """What `--json` prints: one row for each flavour, over `seeds` runs of `messages` each."""
+
+    nodes: int
+    seeds: int
+    messages: int
+    handle_us: int
+    rows: list[DeliveryCost]
+
+
+def compare(seeds: int = SEEDS) -> Iterator[DeliveryCost]:
+    """Measure one flavour after the other."""
+    for flavour in FLAVOURS:
+        runs = seeds * (MESSAGES if flavour.protocol == "paxos" else 1)
+        times = sorted(time for seed in range(runs) for time in _latencies(flavour, seed))
+        busiest = _busiest(flavour)
+        rows = size_rows(find(flavour.protocol), dict(flavour.sizes))
+        yield DeliveryCost(
+            flavour=flavour.name,
+            protocol=flavour.protocol,
+            uniform=flavour.uniform,
+            costs={row.quantity: (row.measured, row.formula) for row in rows},
+            p50_ms=round(times[len(times) // 2] / 1_000, 2),
+            p99_ms=round(times[len(times) * 99 // 100] / 1_000, 2),
+            busiest=busiest,
+            per_second=1_000_000 // (HANDLE_US * busiest),
+        )
+
+
+def _latencies(flavour: Flavour, seed: int) -> list[int]:
+    """The latency of each message of a run, in µs."""
+    world = build_world(flavour.protocol, settings=flavour.load)
+    simulation, recorder = recorded(msgspec.structs.replace(world, properties=()), seed, FAULTS)
+    for second in range(1, LIMIT_S + 1):
+        simulation.run(second * 1_000_000, STEPS_MAX)
+        latencies = _answered(recorder.told)
+        if len(latencies) == (1 if flavour.protocol == "paxos" else MESSAGES):
+            # The first message of a log waits for the election of a leader.
+            return latencies[1:] if flavour.protocol == "multi_paxos" else latencies
+    raise AssertionError(f"{flavour.name}: seed {seed} left a message without a place")
+
+
+def _answered(told: list[tuple[int, NodeId, Output]]) -> list[int]:
+    """The time from each multicast to its delivery at the sender."""
+    asked: dict[tuple[NodeId, str | bytes], int] = {}
+    latencies: dict[tuple[NodeId, str | bytes], int] = {}
+    for at_us, node, output in told:
+        match output:
+            case Multicast(message=said) | Offered(value=said) | Proposed(value=said):
+                asked.setdefault((node, said), at_us)
+            case Delivered(message=said) | Appended(value=said) | Decided(value=said):
+                if (node, said) in asked:
+                    latencies.setdefault((node, said), at_us - asked[node, said])
+    return list(latencies.values())
+
+
+def _busiest(flavour: Flavour) -> int:
+    """The number of messages that the busiest node sends and receives in a failure-free run."""
+    protocol = find(flavour.protocol)
+    diagram = failure_free_diagram(protocol, flavour.sizes)
+    return max(loads(diagram, expected(protocol, flavour.sizes).counted).values())
+
+
+def uniformity_command(
+    seeds: Annotated[int, typer.Option(min=1, help="Runs of each protocol.")] = SEEDS,
+    plot: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", help="Draw the latency of a sender: .svg, .png, .pdf."),
+    ] = None,
+    json: terminal.Json = False,
+) -> int:
+    """What ABCAST costs, uniform or not, and consensus on each message, under the same faults.
+
+    Time is virtual, so that the same seeds give the same figures on any machine.
+    """
+    rows = list(terminal.progress(compare(seeds), lambda row: row.flavour))
+    figures = UniformityFigures(NODES, seeds, MESSAGES, HANDLE_US, rows)
+    if plot is not None:
+        draw(rows, plot)
+    if json:
+        terminal.print_json(figures)
+    else:
+        show(figures)
+    return 0 if all(a == b for row in rows for a, b in row.costs.values()) else 1
+
+
+def show(figures: UniformityFigures) -> None:
+    """Print the figures as a table."""
+    terminal.table(
+        ("", "uniform", "messages", "delays", "fsyncs", "p50 ms", "p99 ms", "/s"),
+        [
+            (
+                row.flavour,
+                "yes" if row.uniform else "no",
+                *(
+                    str(measured) if measured == formula else f"{measured}, not {formula}"
+                    for measured, formula in (
+                        row.costs[name] for name in ("messages", "delays", "forced writes")
+                    )
+                ),
+                f"{row.p50_ms:.1f}",
+                f"{row.p99_ms:.1f}",
+                f"{row.per_second:,}",
+            )
+            for row in figures.rows
+        ],
+    )
+    terminal.say(
+        f"{figures.nodes} nodes. The sender holds the token, but is not the sequencer; Multi-Paxos "
+        "has a stable leader, and its client is a node of its own; Paxos and Chandra-Toueg decide "
+        "each message in an instance of its own. Messages, message delays and forced writes "
+        "(fsync) are those of a failure-free run, and equal to the formula."
+    )
+    print()
+    terminal.say(
+        "p50, p99: latency until the sender knows the position of its message, over "
+        f"{figures.seeds * figures.messages} messages. A message takes 0.5 to 2 ms, one in a "
+        "hundred up to 20 ms more, and an fsync 1 ms. /s: multicasts a second that the busiest "
+        f"node can handle, at {figures.handle_us} µs for each message sent or received."
+    )
+
+
+def draw(rows: Sequence[DeliveryCost], path: Path) -> None:
+    """Draw the latency of each flavour. Raises UsageError without matplotlib."""
+    names = list(dict.fromkeys(row.flavour for row in rows))
+    with picture(path, (7, 4)) as figure:
+        axes = figure.add_subplot()
+        for uniform, label, colour in ((False, "not uniform", "C1"), (True, "uniform", "C0")):
+            chosen = [row for row in rows if row.uniform is uniform]
+            at = [-names.index(row.flavour) + (0.0 if uniform else 0.25) for row in chosen]
+            axes.barh(at, [row.p50_ms for row in chosen], 0.25, color=colour, label=label)
+            axes.plot([row.p99_ms for row in chosen], at, "|", color=colour, markersize=12)
+        axes.set_yticks([-place for place in range(len(names))], names)
+        axes.set_xlabel("ms until a sender knows the place of its message: median, and 99 %")
+        axes.grid(alpha=0.3, axis="x")
+        axes.legend()

@@ -1,0 +1,60 @@
+"""Writes trace files, in the format given by the end of the file's name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+from quorate.kernel import Actor, Trace, UsageError
+from quorate.workbench.traces.chrome import chrome
+from quorate.workbench.traces.html import html
+from quorate.workbench.traces.jepsen import edn, json_lines
+from quorate.workbench.traces.mermaid import mermaid
+from quorate.workbench.traces.shiviz import shiviz
+from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.text import text_diagram
+
+TEXT_WIDTH = 120
+OWN = (".json", ".jsonl", ".trace", "")
+"""Quorate's own format, which can be replayed."""
+
+FORMATS: dict[str, Callable[[SpaceTime], str]] = {
+    ".html": html,
+    ".txt": lambda diagram: text_diagram(diagram, TEXT_WIDTH) + "\n",
+    ".shiviz": shiviz,
+    ".edn": edn,
+    ".history.jsonl": json_lines,
+    ".chrome.json": chrome,
+    ".mmd": mermaid,
+}
+"""Other formats, by the end of the name."""
+
+
+def is_own(path: Path) -> bool:
+    """Whether the name is for Quorate's own format."""
+    return path.suffix in OWN and not any(path.name.endswith(end) for end in FORMATS)
+
+
+def check_name(path: Path) -> Path:
+    """Return the path. Raises UsageError if the end of its name does not give a known format."""
+    if not is_own(path) and not any(path.name.endswith(end) for end in FORMATS):
+        known = ", ".join((*OWN[:-1], *FORMATS))
+        raise UsageError(f"{path}: the end of the name chooses the format; there is: {known}")
+    return path
+
+
+def write_trace(trace: Trace, processes: Iterable[Actor], path: Path) -> None:
+    """Write a trace to a file, in the format given by its name.
+
+    `processes`: the initial states of its nodes. Raises UsageError for an unknown format, and if
+    the file cannot be written.
+    """
+    name = check_name(path).name
+    try:
+        if is_own(path):
+            trace.write(path)
+        else:
+            write = next(FORMATS[end] for end in FORMATS if name.endswith(end))
+            path.write_text(write(retell(trace, processes)), encoding="utf-8")
+    except OSError as error:
+        raise UsageError(f"cannot write {path}: {error.strerror}") from error

@@ -1,0 +1,171 @@
+"""Merges recordings of real nodes into one run, as long as each step is one their actors allow.
+
+An actor's state and the event determine its next step. So a recording can be followed step by step:
+each step must have been possible, and must have had the recorded effects.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import msgspec
+
+from quorate.kernel import (
+    LEAVING,
+    Actor,
+    Crash,
+    NodeId,
+    NodeState,
+    Record,
+    Send,
+    Start,
+    Trace,
+    UsageError,
+    brief,
+    by_role,
+    core,
+    digest,
+    roles_of,
+)
+from quorate.workbench.traces.describe import Link, arrival_of, role_of
+
+
+class Departure(NamedTuple):
+    """The first step that the actors do not allow.
+
+    `recording`: the index of its recording. `step`: its index there. `why`: the reason.
+    """
+
+    recording: int
+    step: int
+    why: str
+
+
+class Merged(NamedTuple):
+    """One trace of several nodes, up to the first step that their actors do not allow."""
+
+    trace: Trace
+    departure: Departure | None
+
+
+class _Part:
+    """A node's recording, and how far it has been followed."""
+
+    def __init__(self, number: int, initial: Actor, trace: Trace, first_us: int) -> None:
+        self.number, self.node = number, NodeState(initial)
+        self.records = trace.records
+        self.offset_us = _began_us(trace) - first_us
+        first = core(trace.records[0].event) if trace.records else None
+        self.begins = isinstance(first, Start) and not first.recovered  # with its first start
+        self.next = 0
+
+    @property
+    def at_us(self) -> int:
+        return self.offset_us + self.records[self.next].at_us
+
+    def covers(self, at_us: int) -> bool:
+        """Whether everything that the node sent until then must be in the recording.
+
+        This is so if the recording begins with the node's first start and continues past that time.
+        The last steps of a killed process may be missing. A node without durable state may have run
+        before without knowing it.
+        """
+        return self.begins and 0 <= at_us - self.offset_us <= self.records[-1].at_us
+
+    def awaits(self) -> Link | None:
+        """The message that the next step receives, if any."""
+        record = self.records[self.next]
+        return arrival_of(record.event, record.node)
+
+    def take(self) -> tuple[str, list[Link]]:
+        """Take the next step. Returns why it is impossible, or "", and the messages it sent."""
+        record = self.records[self.next]
+        event, role = core(record.event), role_of(record.event, record.node)
+        if isinstance(event, Start) != (self.next == 0) or isinstance(event, Crash):
+            return "a recording must begin with a start, and have only one", []
+        if not self.node.use(role, event):
+            return f"it was not waiting for {brief(event)}", []
+        try:
+            effects = self.node.step(record.event)  # type: ignore[arg-type]
+        except Exception as error:
+            return f"it raises {error!r}", []
+        if digest(effects) != record.digest:
+            return "its effects differ from those recorded", []
+        self.next += 1
+        sent = []
+        for src, effect in by_role(role, effects):
+            if isinstance(effect, Send):
+                sent.append((src, effect.to, effect.msg))
+            elif not isinstance(effect, LEAVING):
+                self.node.perform(src, effect)
+        return "", sent
+
+
+def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
+    """One trace of several nodes, each given as it was when its recording began.
+
+    Steps are ordered by the nodes' clocks. Because these clocks disagree, a step is moved after the
+    one that sent its message if necessary. Times count from the start of the first node. Messages
+    from nodes that were not recorded, or from before a restart, are accepted as they are. Raises
+    UsageError if two recordings are of the same node.
+    """
+    if not recordings:
+        raise UsageError("there is no recording to merge")
+    names = [initial.me for initial, _ in recordings]
+    twice = next((name for name in names if names.count(name) > 1), None)
+    if twice:
+        raise UsageError(f"two recordings are of node {twice}; a trace holds only one of each")
+    first_us = min(_began_us(trace) for _, trace in recordings)
+    parts = [_Part(i, initial, trace, first_us) for i, (initial, trace) in enumerate(recordings)]
+    hosts = {role.me: part for part in parts for role in roles_of(part.node.actor)}
+    sent: defaultdict[Link, int] = defaultdict(int)
+    merged: list[Record] = []
+    departure = None
+    while waiting := [part for part in parts if part.next < len(part.records)]:
+        ready = [part for part in waiting if _is_due(part, hosts, sent)]
+        ready = ready or [part for part in waiting if _is_excused(part, hosts, sent)]
+        part = min(ready or waiting, key=lambda each: each.at_us)
+        link, at_us, record = part.awaits(), part.at_us, part.records[part.next]
+        why, messages = (
+            part.take() if ready else (f"nobody had sent that to {part.node.actor.me}", [])
+        )
+        if why:
+            departure = Departure(part.number, part.next, why)
+            break
+        if link is not None and sent.get(link):
+            sent[link] -= 1
+        for each in messages:
+            sent[each] += 1
+        at_us = max(at_us, merged[-1].at_us if merged else 0)
+        merged.append(msgspec.structs.replace(record, at_us=at_us))
+    header = msgspec.structs.replace(recordings[0][1].header, settings={"nodes": len(parts)})
+    return Merged(Trace(header, tuple(merged)), departure)
+
+
+def _is_due(part: _Part, hosts: dict[NodeId, _Part], sent: dict[Link, int]) -> bool:
+    """Whether the message of the next step, if any, was sent or has another explanation.
+
+    It may come from a node that was not recorded, or from its sender before a restart. A message
+    from the node itself may come from the program that runs it.
+    """
+    link = part.awaits()
+    if link is None or sent.get(link, 0) > 0:
+        return True
+    sender = hosts.get(link[0], part)
+    return sender is part or (not sender.begins and part.at_us < sender.offset_us)
+
+
+def _is_excused(part: _Part, hosts: dict[NodeId, _Part], sent: dict[Link, int]) -> bool:
+    """Whether the next step may receive a message that no recorded step had just sent.
+
+    It may be a duplicate, or its sender's recording may be incomplete.
+    """
+    link = part.awaits()
+    return link is None or link in sent or not hosts[link[0]].covers(part.at_us)
+
+
+def _began_us(trace: Trace) -> int:
+    began: int = trace.header.settings.get("began_us", 0)
+    return began

@@ -1,0 +1,99 @@
+"""Measures the cost of a run on its space-time diagram, with the usual definitions."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from quorate.kernel import By, Message, NodeId, Persist, forces, unwrapped
+from quorate.properties.cost import Cost
+from quorate.workbench.traces.clocks import precedes, vector_clocks
+from quorate.workbench.traces.spacetime import SpaceTime, Step
+
+
+def measure(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Cost:
+    """The cost of a run; `counted` as in Cost.
+
+    Each step has the lengths of the longest chains of messages and of forced writes that lead to
+    it, and passes them on with its messages. These are Gray and Lamport's message delays and
+    stable-write delays.
+    """
+    messages = _counted(diagram, counted)
+    writes = _writes(diagram, counted)
+    here = [(0, 0)] * diagram.inside
+    chains: list[tuple[int, int]] = []
+    longest = 0
+    for index, step in enumerate(diagram.steps):
+        hops, forced = here[step.node]
+        if (sent := diagram.cause(step)) is not None:
+            hops = max(hops, chains[sent][0] + (step.received in messages))
+            forced = max(forced, chains[sent][1])
+            longest = max(longest, hops)
+        chain = here[step.node] = hops, forced + (index in writes)
+        chains.append(chain)
+    # Everything that a role sends to one node in one step counts as one message.
+    envelopes = {_envelope(diagram, number) for number in messages}
+    return Cost(
+        messages=len(envelopes),
+        delays=longest,
+        forced_writes=sum(writes.values()),
+        write_delays=max((forced for _, forced in chains), default=0),
+        counted=counted,
+    )
+
+
+def _counted(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> set[int]:
+    return {
+        number
+        for number, message in enumerate(diagram.messages)
+        if not (message.local or message.again)
+        and (not counted or isinstance(message.msg, counted))
+    }
+
+
+def loads(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Counter[int]:
+    """How many messages each node, given by number, sent and received; `counted` as in Cost."""
+    load: Counter[int] = Counter()
+    for sent, _, target in {_envelope(diagram, number) for number in _counted(diagram, counted)}:
+        if sent is not None:
+            load.update((diagram.steps[sent].node, target))
+    return load
+
+
+def _envelope(diagram: SpaceTime, number: int) -> tuple[int | None, NodeId, int]:
+    message = diagram.messages[number]
+    return message.sent, message.src, number if message.sent is None else message.target
+
+
+def _writes(diagram: SpaceTime, counted: tuple[type[Message], ...]) -> dict[int, int]:
+    """The steps whose forced writes count, each with the number of roles that wrote.
+
+    Writes count if a counted message of that node waits for them, and if they do not precede the
+    first counted message (as those of an election do).
+    """
+    sends = [
+        any(
+            not counted or isinstance(diagram.messages[number].msg, counted) for number in step.sent
+        )
+        for step in diagram.steps
+    ]
+    if True not in sends:
+        return {}
+    clocks = vector_clocks(diagram)
+    first = sends.index(True)
+    waited_for = [False] * diagram.inside
+    writes: dict[int, int] = {}
+    for index in range(len(sends) - 1, -1, -1):
+        step = diagram.steps[index]
+        waited_for[step.node] |= sends[index]
+        held_up = waited_for[step.node] and forces(step.effects)
+        if held_up and not (counted and precedes(diagram, clocks, index, first)):
+            writes[index] = len(set(_writers(step)))
+    return writes
+
+
+def _writers(step: Step) -> Iterator[NodeId]:
+    for effect in step.effects:
+        inner = unwrapped(effect)
+        if isinstance(inner, Persist) and inner.forced:
+            yield effect.role if isinstance(effect, By) else step.role

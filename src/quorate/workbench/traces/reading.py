@@ -1,0 +1,111 @@
+"""Reads trace files: lines of JSON that begin with a header, as `Trace.write` writes them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from functools import reduce
+from operator import or_
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import (
+    At,
+    Choice,
+    Crash,
+    For,
+    Header,
+    Message,
+    NodeId,
+    Note,
+    Receive,
+    Record,
+    Start,
+    Timeout,
+    Trace,
+    UsageError,
+    decode_hook,
+)
+from quorate.kernel.jsonl import value_of
+from quorate.kernel.trace import FORMAT
+
+
+def read_header(path: Path) -> Header:
+    """The header of a trace file. Raises UsageError if the file is not a Quorate trace."""
+    try:
+        with path.open("rb") as file:
+            header = msgspec.json.decode(file.readline(), type=Header)
+    except OSError as error:
+        raise UsageError(f"cannot read {path}: {error.strerror}") from error
+    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+        raise UsageError(f"{path} is not a quorate trace: {error}") from error
+    if header.format != FORMAT:
+        raise UsageError(f"{path} has trace format {header.format}; this version reads {FORMAT}")
+    return header
+
+
+def any_of(messages: tuple[type, ...]) -> Any:
+    """The union of these message types. Raises UsageError if it cannot be decoded from JSON."""
+    kinds: Any = reduce(or_, messages) if messages else Message
+    try:
+        msgspec.json.Decoder(kinds, dec_hook=decode_hook)
+    except TypeError as error:
+        raise UsageError(f"its messages cannot be read from a file: {error}") from error
+    return kinds
+
+
+def read(path: Path, messages: tuple[type, ...]) -> Trace:
+    """The trace in a file whose messages are of the given classes."""
+    header, kinds = read_header(path), any_of(messages)
+    records, notes = [], []
+    lines = path.read_bytes().split(b"\n")[:-1]  # a full disk may cut off the last line
+    for number, line in enumerate(lines[1:], start=2):
+        try:
+            raw = value_of(line)
+            if "note" in raw:
+                notes.append(msgspec.convert(raw, Note))
+                continue
+            records.append(Record(**{**raw, "event": _event(raw["event"], kinds)}))
+        except (msgspec.DecodeError, UnicodeDecodeError, KeyError, TypeError) as error:
+            raise UsageError(f"{path}, line {number}: not a trace record ({error})") from error
+    return Trace(header, tuple(records), tuple(notes))
+
+
+def unheard(records: tuple[Record, ...]) -> set[int]:
+    """The indices of steps whose sends and outputs never left the node, because of a crash."""
+    silent: set[int] = set()
+    pending: Counter[NodeId] = Counter()
+    for index in range(len(records) - 1, -1, -1):
+        node, event = records[index].node, records[index].event
+        if isinstance(event, Crash):
+            pending[node] = event.unheard
+        elif pending[node]:
+            pending[node] -= 1
+            silent.add(index)
+    return silent
+
+
+def final(records: tuple[Record, ...]) -> set[int]:
+    """The indices of crashes after which the node never returns."""
+    last = {record.node: index for index, record in enumerate(records)}
+    return {index for index in last.values() if isinstance(records[index].event, Crash)}
+
+
+def _event(raw: Any, messages: Any) -> Any:
+    kind = raw["type"]
+    if kind == "Receive":
+        try:
+            return Receive(raw["src"], msgspec.convert(raw["msg"], messages, dec_hook=decode_hook))
+        except msgspec.ValidationError as error:
+            text = f"{raw['src']} sent {raw['msg']['type']}, but not as declared: {error}"
+            raise msgspec.ValidationError(text) from error
+    if kind == "For":
+        return For(raw["role"], _event(raw["event"], messages))
+    if kind == "At":
+        return At(raw["at_ms"], _event(raw["event"], messages))
+    if kind == "Crash":
+        during = raw["during"]
+        inner = None if during is None else _event(during, messages)
+        return Crash(inner, raw["sent"], raw["forgets"], raw["undone"], raw["unheard"])
+    return msgspec.convert(raw, Start | Timeout | Choice)

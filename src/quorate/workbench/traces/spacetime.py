@@ -1,0 +1,288 @@
+"""Converts a trace to a space-time diagram: steps on nodes, and messages between steps.
+
+Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 21(7) 1978.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import msgspec
+
+from quorate.kernel import (
+    LEAVING,
+    Actor,
+    Crash,
+    Effect,
+    Emit,
+    Header,
+    Message,
+    NodeId,
+    NodeState,
+    Note,
+    Output,
+    Record,
+    Send,
+    Trace,
+    TraceEvent,
+    UsageError,
+    by_role,
+    digest,
+    roles_of,
+    until_send,
+    unwrapped,
+)
+from quorate.workbench.traces.describe import (
+    Link,
+    all_told,
+    arrival_of,
+    changes,
+    handled,
+    headline,
+    role_of,
+)
+from quorate.workbench.traces.reading import unheard
+
+OUTSIDE = "outside"
+
+
+class Step(msgspec.Struct, frozen=True, gc=False):
+    """One step. `node`: an index into the diagram's nodes. `role`: the role that took the step.
+
+    `effects`: without those that a crash held back. `received` and `sent`: indices into the
+    diagram's messages.
+    """
+
+    at_us: int
+    node: int
+    role: NodeId
+    event: TraceEvent
+    title: str
+    changes: tuple[str, ...]
+    effects: tuple[Effect, ...]
+    received: int | None
+    sent: tuple[int, ...]
+
+    @property
+    def outputs(self) -> tuple[tuple[NodeId, Output], ...]:
+        """The outputs of this step, each with its role."""
+        emitted = by_role(self.role, self.effects)
+        return tuple((role, each.output) for role, each in emitted if isinstance(each, Emit))
+
+    @property
+    def done(self) -> tuple[str, ...]:
+        """The effects of the step in words, except for those in `changes`."""
+        return tuple(all_told(self.effects))
+
+    @property
+    def line(self) -> str:
+        """The step in one line, as in the trace."""
+        return " | ".join((self.title, *self.changes, *self.done))
+
+
+class Sent(msgspec.Struct, frozen=True, gc=False):
+    """A message between nodes; `sent` and `received` are indices of steps.
+
+    `sent` is None if the sender's steps are not in the trace. `received` is None if no step in the
+    trace received it: it was lost or still in flight, or the receiver is not in the trace. A
+    message that arrived twice has two entries, the second with `again`.
+    """
+
+    src: NodeId
+    to: NodeId
+    msg: Message
+    source: int
+    target: int
+    sent: int | None
+    received: int | None = None
+    again: bool = False
+
+    @property
+    def name(self) -> str:
+        """The kind of message."""
+        return type(self.msg).__name__
+
+    @property
+    def local(self) -> bool:
+        """Whether it never left its node; then it does not count as a message."""
+        return self.source == self.target
+
+
+class SpaceTime(msgspec.Struct, frozen=True):
+    """The diagram.
+
+    `nodes`: the names of the lanes. The first `inside` are the processes of the trace. The others
+    exchange messages with these, but have no steps in the trace.
+    """
+
+    header: Header
+    nodes: tuple[NodeId, ...]
+    inside: int
+    steps: tuple[Step, ...]
+    messages: tuple[Sent, ...]
+    notes: tuple[Note, ...]
+
+    @property
+    def timed(self) -> bool:
+        """Whether `at_us` is a time, not the number of the step."""
+        return self.header.executor not in ("check", "shrink")
+
+    def cause(self, step: Step) -> int | None:
+        """The step that sent the message received by this one, if there is one."""
+        return None if step.received is None else self.messages[step.received].sent
+
+
+def retell(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
+    """The diagram of a trace; every step is repeated from the initial states of its nodes.
+
+    Without causes, a trace does not say which of several equal messages on a link a step received.
+    It is then assumed to be the latest one sent that has not arrived yet or, if all have, a
+    duplicate of the latest.
+    Raises UsageError if a step differs from its record.
+    """
+    return _Retelling(trace, processes).run()
+
+
+class _Retelling:
+    def __init__(self, trace: Trace, processes: Iterable[Actor]) -> None:
+        self.trace = trace
+        self.states = {process.me: NodeState(process) for process in processes}
+        self.lanes = {name: lane for lane, name in enumerate(self.states)}
+        self.inside = len(self.lanes)
+        self.hosts = {
+            role.me: self.lanes[process.me]
+            for process in (node.initial for node in self.states.values())
+            for role in roles_of(process)
+        }
+        self.steps: list[Step] = []
+        self.messages: list[Sent] = []
+        self.waiting: dict[Link, list[int]] = {}
+        self.latest: dict[Link, int] = {}
+
+    def run(self) -> SpaceTime:
+        silent = unheard(self.trace.records)
+        for index, record in enumerate(self.trace.records):
+            node = self.states.get(record.node)
+            if node is None:
+                raise UsageError(f"step {index + 1}: there is no node {record.node}")
+            try:
+                event, before = record.event, node.actor
+                effects = self._take(node, event, record.digest, record.line)
+            except UsageError as error:
+                raise UsageError(f"step {index + 1}, {record.node}: {error}") from error
+            crashed = isinstance(event, Crash)
+            changed = () if crashed else tuple(changes(before, node.actor))
+            title = headline(event, record.node)
+            if effects is None:
+                title, effects = record.line, ()
+            if index in silent:  # a crash came before anything left the node
+                effects = tuple(e for e in effects if type(unwrapped(e)) not in LEAVING)
+            self._keep(record, title, changed, effects)
+        names = {lane: name for name, lane in self.lanes.items()}
+        return SpaceTime(
+            self.trace.header,
+            tuple(names[lane] for lane in sorted(names)),
+            self.inside,
+            tuple(self.steps),
+            tuple(self.messages),
+            self.trace.notes,
+        )
+
+    def _take(
+        self, node: NodeState, event: TraceEvent, digested: str, line: str
+    ) -> tuple[Effect, ...] | None:
+        """The effects of a step; None if it raised an error, as recorded."""
+        if isinstance(event, Crash):
+            effects = () if event.during is None else node.step(event.during)
+            node.crash(event)
+            return until_send(effects, event.sent)
+        try:
+            effects = node.step(event)
+        except UsageError:
+            raise
+        except Exception:
+            if " raised " not in line:
+                raise
+            return None
+        if digest(effects) != digested:
+            raise UsageError("its effects differ from those recorded")
+        return effects
+
+    def _keep(
+        self, record: Record, title: str, changed: tuple[str, ...], effects: tuple[Effect, ...]
+    ) -> None:
+        event, lane = record.event, self.lanes[record.node]
+        taken = handled(event)
+        role, arrival = role_of(taken, record.node), arrival_of(taken, record.node)
+        received = None if arrival is None else self._receive(arrival, record.cause)
+        sent = []
+        for src, effect in by_role(role, effects):
+            if isinstance(effect, Send):
+                sent.append(self._send((src, effect.to, effect.msg), lane))
+        self.steps.append(
+            Step(record.at_us, lane, role, event, title, changed, effects, received, tuple(sent))
+        )
+
+    def _send(self, link: Link, lane: int) -> int:
+        number = len(self.messages)
+        self.waiting.setdefault(link, []).append(number)
+        self.latest[link] = number
+        self.messages.append(Sent(*link, lane, self._lane(link[1]), len(self.steps)))
+        return number
+
+    def _receive(self, link: Link, cause: int | None) -> int:
+        here, number = len(self.steps), self._waiting(link, cause)
+        if number is not None:
+            arrived = msgspec.structs.replace(self.messages[number], received=here)
+            self.messages[number] = arrived
+            return number
+        number = len(self.messages)
+        first = self._of_step(link, cause)
+        if first is None:
+            first = self.latest.get(link)
+        if first is not None:
+            again = msgspec.structs.replace(self.messages[first], received=here, again=True)
+        else:
+            again = Sent(*link, self._lane(link[0]), self._lane(link[1]), None, here)
+        self.messages.append(again)
+        return number
+
+    def _waiting(self, link: Link, cause: int | None) -> int | None:
+        """Find the message among those that have not arrived yet, and remove it from them."""
+        waiting = self.waiting.get(link, [])
+        if cause is not None:
+            number = next((n for n in waiting if self.messages[n].sent == cause), None)
+            if number is not None:
+                waiting.remove(number)
+            if number is not None or self._of_step(link, cause) is not None:
+                return number
+        if not waiting:
+            return None
+        last = len(waiting) - 1
+        while last and self._sent_at(waiting[last - 1]) == self._sent_at(waiting[last]):
+            last -= 1  # sent at the same time, so assume that they arrived in order
+        return waiting.pop(last)
+
+    def _of_step(self, link: Link, cause: int | None) -> int | None:
+        """A message that step `cause` sent on that link, and that has arrived before."""
+        if cause is None or cause >= len(self.steps):
+            return None
+        messages = ((n, self.messages[n]) for n in self.steps[cause].sent)
+        return next((n for n, m in messages if (m.src, m.to, m.msg) == link), None)
+
+    def _sent_at(self, number: int) -> int:
+        sent = self.messages[number].sent
+        assert sent is not None  # a waiting message was sent in the trace
+        return self.steps[sent].at_us if sent < len(self.steps) else -1
+
+    def _lane(self, role: NodeId) -> int:
+        """The lane of a role. Roles outside the trace get their own lanes, up to OUTSIDE_MAX."""
+        lane = self.hosts.get(role)
+        if lane is None:
+            crowded = len(self.lanes) >= self.inside + OUTSIDE_MAX and role not in self.lanes
+            name = OUTSIDE if crowded else str(role)  # by mistake it may be None, or an actor
+            lane = self.lanes.setdefault(name, len(self.lanes))
+        return lane
+
+
+OUTSIDE_MAX = 8

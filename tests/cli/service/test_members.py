@@ -1,0 +1,225 @@
+"""`quorate member replace`, depending on what the other members report."""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import AsyncMock, Mock
+
+import msgspec
+import pytest
+
+from quorate.cli import BAD_ARGUMENTS, run
+from quorate.cli.service import cluster, members
+from quorate.service.admin.bootstrap import prepare
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.messages import Done, Report
+from quorate.service.client.rpc import admin
+from quorate.service.config import Members, Replica, dump, load, load_members
+
+NAMES = ("n1", "n2", "n3")
+
+
+@pytest.mark.parametrize(
+    ("roles", "code"),
+    [
+        ({"n2": "leader", "n3": "follower"}, 0),
+        # They run on copies of their disks, and do not know whether n1 has continued.
+        ({"n2": "joining", "n3": "joining"}, 0),
+        ({"n2": "joining"}, BAD_ARGUMENTS),
+        # With PBFT, n1 was the primary, and there have been no requests since.
+        ({"n2": "backup", "n3": "backup"}, 0),
+        ({"n2": "backup"}, BAD_ARGUMENTS),
+        ({"n1": "leader", "n2": "follower", "n3": "follower"}, BAD_ARGUMENTS),
+        ({"n2": "follower", "n3": "joining"}, BAD_ARGUMENTS),
+        ({}, BAD_ARGUMENTS),
+        # Another cluster now uses the same ports.
+        ({"another": "", "n2": "leader", "n3": "follower"}, BAD_ARGUMENTS),
+    ],
+)
+def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
+    roles: dict[str, str],
+    code: int,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    places = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
+    dump(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
+    log = tmp_path / "n1/000000000001.wal"
+    log.parent.mkdir()
+    log.touch()
+
+    async def reports(_: list[str]) -> dict[str, Report]:
+        voters, cluster = dict.fromkeys(NAMES, "voter"), "another" if "another" in roles else "c"
+        return {
+            node: Report(
+                node, cluster, role, "", "", 1, 1, 1, 1, 0, places, members=voters, peers=places
+            )
+            for node, role in roles.items()
+        }
+
+    monkeypatch.setattr(members, "_reports", reports)
+    assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == code
+    assert log.exists() is (code != 0)
+    assert ("n1 is running" in capsys.readouterr().err) is ("n1" in roles)
+
+
+def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    place = {"n1": "127.0.0.1:1"}
+    dump(Members(cluster="c", replicas={"n1": Replica(*2 * [place["n1"]])}), tmp_path / "c.toml")
+    leader = Report("n1", "another", "leader", "", "", 1, 1, 1, 1, 0, place)
+    monkeypatch.setattr(admin, "status", AsyncMock(return_value=leader))
+    monkeypatch.setattr(members, "ask", AsyncMock(side_effect=AssertionError))
+    where = str(tmp_path / "c.toml")
+    for words in (["remove", "n1"], ["list"]):
+        assert run(["member", *words, "--endpoints", where]) == BAD_ARGUMENTS
+        assert "another cluster answers at" in " ".join(capsys.readouterr().err.split())
+    for command, code in (("status", cluster.UNAVAILABLE), ("doctor", 1)):
+        assert run([command, "--endpoints", where]) == code
+        said = " ".join("".join(capsys.readouterr()).split())
+        assert said.count("another cluster answers at") == 1
+
+
+@pytest.mark.parametrize(("file", "data"), [("n1.toml", "."), ("config.toml", "../volume")])
+def test_data_are_set_aside_wherever_they_are(
+    file: str, data: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """They may be next to the configuration, or on a volume, which cannot be renamed."""
+    places = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
+    directory = tmp_path / "etc"
+    directory.mkdir()
+    mine = msgspec.structs.replace(config.of("n1", "a secret of all replicas"), directory=data)
+    dump(mine, directory / file)
+    volume = directory / data
+    volume.mkdir(exist_ok=True)
+    (volume / "000000000001.wal").touch()
+    before = volume.stat().st_ino, (directory / file).read_text()
+    report = Report(
+        "n2", "c", "leader", "", "", 1, 1, 1, 1, 0, places, members=places, peers=places
+    )
+
+    async def reports(_: list[str]) -> dict[str, Report]:
+        return {"n2": report}
+
+    monkeypatch.setattr(members, "_reports", reports)
+    assert run(["member", "replace", "n1", "--dir", str(directory)]) == 0
+    assert (volume.stat().st_ino, (directory / file).read_text()) == before
+    assert not list(volume.glob("*.wal"))
+    assert (volume / "old-1/000000000001.wal").exists()
+
+
+def test_what_prevents_a_new_file_or_a_copy_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    places = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
+    dump(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
+    (tmp_path / "n1").mkdir()
+    (tmp_path / "n1/000000000001.wal").write_bytes(bytes(200))
+    report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, places, members=places)
+
+    async def reports(_: list[str]) -> dict[str, Report]:
+        return {"n2": report}
+
+    monkeypatch.setattr(members, "_reports", reports)
+    with monkeypatch.context() as full:
+        full.setattr("os.mkdir", Mock(side_effect=OSError(errno.ENOSPC, "No space left")))
+        assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == BAD_ARGUMENTS
+    assert "No space left; fix this" in " ".join(capsys.readouterr().err.split())
+    monkeypatch.setattr("shutil.disk_usage", lambda _: SimpleNamespace(free=100))
+    assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == 0
+    assert "old-1. The disk has no room for as much again" in capsys.readouterr().out
+
+    monkeypatch.setattr(members, "_change", lambda *_: 0)
+    (tmp_path / "n4.new").mkdir()
+    new = ["--peer", "a:1", "--client", "a:2", "--like", str(tmp_path / "n1.toml")]
+    monkeypatch.setenv("QUORATE", "127.0.0.1:1")
+    assert run(["member", "add", "n4", *new]) == BAD_ARGUMENTS
+    assert "n4.toml: Is a directory" in " ".join(capsys.readouterr().err.split())
+
+
+def test_new_members_are_added_to_the_files_of_existing_ones(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Otherwise, the first members would found another cluster after losing their disks, and
+    programs would know only them."""
+    first, second = prepare(tmp_path, 2, 0, None, signed=False)
+    dump(msgspec.structs.replace(load(first), directory="/a/volume"), first)
+    (tmp_path / "pyproject.toml").write_text("[project]")
+    before = load(first)
+    monkeypatch.setattr(members, "_change", lambda *_: 0)
+    new = ["--peer", "host3:7101", "--client", "host3:7001", "--like", str(second)]
+    assert run(["member", "add", "n3", *new, "--endpoints", "127.0.0.1:1"]) == 0
+    replicas = {**before.replicas, "n3": Replica("host3:7101", "host3:7001")}
+    assert load(first) == msgspec.structs.replace(before, replicas=replicas)
+    assert 'directory = "/a/volume"' in first.read_text()  # so it may be copied elsewhere
+    assert load(second).replicas == load_members(tmp_path / "cluster.toml").replicas == replicas
+    for node in ("n1", "n2"):
+        (tmp_path / node).mkdir()  # both have run
+    (tmp_path / "n3.toml").unlink()  # as after n3 was removed again
+    assert prepare(tmp_path, 2, None, None, signed=False) == [first, second]
+
+
+def test_a_folder_must_grow_before_other_members_can_join(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (tmp_path / "folder-01234567").mkdir()
+    monkeypatch.setattr(admin, "status", AsyncMock(side_effect=Unavailable))
+    new = ["--peer", "host2:7101", "--client", "host2:7001"]
+    assert run(["member", "add", "n2", *new, "--endpoints", str(tmp_path)]) == BAD_ARGUMENTS
+    assert "`quorate grow" in " ".join(capsys.readouterr().err.split())
+
+
+def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    places = {"n1": "host1:7001", "n2": "host2:7001", "n3": "host3:7001"}
+    asked = []
+
+    async def status(endpoint: str) -> Report:
+        asked.append(endpoint)
+        node = f"n{endpoint[4]}"
+        if node == "n3":
+            raise Unavailable("it is down")
+        role = "leader" if node == "n2" else "follower"
+        return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, places)
+
+    monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
+    assert run(["status", "--endpoints", "host1"]) == 0
+    assert asked == ["host1", "host2:7001", "host3:7001"]
+    assert capsys.readouterr().out.count("no answer") == 1
+
+
+def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """The command used to wait for half a minute, and then report that there was no leader."""
+    leads, asked = ["n1"], []
+    voters = dict.fromkeys(NAMES, "voter")
+
+    async def ask_all(_: object) -> list[admin.Answer]:
+        (node,) = leads
+        report = Report(node, "c", "leader", node, "", 1, 1, 1, 1, 0, {}, members=voters)
+        return [admin.Answer(node, report)]
+
+    async def ask(way: str, *_: object, **__: object) -> Done:
+        asked.append(way)
+        if way == "n1":
+            leads[:] = ["n2"]
+            await asyncio.sleep(1)
+            raise Unavailable("n1 does not answer")
+        return Done()
+
+    monkeypatch.setattr(members, "ask_all", ask_all)
+    monkeypatch.setattr(members, "ask", ask)
+    monkeypatch.setattr(members, "LEADER_S", 0.0)
+    monkeypatch.setattr(members, "LOOK_S", 0.01)
+    assert run(["member", "remove", "n3", "--endpoints", "host1,host2"]) == 0
+    assert asked == ["n1", "n2"]

@@ -1,0 +1,171 @@
+"""The fence in a database: later holders keep out earlier ones, but only of the same lock."""
+
+from __future__ import annotations
+
+import sqlite3
+import threading
+from collections.abc import Iterator
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import msgspec
+import pytest
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import Fenced
+from quorate.service.client.fencing.database import create_fence, fence
+
+
+class Held(msgspec.Struct):
+    """The attributes of a lock that a fence uses."""
+
+    token: int
+    name: str = "ledger"
+
+
+@pytest.fixture
+def database(tmp_path: Path) -> Iterator[sqlite3.Connection]:
+    with sqlite3.connect(tmp_path / "database") as connection:
+        create_fence(connection)
+        create_fence(connection)  # the table may already exist
+    yield connection
+    connection.close()
+
+
+def test_an_earlier_holder_is_refused_and_the_current_one_is_not(
+    database: sqlite3.Connection,
+) -> None:
+    for token in (5, 5, 7, 7):
+        fence(database, Held(token))
+    with pytest.raises(Fenced, match="token 5 is older than 7"):
+        fence(database, Held(5))
+    fence(database, Held(7))
+    fence(database.cursor(), Held(7))
+
+
+def test_a_former_holder_is_refused_even_if_rows_are_dictionaries(
+    database: sqlite3.Connection,
+) -> None:
+    """Rows are dictionaries with psycopg's `dict_row` and PyMySQL's DictCursor."""
+    fence(database, Held(7))
+    database.row_factory = lambda cursor, row: {cursor.description[0][0]: row[0]}
+    with pytest.raises(Fenced, match="token 5 is older than 7"):
+        fence(database, Held(5))
+
+
+def test_a_holder_that_has_only_read_keeps_earlier_ones_out(database: sqlite3.Connection) -> None:
+    with database:
+        fence(database, Held(7))
+        database.execute("SELECT 1").fetchall()
+    with pytest.raises(Fenced):
+        fence(database, Held(5))
+
+
+def test_a_rollback_also_removes_the_token(database: sqlite3.Connection) -> None:
+    fence(database, Held(7))
+    database.rollback()
+    fence(database, Held(5))
+
+
+def test_a_driver_may_return_the_number_of_rows(database: sqlite3.Connection) -> None:
+    """PyMySQL does. Its connections have only cursors."""
+
+    class Cursor:
+        def __init__(self) -> None:
+            self._cursor = database.cursor()
+
+        def execute(self, statement: str) -> int:
+            self._cursor.execute(statement)
+            return 1
+
+        def __getattr__(self, name: str) -> Any:
+            return getattr(self._cursor, name)
+
+    connection = SimpleNamespace(cursor=Cursor, server_status=0b11)
+    fence(connection, Held(7))
+    fence(connection, Held(7))
+    with pytest.raises(Fenced):
+        fence(connection, Held(6))
+    connection.server_status = 0b10  # autocommit mode
+    with pytest.raises(UsageError, match="there is none: begin one"):
+        fence(connection, Held(7))
+
+
+def test_asyncpg_tells_whether_there_is_a_transaction(database: sqlite3.Connection) -> None:
+    """SQLAlchemy lends the connection to `run_sync`, possibly in autocommit mode."""
+    fence(SimpleNamespace(cursor=database.cursor, is_in_transaction=lambda: True), Held(7))
+    with pytest.raises(UsageError, match="there is none: begin one"):
+        fence(SimpleNamespace(cursor=database.cursor, is_in_transaction=lambda: False), Held(7))
+
+
+def test_a_connection_that_executes_nothing_until_awaited_is_refused() -> None:
+    class Connection:
+        in_transaction = True
+
+        async def execute(self, _: str) -> None: ...
+
+    for use in (create_fence, lambda connection: fence(connection, Held(7))):
+        with pytest.raises(TypeError, match="run_sync"):
+            use(Connection())
+
+
+def test_django_tells_whether_there_is_a_transaction_if_its_driver_does_not(
+    database: sqlite3.Connection,
+) -> None:
+    """The MySQL driver does not."""
+    for autocommit in (False, True):
+        connection = SimpleNamespace(
+            cursor=database.cursor,
+            connection=object(),
+            in_atomic_block=not autocommit,
+            get_autocommit=lambda autocommit=autocommit: autocommit,
+        )
+        if autocommit:
+            with pytest.raises(UsageError, match="there is none: begin one"):
+                fence(connection, Held(7))
+        else:
+            fence(connection, Held(7))
+
+
+def test_a_lock_that_is_not_held_is_refused(database: sqlite3.Connection) -> None:
+    with pytest.raises(Fenced, match="not held"):
+        fence(database, Held(0))
+
+
+def test_locks_of_any_name_have_separate_rows(database: sqlite3.Connection) -> None:
+    long = "x" * 300
+    names = ["", "a", "A", "a'b", 'a"b', "a%sb", "a:b", "a b", "a-b", "ä", "ａ", "鎖", "\0", "a\\"]
+    names += [long, long + "1", "鎖" * 300, "鎖" * 299]
+    for token, name in enumerate(names, 1):  # a shared row would be refused in the next loop
+        fence(database, Held(token, name))
+    for token, name in enumerate(names, 1):
+        fence(database, Held(token, name))
+    rows = database.execute("SELECT name FROM quorate_fence").fetchall()
+    assert len({name.lower() for (name,) in rows}) == len(names)  # MySQL treats a and A as equal
+    assert max(len(name) for (name,) in rows) <= 250
+
+
+def test_transactions_of_two_holders_wait_for_each_other(
+    database: sqlite3.Connection, tmp_path: Path
+) -> None:
+    """The earlier holder writes its token first, so the later one reads only after its commit."""
+    database.execute("CREATE TABLE ledger (n)")
+    fence(database, Held(5))
+    seen = []
+
+    def later() -> None:
+        with sqlite3.connect(tmp_path / "database", timeout=60) as other:
+            fence(other, Held(7))
+            seen.extend(other.execute("SELECT n FROM ledger"))
+        other.close()
+
+    thread = threading.Thread(target=later)
+    thread.start()
+    database.execute("INSERT INTO ledger VALUES (1)")
+    assert seen == []
+    database.commit()
+    thread.join()
+    assert seen == [(1,)]
+    with pytest.raises(Fenced):
+        fence(database, Held(5))

@@ -1,0 +1,159 @@
+"""Cron expressions: the times they allow, and what happens when clocks change."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from unittest import mock
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.recipes import jobs
+from quorate.service.client.recipes.cron import FIELDS, Field, Schedule
+
+
+def times(text: str, start: str, count: int, tz: str = "UTC") -> list[str]:
+    """The first times of a schedule after `start`, in local time."""
+    schedule, zone = Schedule(text, tz), ZoneInfo(tz)
+    at, found = datetime.fromisoformat(start).replace(tzinfo=zone).timestamp(), []
+    for _ in range(count):
+        at = schedule.after(at)
+        found.append(f"{datetime.fromtimestamp(at, zone):%a %d %b %H:%M}")
+    return found
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("0 3 * * *", ["Fri 02 Jan 03:00", "Sat 03 Jan 03:00"]),
+        ("*/20 9-10 * * *", ["Thu 01 Jan 09:00", "Thu 01 Jan 09:20"]),
+        ("15,45 4/8 * * *", ["Thu 01 Jan 04:15", "Thu 01 Jan 04:45"]),
+        ("0 0 * * mon-fri", ["Fri 02 Jan 00:00", "Mon 05 Jan 00:00"]),
+        ("0 0 * * sat-sun", ["Sat 03 Jan 00:00", "Sun 04 Jan 00:00"]),
+        ("0 0 * * sun-mon", ["Sun 04 Jan 00:00", "Mon 05 Jan 00:00"]),
+        ("0 0 * * 7", ["Sun 04 Jan 00:00", "Sun 11 Jan 00:00"]),
+        ("0 0 29 Feb *", ["Tue 29 Feb 00:00", "Sun 29 Feb 00:00"]),
+        ("0 0 13 * fri", ["Fri 02 Jan 00:00", "Fri 09 Jan 00:00"]),  # either day is enough
+        (
+            "0 0 */2 * fri",
+            ["Fri 09 Jan 00:00", "Fri 23 Jan 00:00"],
+        ),  # both, because one has a *
+    ],
+)
+def test_an_expression_names_times(text: str, expected: list[str]) -> None:
+    assert times(text, "2026-01-01 03:30", 2) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "part"),
+    [
+        ("0 3 * *", "5 fields"),
+        ("60 3 * * *", "'60' is not a valid minute"),
+        ("0 9-7 * * *", "'9-7' is not a valid hour"),
+        ("0 0 0 * *", "'0' is not a valid day of the month"),
+        ("0 0 * * mon-", "'mon-' is not a valid day of the week"),
+        ("*/0 * * * *", "'\\*/0' is not a valid minute"),
+        ("0 0 31 2,4,6 *", "no such day"),
+    ],
+)
+def test_an_invalid_expression_is_refused(text: str, part: str) -> None:
+    with pytest.raises(ValueError, match=part):
+        Schedule(text)
+
+
+def test_a_time_that_the_clock_skips_comes_an_hour_later() -> None:
+    start = "2026-03-28 12:00"  # on the 29th, 02:00 is followed by 03:00
+    assert times("30 2 * * *", start, 2, "Europe/Berlin") == [
+        "Sun 29 Mar 03:30",
+        "Mon 30 Mar 02:30",
+    ]
+    assert times("0 2,3 * * *", start, 2, "Europe/Berlin") == [
+        "Sun 29 Mar 03:00",
+        "Mon 30 Mar 02:00",
+    ]
+
+
+def test_a_time_that_occurs_twice_counts_once_unless_every_hour_does() -> None:
+    start = "2026-10-24 12:00"  # on the 25th, 03:00 is followed by 02:00
+    assert times("30 2 * * *", start, 2, "Europe/Berlin") == [
+        "Sun 25 Oct 02:30",
+        "Mon 26 Oct 02:30",
+    ]
+    assert times("30 * * * *", "2026-10-25 00:45", 4, "Europe/Berlin") == [
+        "Sun 25 Oct 01:30",
+        "Sun 25 Oct 02:30",
+        "Sun 25 Oct 02:30",
+        "Sun 25 Oct 03:30",
+    ]
+
+
+def part_of(field: Field) -> st.SearchStrategy[str]:
+    numbers = st.integers(field.low, field.high)
+    spans = st.tuples(numbers, numbers).map(lambda pair: f"{min(pair)}-{max(pair)}")
+    steps = st.integers(1, 9).map(lambda step: f"*/{step}")
+    return st.one_of(st.just("*"), steps, spans, numbers.map(str))
+
+
+def field_allows(text: str, number: int, low: int) -> bool:
+    """An independent interpretation of the parts that `part_of` creates."""
+    if text.startswith("*"):
+        return (number - low) % int(text[2:] or 1) == 0
+    first, _, last = text.partition("-")
+    return int(first) <= number <= int(last or first)
+
+
+@settings(max_examples=30)
+@given(
+    st.tuples(part_of(FIELDS[0]), st.just("*"), part_of(FIELDS[2])),
+    st.sampled_from(["UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe"]),
+    st.sampled_from(["2026-03-08", "2026-03-29", "2026-04-05", "2026-10-04", "2026-10-25"]),
+)
+def test_what_is_due_every_hour_is_due_whenever_the_clock_says_so(
+    parts: tuple[str, str, str], tz: str, day: str
+) -> None:
+    zone = ZoneInfo(tz)
+    start = datetime.fromisoformat(day).replace(tzinfo=ZoneInfo("UTC")) - timedelta(hours=12)
+    minutes = [start + timedelta(minutes=n) for n in range(48 * 60)]
+    minute, _, of_month = parts
+    expected = [
+        moment.timestamp()
+        for moment in minutes
+        if field_allows(minute, moment.astimezone(zone).minute, 0)
+        and field_allows(of_month, moment.astimezone(zone).day, 1)
+    ]
+    text = " ".join([*parts, "*", "*"])
+    if of_month in ("30-31", "31"):
+        return
+    schedule = Schedule(text, tz)
+    first, last = start.timestamp() - 1, minutes[-1].timestamp()
+    assert schedule.latest(10_000, first, last) == expected
+    if expected:
+        assert schedule.after(first) == expected[0]
+
+
+def test_a_schedule_in_utc_needs_no_time_zone_database() -> None:
+    """Windows has none, and neither do small containers."""
+    missing = ZoneInfoNotFoundError("No time zone found")
+    with mock.patch("quorate.service.client.recipes.cron.ZoneInfo", side_effect=missing):
+        assert Schedule("0 3 * * *").after(0) == 3 * 3600
+
+
+def test_hundreds_of_jobs_can_start_a_new_day_at_once() -> None:
+    """Computing all times of a day takes 5 ms for a job that is due each minute. The program would
+    hang at midnight."""
+    client, midnight = AsyncClient("host1"), datetime(2026, 5, 1, tzinfo=ZoneInfo("UTC"))
+    slots_of = Schedule._slots_of
+    with (
+        mock.patch.object(Schedule, "_slots_of", autospec=True, side_effect=slots_of) as days,
+        mock.patch.object(jobs, "Job", side_effect=jobs.Job) as made,
+    ):
+        for number in range(30):
+            client.cron("* * * * *", name=f"job {number}")(mock.AsyncMock())
+        for _, schedule, *_ in (call.args for call in made.call_args_list):
+            minute = schedule.after(midnight.timestamp() - 60)
+            assert schedule.latest(1, minute - 60, minute) == [minute]
+            assert schedule.after(minute) == minute + 60
+    assert days.call_count < 5

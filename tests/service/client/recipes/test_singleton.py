@@ -1,0 +1,315 @@
+"""A function that runs in one of many workers, on simulated hosts that fail."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import itertools
+import math
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable
+from types import SimpleNamespace
+from typing import Any, cast
+from unittest import mock
+
+import pytest
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import LockLost, Unavailable
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.recipes import singleton as leaders
+from quorate.service.client.recipes.lock import Lock
+from quorate.testing import Host, World, simulate
+from service.simulated import ENDPOINTS, NAMES, start_replicas
+
+TTL_S = 2.0
+BEAT_S = 0.05
+NOTICE_S = 0.3
+"""How soon a resumed worker is cancelled."""
+
+Work = Callable[[Lock], Awaitable[None]]
+
+
+async def worker(work: Work, ttl: float = TTL_S) -> None:
+    """The program of each worker."""
+    client = AsyncClient(ENDPOINTS, timeout=TTL_S)
+    client.singleton("mailer", ttl)(work)
+    async with client:
+        await client.run()
+
+
+class Workers:
+    """Three workers, one of which records heartbeats."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+        self.beats: list[tuple[float, str]] = []
+        self.cancelled: list[str] = []
+        start_replicas(world)
+        for name in ("w1", "w2", "w3"):
+            world.host(name).run(worker, self.work_on(name))
+
+    def work_on(self, name: str) -> Work:
+        async def mailer(lock: Lock) -> None:
+            try:
+                while True:
+                    self.beats.append((self._world.now, name))
+                    await asyncio.sleep(BEAT_S)
+            except asyncio.CancelledError:
+                self.cancelled.append(name)
+                raise
+
+        return mailer
+
+    async def leader(self) -> Host:
+        """The host that records heartbeats, once there is one."""
+        while not self.beats or self.beats[-1][0] < self._world.now - 2 * BEAT_S:
+            await asyncio.sleep(BEAT_S)
+        return self._world.host(self.beats[-1][1])
+
+    def who_beat(self, since_s: float) -> set[str]:
+        return {name for at_s, name in self.beats if at_s > since_s}
+
+
+STRIKES: dict[str, tuple[Callable[[Host], None], Callable[[Host], None]]] = {
+    "pause": (Host.pause, Host.resume),
+    "kill": (Host.kill, Host.start),
+    "isolation": (Host.isolate, Host.rejoin),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("strike", STRIKES)
+@simulate(seeds=3)
+async def test_another_worker_takes_over_within_the_ttl(world: World, strike: str) -> None:
+    begin, end = STRIKES[strike]
+    workers = Workers(world)
+    former = await workers.leader()
+    await asyncio.sleep(1)
+    struck_s = world.now
+    begin(former)
+    await asyncio.sleep(TTL_S + 0.5)
+    first_s = min(at_s for at_s, name in workers.beats if name != former.name)
+    assert struck_s < first_s < struck_s + TTL_S + 0.2
+    end(former)
+    await asyncio.sleep(NOTICE_S)
+    noticed_s = world.now
+    await asyncio.sleep(2 * TTL_S)
+    (successor,) = workers.who_beat(noticed_s)
+    assert successor != former.name
+    assert workers.cancelled == ([] if strike == "kill" else [former.name])
+
+
+@pytest.mark.slow
+@simulate(seeds=3)
+async def test_a_function_that_raises_is_restarted_after_growing_pauses(world: World) -> None:
+    start_replicas(world)
+    starts: list[float] = []
+
+    async def fails(lock: Lock) -> None:
+        starts.append(world.now)
+        raise OSError("no mail server")
+
+    world.host("w1").run(worker, fails)
+    await asyncio.sleep(40)
+    pauses = [after - before for before, after in itertools.pairwise(starts)]
+    assert len(pauses) >= 4
+    assert all(2**n / 2 <= pause < 2**n + 0.5 for n, pause in enumerate(pauses))
+
+
+@simulate(seeds=1)
+async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_once(
+    world: World,
+) -> None:
+    """Otherwise, it would send its mail twice a second, forever."""
+    start_replicas(world)
+    starts: list[float] = []
+
+    async def sends(lock: Lock) -> None:
+        starts.append(world.now)
+        raise Unavailable("the store is full: delete something first")
+
+    world.host("w1").run(worker, sends)
+    await asyncio.sleep(20)
+    assert 2 < len(starts) < 8
+
+
+def test_a_function_that_finds_its_lock_lost_queues_again_at_once(
+    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr(leaders, "PAUSE_S", 0)
+    held = iter((False, True))
+
+    @contextlib.asynccontextmanager
+    async def lock() -> AsyncIterator[Any]:
+        yield SimpleNamespace(held=next(held), lost_place=False)
+
+    async def scenario() -> None:
+        begun = asyncio.Event()
+
+        async def work(lock: Lock) -> None:
+            if not lock.held:
+                raise LockLost("as `lock.check()` says")
+            begun.set()
+
+        leading = leaders.lead("mailer", cast("Any", lock), work, mock.AsyncMock())
+        task = asyncio.create_task(leading)
+        await begun.wait()
+        task.cancel()
+
+    asyncio.run(scenario())
+    assert [record.levelname for record in caplog.records] == ["WARNING"]
+
+
+@simulate(seeds=1)
+async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: World) -> None:
+    """The error is the same as for a cancelled task, but the worker was not cancelled."""
+    start_replicas(world)
+    starts: list[float] = []
+
+    async def waits(lock: Lock) -> None:
+        starts.append(world.now)
+        news = asyncio.get_running_loop().create_future()
+        news.cancel()
+        await news
+
+    world.host("w1").run(worker, waits)
+    await asyncio.sleep(10)
+    assert len(starts) > 1
+
+
+async def times_out() -> None:
+    """Time out as in aiohttp before 3.10.9, where the task stays marked as cancelled."""
+    task = asyncio.current_task()
+    assert task is not None
+    task.cancel()
+    try:
+        await asyncio.Event().wait()
+    except asyncio.CancelledError:
+        raise TimeoutError from None
+
+
+@simulate(seeds=1)
+async def test_a_function_is_restarted_after_a_timeout_in_a_library(world: World) -> None:
+    start_replicas(world)
+    starts: list[float] = []
+
+    async def asks(lock: Lock) -> None:
+        starts.append(world.now)
+        await times_out()
+
+    world.host("w1").run(worker, asks)
+    await asyncio.sleep(10)
+    assert len(starts) > 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("ttl", "outage_s"), [(10.0, 20), (TTL_S, 2.5)])
+@simulate(seeds=2)
+async def test_a_function_that_returned_runs_in_no_other_worker(
+    world: World, ttl: float, outage_s: float
+) -> None:
+    start_replicas(world)
+    starts: list[str] = []
+
+    def once(name: str) -> Work:
+        async def migrate(lock: Lock) -> None:
+            starts.append(name)
+
+        return migrate
+
+    for name in ("w1", "w2"):
+        world.host(name).run(worker, once(name), ttl)
+    await asyncio.sleep(20)
+    assert len(starts) == 1
+    for replica in NAMES:
+        world.host(replica).pause()
+    await asyncio.sleep(outage_s)
+    for replica in NAMES:
+        world.host(replica).resume()
+    await asyncio.sleep(20)
+    assert len(starts) == 1, "it ran again after an outage"
+    world.host(starts[0]).kill()
+    await asyncio.sleep(20)
+    assert len(set(starts)) == 2
+
+
+@simulate(seeds=1)
+async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: World) -> None:
+    start_replicas(world)
+    client, starts = AsyncClient(ENDPOINTS, timeout=TTL_S), list[int]()
+
+    @client.singleton("mailer", ttl=TTL_S)
+    async def mailer(lock: Lock) -> None:
+        starts.append(lock.token)
+
+    async def app() -> None:
+        for _ in range(2):
+            async with client.lifespan(None):
+                await asyncio.sleep(1)
+
+    await world.host("w1").run(app)
+    assert len(starts) == 2
+    assert starts[0] < starts[1]
+
+
+async def work(lock: Lock) -> None:
+    """Do nothing."""
+
+
+@simulate(seeds=1)
+async def test_nothing_runs_after_the_client_is_closed(world: World) -> None:
+    start_replicas(world)
+    client = AsyncClient(ENDPOINTS)
+    client.singleton("mailer")(work)
+    async with client:
+        running = asyncio.create_task(client.run())
+        await asyncio.sleep(1)
+    for run in (running, client.run()):
+        with pytest.raises(Unavailable, match="closed"):
+            await asyncio.wait_for(run, 60)
+
+
+def test_two_functions_need_two_names() -> None:
+    client = AsyncClient(ENDPOINTS)
+    client.singleton("mailer")(work)
+    with pytest.raises(ValueError, match="two functions named 'mailer'"):
+        client.singleton("mailer")(work)
+
+
+def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFixture) -> None:
+    async def body() -> None:
+        client = AsyncClient(ENDPOINTS)
+        running = asyncio.create_task(client.run())
+        await asyncio.sleep(0)
+        assert "decorate no function" in caplog.text
+        with pytest.raises(UsageError, match="'mailer' would never run"):
+            client.singleton("mailer")(work)
+        running.cancel()
+        await asyncio.wait([running])
+        client.singleton("mailer")(work)
+
+    asyncio.run(body())
+
+
+def test_invalid_functions_are_refused_when_decorated() -> None:
+    client = AsyncClient(ENDPOINTS)
+    with pytest.raises(TypeError, match="'mailer' must be `async def`"):
+        client.singleton("mailer")(lambda lock: time.sleep(1))  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="an atomic function must be `async def`"):
+        client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="needs a name"):
+        client.singleton(work)  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="a job needs a schedule"):
+        client.cron(work)  # type: ignore[arg-type]
+
+    async def nightly() -> None: ...
+
+    for decorate in (client.singleton("a"), client.cron("0 3 * * *")):
+        with pytest.raises(TypeError, match="must take one argument"):
+            decorate(nightly)  # type: ignore[arg-type]
+    for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
+        with pytest.raises(ValueError, match="a lease of 0 s is too short"):
+            decorate(work)  # type: ignore[arg-type]
+    with pytest.raises(UsageError, match="not inf s"):
+        client.singleton("a", ttl=math.inf)(work)  # type: ignore[arg-type]

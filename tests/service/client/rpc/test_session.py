@@ -1,0 +1,463 @@
+"""A client's session: each write has one number, counts once, and reports its true outcome."""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+from collections.abc import Callable, Coroutine, Iterator
+from typing import Any
+from unittest import mock
+
+import pytest
+from hypothesis import example, given
+from hypothesis import strategies as st
+
+from quorate.service.api import messages as wire
+from quorate.service.api.errors import OutcomeUnknown, Unavailable
+from quorate.service.api.messages import (
+    FULL,
+    VOID,
+    Nothing,
+    OpenSession,
+    Put,
+    Refused,
+    Write,
+    Written,
+)
+from quorate.service.client.rpc.session import (
+    COMMANDS_PER_FRAME_MAX,
+    FORGOTTEN_S,
+    WINDOW_BYTES,
+    Call,
+    Session,
+)
+from quorate.service.store.state_machine import CLOSED_MS, StateMachine
+
+A, B, C = (Put(key, b"") for key in (b"a", b"b", b"c"))
+
+
+def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., None]:
+    """Run a test in an event loop, for its futures. No time passes, and nothing is awaited."""
+
+    @functools.wraps(test)
+    def run(*args: Any, **named: Any) -> None:
+        asyncio.run(test(*args, **named))
+
+    return run
+
+
+def ask(session: Session, *commands: wire.Command, deadline: float = 5.0) -> list[Call]:
+    loop = asyncio.get_running_loop()
+    calls = [Call(command, loop.create_future(), deadline) for command in commands]
+    session.waiting.extend(calls)
+    return calls
+
+
+def sent(session: Session, *commands: wire.Command) -> list[Call]:
+    """Calls that were sent in one frame."""
+    calls = ask(session, *commands)
+    assert len(list(session.frames(0.0, 0))) == 1
+    return calls
+
+
+def numbered(frames: Any) -> list[tuple[int, list[wire.Command]]]:
+    return [(frame.first, frame.commands) for frame in frames]
+
+
+def refused(first: int, count: int, reason: str = "busy") -> Refused:
+    return Refused("w", first, reason, "", count)
+
+
+@on_a_loop
+async def test_the_first_frame_opens_the_session_and_later_numbers_follow_on() -> None:
+    session = Session(0.0)
+    assert list(session.frames(0.0, 0)) == []
+    ask(session, A, B)
+    assert numbered(session.frames(0.0, 0)) == [(1, [OpenSession(), A, B])]
+    ask(session, C)
+    assert numbered(session.frames(0.0, 0)) == [(4, [C])]
+
+
+@on_a_loop
+async def test_a_frame_that_arrives_a_minute_late_is_refused() -> None:
+    """By then its session may be closed and forgotten: its commands would be applied again."""
+    session = Session(0.0)
+    ask(session, A, deadline=600.0)
+    (frame,) = session.frames(0.0, 1000)
+    assert 1000 < frame.expires_ms < 1000 + CLOSED_MS
+    (again,) = session.again(100.0, 101_000)
+    assert 101_000 < again.expires_ms < 101_000 + CLOSED_MS
+
+
+@on_a_loop
+async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
+    """Otherwise, a client that writes much data under a lock would lose it."""
+    session, loop = Session(0.0), asyncio.get_running_loop()
+    large = Put(b"a", bytes(500_000))
+    results = [session.ask(large, loop.create_future(), 5.0) for _ in range(20)]
+    frames = list(session.frames(0.0, 0))
+    assert WINDOW_BYTES < sum(map(wire.size_of, frames)) < WINDOW_BYTES + wire.FRAME_BYTES_MAX
+    session.ask(wire.KeepAlive(1), loop.create_future(), 5.0)
+    (urgent,) = session.frames(0.0, 0)
+    assert urgent.commands == [wire.KeepAlive(1)]
+    while frames:
+        for frame in frames:
+            session.written(Written(session.id, frame.first, [1] * len(frame.commands)), 0.0)
+        frames = list(session.frames(0.0, 0))
+    assert all(result.done() for result in results)
+
+
+@on_a_loop
+async def test_a_cancelled_write_is_not_sent_again() -> None:
+    """Otherwise, it might take effect after the next one."""
+    session = Session(0.0)
+    first, second = sent(session, A, B)
+    session.refused(refused(1, 3, "late"))
+    second.future.cancel()
+    (frame,) = session.again(0.0, 0)
+    assert frame.commands == [OpenSession(), first.command, Nothing()]
+
+
+@on_a_loop
+async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
+    session = Session(0.0)
+    (call,) = sent(session, A)
+    session.expire(9.0, "no answer")
+    with pytest.raises(OutcomeUnknown) as unknown:
+        await call.future
+    session.unfit(refused(2, 1, "the disk is full"))
+    assert await unknown.value.resolve(5) is None
+
+
+@on_a_loop
+async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() -> None:
+    session = Session(0.0)
+    a, b, c = sent(session, A, B, C)
+    session.written(Written(session.id, 3, [7]), 0.0)
+    assert b.future.result() == 7
+    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A]), (4, [C])]
+    assert numbered(session.again(0.0, 0, range(4, 5))) == [(4, [C])]
+    session.written(Written(session.id, 1, [0, 8, 7, 9]), 0.0)
+    assert (a.future.result(), c.future.result()) == (8, 9)
+    assert not session
+
+
+@on_a_loop
+async def test_results_of_another_session_are_ignored() -> None:
+    session = Session(0.0)
+    (a,) = sent(session, A)
+    session.written(Written(session.id + 1, 1, [0, 1]), 0.0)
+    assert not a.future.done()
+
+
+@on_a_loop
+async def test_the_floor_is_the_oldest_number_without_a_result() -> None:
+    session = Session(0.0)
+    sent(session, A, B)
+    session.written(Written(session.id, 1, [0, 1]), 0.0)
+    ask(session, C)
+    assert [frame.floor for frame in session.frames(0.0, 0)] == [3]
+
+
+@on_a_loop
+async def test_a_frame_expires_with_its_first_command_by_the_leaders_clock() -> None:
+    session = Session(0.0)
+    ask(session, A, deadline=5.0)
+    ask(session, B, deadline=3.0)
+    assert [frame.expires_ms for frame in session.frames(1.0, 70_000)] == [72_000]
+    session.expire(4.0, "late")
+    assert [frame.expires_ms for frame in session.again(4.0, 73_000)] == [74_000]
+    session.expire(6.0, "late")  # the rest has no effect, and may arrive at any time
+    assert [frame.expires_ms for frame in session.again(6.0, 75_000)] == [0]
+
+
+# How calls end.
+
+
+@on_a_loop
+async def test_a_call_that_was_never_sent_certainly_did_not_happen() -> None:
+    session = Session(0.0)
+    a, b = ask(session, A, B)
+    b.future.cancel()
+    session.expire(6.0, "no answer")
+    with pytest.raises(Unavailable):
+        a.future.result()
+    assert list(session.frames(6.0, 0)) == []
+
+
+@on_a_loop
+async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen() -> None:
+    """Its program had blocked the event loop."""
+    session = Session(0.0)
+    (late,), _ = ask(session, A, deadline=1.0), ask(session, B)
+    assert numbered(session.frames(2.0, 0)) == [(1, [OpenSession(), B])]
+    with pytest.raises(Unavailable):
+        late.future.result()
+
+
+@pytest.mark.parametrize(("result", "fate"), [(3, 3), (0, 0), (VOID, None), (FULL, None)])
+@on_a_loop
+async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_reported(
+    result: int, fate: int | None
+) -> None:
+    session = Session(0.0)
+    a, _ = sent(session, A, B)
+    a.deadline = 1.0
+    session.expire(2.0, "no answer")
+    with pytest.raises(OutcomeUnknown) as caught:
+        a.future.result()
+    with pytest.raises(OutcomeUnknown, match="still unknown"):
+        await caught.value.resolve(0)
+    assert numbered(session.again(2.0, 0)) == [(1, [OpenSession(), Nothing(), B])]
+    session.written(Written(session.id, 1, [0, result]), 2.0)
+    assert await caught.value.resolve() == fate
+
+
+@on_a_loop
+async def test_a_cancelled_call_is_given_up_too() -> None:
+    session = Session(0.0)
+    a, _ = sent(session, A, B)
+    a.future.cancel()
+    session.expire(0.0, "cancelled")
+    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), Nothing(), B])]
+
+
+@on_a_loop
+async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> None:
+    session = Session(0.0)
+    a, b = sent(session, A, B)
+    list(session.again(0.0, 0, range(3, 4)))  # the second was sent twice, but refused once
+    session.refused(refused(1, 3))
+    session.expire(6.0, "no answer")
+    with pytest.raises(Unavailable):
+        a.future.result()
+    with pytest.raises(OutcomeUnknown):
+        b.future.result()
+
+
+@on_a_loop
+async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() -> None:
+    session = Session(0.0)
+    a, b = sent(session, A, B)
+    session.unfit(refused(3, 1, "the disk is full"))
+    with pytest.raises(Unavailable, match="the disk is full"):
+        b.future.result()
+    assert not a.future.done()
+    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A, Nothing()])]
+
+
+@on_a_loop
+async def test_resending_one_call_does_not_scan_all_others() -> None:
+    """Otherwise, a program with thousands of writes would be blocked when a disk is full."""
+    session, looks = Session(0.0), 0
+
+    class Looked(dict[int, Call]):
+        def __iter__(self) -> Iterator[int]:
+            nonlocal looks
+            for number in super().__iter__():
+                looks += 1
+                yield number
+
+        def items(self) -> Any:
+            return [(number, self[number]) for number in self]
+
+    sent(session, *[A] * 500)
+    session._sent = Looked(session._sent)
+    for number in range(1, 501):
+        assert len(list(session.again(0.0, 0, range(number, number + 1)))) == 1
+    assert looks <= 500
+
+
+@on_a_loop
+async def test_a_full_store_is_reported_as_full() -> None:
+    session = Session(0.0)
+    (a,) = sent(session, A)
+    session.written(Written(session.id, 2, [FULL]), 0.0)
+    with pytest.raises(Unavailable, match="full: delete something"):
+        a.future.result()
+
+
+@on_a_loop
+async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_again() -> None:
+    session = Session(0.0)
+    (a,) = sent(session, A)
+    (b,) = sent(session, B)
+    old = session.id
+    session.refused(refused(3, 1, "session"))
+    session.lost(0.0)
+    with pytest.raises(OutcomeUnknown) as caught:
+        a.future.result()
+    with pytest.raises(OutcomeUnknown, match="no longer knows"):
+        await caught.value.resolve()
+    assert numbered(session.frames(0.0, 0)) == [(1, [OpenSession(), B])]
+    assert session.id != old
+    session.written(Written(session.id, 1, [0, 1]), 0.0)
+    assert b.future.result() == 1
+
+
+@on_a_loop
+async def test_a_session_that_the_store_may_have_forgotten_is_not_used_again() -> None:
+    session = Session(0.0)
+    sent(session, A)
+    session.written(Written(session.id, 1, [0, 1]), 1.0)
+    old = session.id
+    ask(session, B, deadline=FORGOTTEN_S * 3)
+    assert numbered(session.frames(FORGOTTEN_S + 2, 0)) == [(1, [OpenSession(), B])]
+    assert session.id != old
+    assert list(session.again(FORGOTTEN_S * 2 + 3, 0)) == []  # nothing is sent again in it either
+    assert numbered(session.frames(FORGOTTEN_S * 2 + 3, 0)) == []
+
+
+@on_a_loop
+async def test_closing_a_client_ends_every_call_and_every_wait_for_an_outcome() -> None:
+    session = Session(0.0)
+    given_up, under_way = sent(session, A, B)
+    (waiting,) = ask(session, C)
+    given_up.deadline = -1.0
+    session.expire(0.0, "no answer")
+    error = given_up.future.exception()
+    assert isinstance(error, OutcomeUnknown)
+    fate = asyncio.ensure_future(error.resolve(20))
+    await asyncio.sleep(0)
+    session.fail("closed")
+    ends = [type(call.future.exception()) for call in (under_way, waiting)]
+    assert ends == [OutcomeUnknown, Unavailable]
+    with pytest.raises(OutcomeUnknown, match="client was closed"):
+        await fate
+
+
+@on_a_loop
+async def test_closing_a_client_still_releases_its_locks() -> None:
+    """A task that AnyIO cancels cannot wait for the release before it closes the client."""
+    session, link = Session(0.0), mock.Mock()
+    link.lost.is_set.return_value = False
+    put, _ = ask(session, A, wire.Revoke(7))
+    session.leave(link)
+    session.fail("closed")
+    ((frame,),) = [call.args for call in link.write.call_args_list]
+    assert frame.commands == [OpenSession(), wire.Revoke(7)]
+    assert frame.expires_ms == 0
+    with pytest.raises(Unavailable):
+        await put.future
+
+
+@on_a_loop
+async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -> None:
+    session, link = Session(0.0), mock.Mock()
+    link.lost.is_set.return_value = False
+    ask(session, *[Put(b"a", bytes(500_000))] * 6, wire.Revoke(7))
+    assert wire.Revoke(7) not in [
+        each for frame in session.frames(0.0, 0) for each in frame.commands
+    ]
+    session.leave(link)
+    ((frame,),) = [call.args for call in link.write.call_args_list]
+    assert frame.commands == [wire.Revoke(7)]
+
+
+@on_a_loop
+async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
+    session = Session(0.0)
+    long = wire.CompareAndSet(b"k", bytes(wire.VALUE_BYTES_MAX), bytes(wire.VALUE_BYTES_MAX))
+    ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)
+    first, again = list(session.frames(0.0, 0)), list(session.again(0.0, 0))
+    for frames in (first, again):
+        assert sum(len(frame.commands) for frame in frames) == COMMANDS_PER_FRAME_MAX * 2 + 3
+        for frame in frames:
+            assert len(frame.commands) <= COMMANDS_PER_FRAME_MAX
+            assert len(wire.encode_body(frame)) <= wire.FRAME_BYTES_MAX
+
+
+# Against the store, over links that fail.
+
+
+class Meeting:
+    """A session, a store, and the frames on their way between them. A link keeps its order. Frames
+    left on an earlier link arrive at any time, and their answers are lost."""
+
+    def __init__(self) -> None:
+        self.session, self.store = Session(0.0), StateMachine()
+        self.calls: list[Call] = []
+        self.link: list[Write] = []
+        self.earlier: list[Write] = []
+
+    def ask(self) -> None:
+        self.calls += ask(self.session, Put(b"%d" % len(self.calls), b""))
+        self.link += self.session.frames(0.0, 0)
+
+    def give_up(self) -> None:
+        for call in self.calls[::3]:
+            call.deadline = -1.0
+        self.session.expire(0.0, "no answer")
+
+    def reconnect(self) -> None:
+        self.earlier += self.link
+        self.link = [*self.session.again(0.0, 0), *self.session.frames(0.0, 0)]
+
+    def decide(self, hears: bool = True) -> None:
+        """The leader accepts the next frame. Its answer may be lost, and the link with it."""
+        if not self.link:
+            return
+        frame = self.link.pop(0)
+        results = self.store.write(frame)
+        if not hears:
+            self.reconnect()
+        elif isinstance(results, str):
+            self.session.refused(refused(frame.first, len(frame.commands)))
+            self.session.lost(0.0)
+            self.reconnect()
+        else:
+            self.session.written(Written(frame.session, frame.first, results), 0.0)
+
+    def refuse(self) -> None:
+        if self.link:
+            frame = self.link.pop(0)
+            self.session.refused(refused(frame.first, len(frame.commands)))
+
+    def decide_earlier(self) -> None:
+        if self.earlier:
+            self.store.write(self.earlier.pop())
+
+    async def judge(self, number: int, call: Call) -> None:
+        """Check that the call ended with the store's result."""
+        item: Any = self.store.read(wire.Get(b"%d" % number))
+        assert item is None or item[3] == 1
+        happened = None if item is None else item[1]
+        error = call.future.exception()
+        if error is None:
+            assert call.future.result() == happened
+        elif isinstance(error, Unavailable):
+            assert happened is None
+        else:
+            assert isinstance(error, OutcomeUnknown)
+            (fate,) = await asyncio.gather(error.resolve(0), return_exceptions=True)
+            assert fate == happened or "no longer knows" in str(fate)
+
+
+EVENTS: list[Callable[[Meeting], None]] = [
+    Meeting.ask,
+    Meeting.give_up,
+    Meeting.reconnect,
+    Meeting.decide,
+    lambda meeting: meeting.decide(hears=False),
+    Meeting.refuse,
+    Meeting.decide_earlier,
+]
+
+
+@given(st.lists(st.sampled_from(EVENTS), max_size=40))
+@example([Meeting.ask, Meeting.reconnect, Meeting.refuse, Meeting.ask, Meeting.decide])
+@on_a_loop
+async def test_whatever_links_and_leaders_do_each_call_ends_with_the_truth(
+    events: list[Callable[[Meeting], None]],
+) -> None:
+    meeting = Meeting()
+    for event in events:
+        event(meeting)
+    while meeting.session:
+        meeting.reconnect()
+        while meeting.link:
+            meeting.decide()
+    while meeting.earlier:
+        meeting.decide_earlier()
+    for number, call in enumerate(meeting.calls):
+        await meeting.judge(number, call)

@@ -1,0 +1,68 @@
+"""Several workers write a ledger, while the lock holder is paused for three leases."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable
+from functools import partial
+
+import pytest
+
+from quorate.testing import World, simulate
+from quorate.testing.service import start_service
+from service.client.ledger import (
+    PAUSE_S,
+    TTL_S,
+    WORKERS,
+    counts,
+    last_worker,
+    new_ledger,
+    run_live,
+    work,
+)
+
+PAUSES = 3
+SEEDS = 24
+
+
+async def keep_books(world: World, fenced: bool) -> int:
+    """The number of duplicate rows, out of about a hundred."""
+    endpoints, ledger = start_service(world, ("n1",)), new_ledger(":memory:")
+    for name in WORKERS:
+        world.host(name).run(work, name, endpoints, ledger, fenced)
+    for _ in range(PAUSES):
+        await asyncio.sleep(world.draw.uniform(0.5, 2 * TTL_S))
+        paused = world.host(last_worker(ledger))
+        paused.pause()
+        await asyncio.sleep(PAUSE_S)
+        paused.resume()
+    found = counts(ledger)
+    ledger.close()
+    assert found["rows"] > 50
+    return found["doubled"]
+
+
+def doubled(fenced: bool, seeds: Iterable[int]) -> list[int]:
+    """The seeds with which rows are duplicated."""
+    runs = simulate(partial(keep_books, fenced=fenced), seeds=seeds)
+    return [run.seed for run in runs if run.result]
+
+
+@pytest.mark.slow
+def test_without_a_fence_rows_are_duplicated() -> None:
+    assert len(doubled(False, range(4))) > 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "seeds", [range(SEEDS), pytest.param(range(SEEDS, 2_100), marks=pytest.mark.nightly)], ids=len
+)
+def test_with_a_fence_no_row_is_duplicated(seeds: range) -> None:
+    assert doubled(True, seeds) == []
+
+
+@pytest.mark.nightly
+def test_with_a_fence_no_row_is_duplicated_in_real_processes() -> None:
+    found = run_live(minutes=10, fenced=True)
+    assert found["rows"] > found["pauses"]
+    assert found["doubled"] == 0

@@ -1,0 +1,402 @@
+"""The blocking client, against a replica in this process."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import pickle
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+from unittest import mock
+
+import pytest
+
+from quorate.service import config as configs
+from quorate.service.admin.bootstrap import prepare
+from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.fencing.database import fence_headers
+from quorate.service.client.sync_client import Client
+from quorate.service.server.replica import Server
+from service.cluster import free_port
+
+
+@dataclass
+class Settings:
+    number: int = 0
+
+
+def use(endpoint: str) -> None:
+    """What each thread does."""
+    with Client([endpoint]) as client:
+        assert client.update("config/number", lambda n: n + 1, default=0, timeout=math.inf) == 1
+        config = client.mirror("config/", Settings)
+        assert config.value == Settings(1)
+        client.update("config/number", lambda n: n + 1, default=0)
+        while config.value.number < 2:
+            time.sleep(0.01)
+        found = client.update("number", lambda _: len(client.range("config/", "d")), default=0)
+        assert found == 1
+        config.close()
+        assert client.members("web") == ["me"]
+        with client.semaphore("export", 2) as place, client.semaphore("export", 2):
+            for wait in (-1, 0, 0.1):
+                with pytest.raises(TimeoutError, match="not free"):
+                    client.semaphore("export", 2, wait=wait).__enter__()
+            assert place.held
+            with mock.patch("os.getpid", return_value=-1):
+                assert not place.held, "a forked child must not hold the lock"
+            assert [place.lock for place in client.locks()] == ["export"] * 2
+    config.close()  # again, after the client was closed
+
+
+def share(endpoint: str) -> None:
+    """Threads may share a semaphore, as with the one of threading."""
+    inside = threading.Barrier(2, timeout=20)
+
+    def work() -> int:
+        with gate as place:
+            inside.wait()  # both threads are inside
+            assert place.held
+            return place.token
+
+    with Client([endpoint]) as client, ThreadPoolExecutor(2) as threads:
+        gate = client.semaphore("export", 2)
+        assert (gate.held, gate.token) == (False, 0)
+        assert len({work.result() for work in [threads.submit(work) for _ in range(4)]}) == 4
+        assert client.locks() == []
+        with gate:
+            assert gate.held
+        with pytest.raises(Fenced, match="not held"):  # its former place fences nothing now
+            fence_headers(gate)
+        with (
+            pytest.raises(SystemExit),
+            gate,
+            client,
+        ):  # the client closes first
+            sys.exit()
+
+
+def end_while_holding(endpoint: str) -> None:
+    """A task that ends with its event loop releases its lock."""
+
+    async def main() -> None:
+        asked = asyncio.create_task(hold())
+        while not await client.locks():
+            await asyncio.sleep(0.01)
+        assert not asked.done()
+
+    async def hold() -> None:
+        async with client.lock("invoices"):
+            await asyncio.sleep(60)
+
+    client = AsyncClient([endpoint])
+    asyncio.run(main())
+    with Client([endpoint]) as other:
+        assert other.locks() == []
+
+
+def use_one_loop_after_another(endpoint: str) -> None:
+    """A program may use a new event loop for each call."""
+    client = AsyncClient([endpoint])
+    lock = client.lock("invoices")
+    asyncio.run(lock.acquire())
+    asyncio.run(lock.release())
+    assert asyncio.run(client.locks()) == []
+
+
+def forget(endpoint: str) -> None:
+    """A client ends when it is garbage-collected, even if a mirror was made from it."""
+
+    def loops() -> int:
+        return [thread.name for thread in threading.enumerate()].count("quorate client")
+
+    config = Client([endpoint]).mirror("config/", dict[str, str])
+    before = loops()
+    for number in range(10):
+        Client([endpoint]).put("config/number", str(number))
+    for _ in range(1000):
+        if config.value == {"number": "9"} and loops() <= before:
+            return config.close()
+        time.sleep(0.01)
+    raise AssertionError(f"{loops()} event loops are running, and the value is {config.value}")
+
+
+class Interrupted(BaseException):
+    """Like KeyboardInterrupt, which pytest would handle itself."""
+
+
+def test_an_interrupted_wait_for_a_lock_leaves_the_queue(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def interrupt(*_: object) -> None:
+        raise Interrupted
+
+    monkeypatch.chdir(tmp_path)
+    former = signal.signal(signal.SIGALRM, interrupt)
+    try:
+        with Client("./folder", 30) as client, client.lock("invoices"):
+            waiter = threading.Thread(target=alarm_when_two_are_there, args=(client,))
+            waiter.start()
+            with pytest.raises(Interrupted), client.lock("invoices"):
+                pass
+            waiter.join()
+            assert len(client.locks()) == 1
+    finally:
+        signal.signal(signal.SIGALRM, former)
+
+
+def alarm_when_two_are_there(client: Client) -> None:
+    while len(client.locks()) < 2:
+        time.sleep(0.01)
+    signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGALRM)
+
+
+PROGRAM = """
+import asyncio, os, sys, threading, quorate
+
+async def fork():
+    where = sys.argv[1].replace("localhost", "127.0.0.1")  # asyncio would lose its threads
+    async with quorate.AsyncClient(where, timeout=20) as client:
+        news = client.watch("colour")
+        await anext(news)
+        await client.put("colour", "red")
+        await anext(news)
+        if not os.fork():
+            sys.exit()
+        os.wait()
+        await client.delete("colour")
+        await anext(news)
+
+asyncio.run(fork())
+
+class Worker:
+    def __init__(self):
+        self.client = quorate.Client(sys.argv[1], timeout=20)
+
+    def __del__(self):  # here when no thread runs any more
+        self.client.close()
+
+def later():
+    threading.main_thread().join()
+    print(quorate.Client(sys.argv[1], timeout=20).get("colour"))
+
+worker = Worker()
+config = worker.client.mirror("config/", dict[str, str])
+with worker.client.lock("invoices"):
+    if not os.fork():
+        worker.client.put("config/colour", "red")
+        print(config.value, flush=True)
+        sys.exit()
+    os.wait()
+    print([place.lock for place in worker.client.locks()])
+threading.Thread(target=later).start()
+"""
+
+
+def run_program(endpoint: str) -> None:
+    """A forked child does not end its parent's session or watches, nor release its lock. It has
+    mirrors of its own. Threads may outlive the main thread."""
+    there = endpoint.replace("127.0.0.1", "localhost")  # a name that a thread resolves
+    ignored = "-Wignore:This process:DeprecationWarning"  # threads and forks are mixed on purpose
+    command = [sys.executable, ignored, "-c", PROGRAM, there]
+    ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
+    assert (ran.stdout, ran.stderr) == ("{'colour': 'red'}\n['invoices']\nNone\n", "")
+
+
+FORKING = """
+import asyncio, os, quorate, sys, threading
+
+def call(runs, *work):
+    try:
+        runs(*work)
+    except quorate.Unavailable as error:
+        said.add(str(error))
+
+said = set()
+client, other = quorate.Client("127.0.0.1:1", 0.1), quorate.AsyncClient("127.0.0.1:1", 0.1)
+with client, asyncio.Runner() as runner:
+    call(client.get, "a")
+    call(runner.run, other.get("a"))
+    if not os.fork():
+        said.clear()
+        call(runner.run, other.get("a"))
+        sys.setswitchinterval(1e-6)
+        threads = [threading.Thread(target=call, args=(client.get, "a")) for _ in range(8)]
+        for work in (threading.Thread.start, threading.Thread.join):
+            for thread in threads:
+                work(thread)
+        print(*sorted(said), len(threading.enumerate()), sep="; ", flush=True)
+        os._exit(0)
+    os.wait()
+"""
+
+
+def test_a_forked_child_has_its_own_event_loop() -> None:
+    """Otherwise, parent and child would read the same connection and use the same numbers for their
+    writes. One would receive the results of the other."""
+    command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", FORKING]
+    ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
+    told = "a forked process needs an event loop of its own; no answer in time; 2\n"
+    assert (ran.stdout, ran.stderr) == (told, "")
+
+
+UNTOLD = """
+import ctypes, os, quorate, signal, time
+
+def ask():
+    try:
+        client.get("a")
+    except quorate.Unavailable as error:
+        print(error, flush=True)
+
+client = quorate.Client("127.0.0.1:1", 0.1)
+ask()
+time.sleep(0.1)  # until its thread waits, or else the child might miss what that had locked
+if not ctypes.PyDLL(None).fork():
+    signal.alarm(20)
+    ask()
+    client.close()
+    os._exit(0)
+os.wait()
+"""
+UNTOLD_LOOP = """
+import asyncio, ctypes, os, quorate, signal, threading, time
+
+async def ask():
+    try:
+        await client.get("a")
+    except quorate.Unavailable as error:
+        print(error, flush=True)
+
+async def serve():
+    await ask()
+    served.set()
+    await asyncio.sleep(60)
+
+client, served = quorate.AsyncClient("127.0.0.1:1", 0.1), threading.Event()
+threading.Thread(target=asyncio.run, args=[serve()], daemon=True).start()
+served.wait()
+time.sleep(0.1)
+if not ctypes.PyDLL(None).fork():
+    signal.alarm(20)
+    asyncio.run(ask())
+    os._exit(0)
+os.wait()
+os._exit(0)
+"""
+
+
+@pytest.mark.parametrize("program", [UNTOLD, UNTOLD_LOOP])
+def test_a_fork_that_python_does_not_know_of_is_noticed(program: str) -> None:
+    """uWSGI forks in this way."""
+    ran = subprocess.run(
+        [sys.executable, "-c", program], capture_output=True, text=True, timeout=60
+    )
+    assert ran.stdout == "no answer in time\n" * 2
+
+
+IDLE = """
+import time, quorate
+client = quorate.Client("127.0.0.1:1", 0.1)
+try:
+    client.get("a")
+except quorate.Unavailable:
+    pass
+while not client._client._wanted._waiters:  # it has given up looking for a leader
+    time.sleep(0.01)
+"""
+
+
+def test_a_program_with_an_idle_client_ends_without_warnings() -> None:
+    ran = subprocess.run([sys.executable, "-c", IDLE], capture_output=True, text=True, timeout=60)
+    assert (ran.returncode, ran.stderr) == (0, "")
+
+
+FROZEN = """
+import quorate, signal, time
+signal.alarm(20)
+time.monotonic = lambda: 0.0  # as freezegun does
+try:
+    quorate.Client("127.0.0.1:1", 0.1).get("a")
+except quorate.Unavailable as error:
+    print(error)
+"""
+
+
+def test_calls_time_out_while_a_test_has_frozen_the_clock() -> None:
+    ran = subprocess.run([sys.executable, "-c", FROZEN], capture_output=True, text=True)
+    assert ran.stdout == "no answer in time\n"
+
+
+def test_an_invalid_timeout_is_refused() -> None:
+    for time_out in (None, "3", math.nan):
+        with pytest.raises(TypeError, match="number of seconds"):
+            Client(["host1"], time_out)  # type: ignore[arg-type]
+
+
+def test_an_invalid_cluster_argument_is_refused() -> None:
+    for where in (7001, b"host1", ["host1", 7001]):
+        with pytest.raises(TypeError, match="name a folder, or replicas as in host1:7001"):
+            Client(where)  # type: ignore[arg-type]
+
+
+def test_clients_and_their_errors_can_be_sent_to_other_processes() -> None:
+    sent = pickle.loads(pickle.dumps(Client(["127.0.0.1:1"], 0.1)))
+    with pytest.raises(Unavailable, match="in time"):
+        sent.get("colour")
+    client = AsyncClient(["127.0.0.1:1"], 0.1)
+    for _ in range(2):
+        with pytest.raises(Unavailable, match="in time"):
+            asyncio.run(client.get("colour"))
+        client = pickle.loads(pickle.dumps(client))
+    error = pickle.loads(pickle.dumps(OutcomeUnknown("no answer", mock.Mock())))
+    with pytest.raises(OutcomeUnknown, match="only the process that wrote"):
+        sent.resolve(error)
+    sent.close()
+    with pytest.raises(OutcomeUnknown, match="the client is closed"):
+        sent.resolve(error)
+
+
+def test_a_cluster_that_replaces_the_named_one_is_not_used(tmp_path: Path) -> None:
+    async def body() -> None:
+        port = free_port(1)
+        (path,), _ = (prepare(tmp_path / name, 1, port, None, signed=False) for name in "ab")
+        server = Server(configs.load(path), lambda _: None)
+        await server.start()
+        try:
+            async with AsyncClient(tmp_path / "a") as client:
+                assert await client.put("a", "1") == 1
+            async with AsyncClient(tmp_path / "b", timeout=0.5) as client:
+                with pytest.raises(Unavailable, match="another cluster answers at"):
+                    await client.put("a", "2")
+        finally:
+            await server.stop()
+
+    asyncio.run(body())
+
+
+@pytest.mark.parametrize(
+    "work", [use, share, forget, end_while_holding, use_one_loop_after_another, run_program]
+)
+def test_threads_and_forks_share_state(tmp_path: Path, work: Callable[[str], None]) -> None:
+    async def serve() -> None:
+        (path,) = prepare(tmp_path, 1, free_port(1), "multi_paxos", signed=False)
+        config = configs.load(path)
+        server = Server(config, lambda _: None)
+        await server.start()
+        try:
+            endpoint = config.replicas[config.node].client
+            async with AsyncClient([endpoint]) as client, client.present("web", "me"):
+                await asyncio.to_thread(work, endpoint)
+        finally:
+            await server.stop()
+
+    asyncio.run(serve())

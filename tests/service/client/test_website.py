@@ -1,0 +1,21 @@
+"""Four uvicorn workers that share a folder, while the one that runs the singleton fails."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from service.client.website import Website
+from service.cluster import free_port
+
+
+@pytest.mark.slow
+def test_a_website_keeps_its_orders_and_its_singleton_when_workers_die_or_hang(
+    tmp_path: Path,
+) -> None:
+    website = Website(tmp_path, free_port(1))
+    with website.running():
+        for how in ("kill", "pause", "kill", "pause"):
+            website.strike(how)  # and wait until the website recovers
+    website.judge()

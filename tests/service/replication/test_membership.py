@@ -1,0 +1,167 @@
+"""Operators' commands change the members of a live cluster under load."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from benchmarks.speed.users import User
+
+from quorate.cli import BAD_ARGUMENTS
+from quorate.cli import run as quorate
+from quorate.cli.service.cluster import UNAVAILABLE
+from quorate.service import config as configs
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.messages import Report
+from quorate.service.client.async_client import AsyncClient, status
+from quorate.service.server.main import LocalCluster
+from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
+from service.cluster import free_port
+
+USERS = 4
+pytestmark = pytest.mark.slow
+
+
+async def until(cluster: LocalCluster, node: str, holds: Callable[[Report], bool]) -> None:
+    """Wait until the status of a replica satisfies `holds`."""
+    async with asyncio.timeout(60):
+        while True:
+            with contextlib.suppress(Unavailable):
+                if holds(await status(place(cluster, node).client)):
+                    return
+            await asyncio.sleep(0.05)
+
+
+def place(cluster: LocalCluster, node: str) -> configs.Replica:
+    return next(each.replicas[node] for each in cluster.configs if each.node == node)
+
+
+async def member(cluster: LocalCluster, action: str, *words: str) -> None:
+    where = ("--endpoints", ",".join(cluster.endpoints))
+    assert await asyncio.to_thread(quorate, ["member", action, *words, *where]) == 0
+
+
+async def replace_everybody(cluster: LocalCluster, port: int) -> None:
+    """Replace n1 and n2 by n4 and n5, and give n3 an empty disk.
+
+    The file from which that of n5 is made does not list n4, which leads at that time.
+    """
+    for number, node in enumerate(("n4", "n5")):
+        there = (
+            "--peer",
+            f"127.0.0.1:{port + 100 + number}",
+            "--client",
+            f"127.0.0.1:{port + number}",
+        )
+        await member(cluster, "add", node, *there, "--like", str(cluster.directory / "n3.toml"))
+        cluster.configs.append(configs.load(cluster.directory / f"{node}.toml"))
+        assert cluster.configs[-1].replicas.keys() == {"n1", "n2", "n3", "n4", node}
+        await asyncio.to_thread(cluster.spawn)
+        await until(cluster, node, lambda it, node=node: it.members.get(node) == "voter")  # type: ignore[misc]
+        await member(cluster, "lead", "n4")
+        await until(cluster, "n4", lambda it: it.leads)
+    cluster.kill("n3")
+    shutil.rmtree(cluster.directory / "n3")
+    assert (
+        await asyncio.to_thread(
+            quorate, ["member", "replace", "n3", "--dir", str(cluster.directory)]
+        )
+        == 0
+    )
+    await asyncio.to_thread(cluster.spawn)
+    await until(cluster, "n3", lambda it: it.role == "follower" and it.members["n3"] == "voter")
+    for node in ("n1", "n2"):
+        await member(cluster, "remove", node)
+        cluster.kill(node)
+
+
+async def run(cluster: LocalCluster, port: int) -> tuple[Operation, ...]:
+    """What users see meanwhile. The early ones know only the first three addresses, and another
+    joins later.
+
+    Every change has its own revision, so users would notice a lost write as a gap.
+    """
+    recorder, ended = Recorder(), asyncio.Event()
+    async with contextlib.AsyncExitStack() as stack, asyncio.TaskGroup() as tasks:
+        for number in range(USERS):
+            client = await stack.enter_async_context(AsyncClient(cluster.endpoints, timeout=10))
+            tasks.create_task(User(number, client, recorder).work(ended))
+        try:
+            await replace_everybody(cluster, port)
+        finally:
+            ended.set()
+    async with AsyncClient([place(cluster, "n3").client]) as client:
+        late = User(USERS, client, recorder)
+        while late.done < 20:
+            await late.act()
+    members = (await status(place(cluster, "n3").client)).members
+    assert members == dict.fromkeys(("n3", "n4", "n5"), "voter")
+    return recorder.operations()
+
+
+def test_every_member_is_replaced_under_load_and_nothing_is_lost(tmp_path: Path) -> None:
+    port = free_port(5)
+    with LocalCluster(tmp_path / "data", 3, port) as cluster:
+        history = asyncio.run(run(cluster, port + 3))
+    outcome = check_history(history, KeyValue())
+    assert outcome.verdict == "holds", report(outcome)
+    assert outcome.operations > 100
+
+
+def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> None:
+    port = free_port(4)
+    with LocalCluster(tmp_path, 3, port) as cluster:
+        there = ("--endpoints", ",".join(cluster.endpoints))
+        cluster.kill("n2")
+        new = ("--peer", f"127.0.0.1:{port + 103}", "--client", f"127.0.0.1:{port + 3}")
+        assert quorate(["member", "remove", "n2", *there]) == 0
+        assert quorate(["member", "add", "n2", *new, "--like", str(cluster.paths[0]), *there]) == 0
+        cluster.configs[1] = configs.load(cluster.paths[1])
+        cluster.start()
+        assert cluster.places["n2"] == new[-1]
+        asyncio.run(until(cluster, "n2", lambda it: it.role == "follower"))
+        assert quorate(["member", "lead", "n2", *there]) == 0
+        assert quorate(["put", "colour", "green", *there]) == 0  # through replicas that remember n2
+
+
+def test_a_change_of_members_waits_for_the_next_leader(tmp_path: Path) -> None:
+    with LocalCluster(tmp_path, 3, free_port()) as cluster:
+        there = ("--endpoints", ",".join(cluster.endpoints))
+        leader = cluster.leader()
+        cluster.kill(leader)
+        assert quorate(["member", "remove", leader, *there]) == 0
+        heir = cluster.leader()
+        assert leader not in asyncio.run(status(place(cluster, heir).client)).members
+
+
+def test_impossible_changes_of_members_are_refused(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def refused(*words: str) -> str:
+        capsys.readouterr()
+        assert quorate(["member", *words]) == BAD_ARGUMENTS
+        return " ".join(capsys.readouterr().err.split())
+
+    with LocalCluster(tmp_path, 3, free_port()) as cluster:
+        there = ("--endpoints", ",".join(cluster.endpoints))
+        free = ("--peer", "127.0.0.1:1", "--client", "127.0.0.1:2")
+        assert "n1 is a member already" in refused("add", "n1", *free, *there)
+        assert "a name has letters" in refused("add", "../x", *free, *there)
+        assert "'x' is not an address" in refused("add", "n4", "--peer", "x", *free[2:], *there)
+        taken = cluster.places["n2"]
+        assert f"{taken} is the address of n2" in refused("add", "n4", *free[:3], taken, *there)
+        for action in ("remove", "lead"):
+            assert "no member 'n9'; there is: n1, n2, n3" in refused(action, "n9", *there)
+        leader = cluster.leader()
+        one, other = sorted(cluster.processes.keys() - {leader})
+        assert f"{one} is running" in refused("replace", one, "--dir", str(tmp_path))
+        cluster.kill(leader)
+        cluster.kill(other)
+        assert "have no leader" in refused("replace", other, "--dir", str(tmp_path))
+        assert (tmp_path / other).exists()
+    assert quorate(["member", "list", *there]) == UNAVAILABLE
+    assert quorate(["member", "remove", "n1", *there]) == UNAVAILABLE

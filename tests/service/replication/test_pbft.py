@@ -1,0 +1,306 @@
+"""The service on PBFT: four replicas, one of which may lie. Clients believe two that agree."""
+
+from __future__ import annotations
+
+import asyncio
+import subprocess
+import sys
+from pathlib import Path
+from unittest import mock
+
+import msgspec
+import pytest
+
+from quorate.kernel import UsageError
+from quorate.protocols import pbft
+from quorate.protocols.pbft.messages import Group
+from quorate.protocols.pbft.state import LATEST_BYTES_MAX, Operation
+from quorate.runtime import Limits, run
+from quorate.service.admin.bootstrap import prepare
+from quorate.service.api import messages as wire
+from quorate.service.client.async_client import AsyncClient, Unavailable, client_of
+from quorate.service.client.rpc.pbft import PbftClient
+from quorate.service.config import Config, Members, load, load_members
+from quorate.service.replication.pbft import PbftOrdering, group_of
+from quorate.service.server import replica as server
+from quorate.service.server.main import LocalCluster
+from quorate.workbench.sim.replay import load as recording
+from quorate.workbench.traces.merge import merge
+from service.cluster import Replicas, replicas
+
+
+def described(directory: Path) -> Config:
+    """The configuration of a replica."""
+    return load(prepare(directory, 4, 7001, "pbft", signed=False)[0])
+
+
+def patient(cluster: Replicas) -> PbftClient:
+    """A client whose timeouts are long enough for any machine."""
+    return PbftClient(cluster.members, timeout=300.0)
+
+
+async def settled(cluster: Replicas, requests: int) -> None:
+    """Wait until every replica has executed this number of requests."""
+    while any(server.ordering.machine.slot < requests for server in cluster.servers.values()):
+        await asyncio.sleep(0.005)
+
+
+@pytest.mark.parametrize("signed", [False, True])
+def test_clients_get_and_put_as_with_a_single_machine(tmp_path: Path, signed: bool) -> None:
+    async def body() -> None:
+        serving = replicas(tmp_path, signed=signed, recorded=True)
+        async with serving as cluster, patient(cluster) as one:
+            assert await one.put("k", "v") == 1
+            item = await one.get("k")
+            assert item is not None
+            assert (item.value, item.created, item.modified, item.version) == (b"v", 1, 1, 1)
+            async with patient(cluster) as other:
+                assert await other.compare_and_set("k", "other", "w") == 0
+                assert await other.compare_and_set("k", "v", "w") == 2
+                asked = (other.put(f"l{i}", "x") for i in range(200))
+                assert sorted(await asyncio.gather(*asked)) == list(range(3, 203))
+            assert [i.key for i in await one.range("k", "l1")] == [b"k", b"l0"]
+            assert await one.delete("k") == 203
+            assert await one.get("k") is None
+
+    run(body())
+    merged, departure = merge([recording(path) for path in sorted(tmp_path.glob("n*.trace"))])
+    assert departure is None
+    assert len(merged.records) > 50 * 4
+
+
+def test_a_client_serves_one_event_loop_after_another(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster:
+            client = patient(cluster)
+            for revision in (1, 2):
+                put = client.put("k", "v")
+                assert await asyncio.to_thread(asyncio.run, put) == revision
+
+    run(body())
+
+
+def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster, patient(cluster) as one:
+            assert await one.put("k", "v") == 1
+            put = asyncio.ensure_future(one.put("k", "w"))
+            quorum = one._quorum
+            assert quorum is not None
+            while not quorum._busy:
+                await asyncio.sleep(0)
+            quorum.abort()
+            assert await put == 2
+
+    run(body())
+
+
+def test_an_idle_client_gives_up_its_connections(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.IDLE_S", 0.05)
+
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster, patient(cluster) as client:
+            transports = [server.node.transport for server in cluster.servers.values()]
+            for revision in (1, 2):
+                assert await client.put("k", "v") == revision
+                async with asyncio.timeout(20):
+                    while any(each._connected.keys() - each.peers for each in transports):
+                        await asyncio.sleep(0.005)
+
+    run(body())
+
+
+@pytest.mark.parametrize("nodes", [4, 7])
+def test_a_request_costs_as_many_messages_as_in_the_paper(
+    tmp_path: Path, nodes: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def quiet(members: Members) -> Group:
+        """No retransmissions and no view changes, however slow this machine is."""
+        return msgspec.structs.replace(group_of(members), resends=False, views_max=-1)
+
+    monkeypatch.setattr("quorate.service.replication.pbft.group_of", quiet)
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.group_of", quiet)
+
+    async def body() -> None:
+        async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:
+            await one.put("k", "0")
+            await settled(cluster, 1)
+            before = cluster.sent()
+            for number in range(10):
+                await one.put("k", str(number))
+            await settled(cluster, 11)
+            requests = 10  # from the client to the primary
+            cost = requests + cluster.sent() - before
+            assert cost == 10 * (2 * nodes**2 - nodes + 1) == 10 * pbft.cost(nodes).messages
+
+    run(body())
+
+
+def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -> None:
+    """Another client would use up its numbers, and the owner's commands would have no effect."""
+    host = PbftOrdering(described(tmp_path))
+    opened = wire.Write(7, 1, 1, 0, [wire.OpenSession()])
+    put = wire.Write(7, 2, 1, 0, [wire.Put(b"k", b"v")])
+
+    def told(client: str, write: wire.Write) -> wire.Written | wire.Answer | wire.Refused:
+        answer = host._execute(Operation(client, 1, wire.encode_body([write])))
+        [message] = msgspec.msgpack.decode(answer, type=wire.Told)
+        return message
+
+    assert told("owner", opened) == wire.Written(7, 1, [0])
+    for write in (opened, put):
+        refusal = wire.Refused("w", write.first, "session", "", 1)
+        assert told("somebody", write) == refusal
+    assert told("owner", put) == wire.Written(7, 2, [1])
+
+
+def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
+    host = PbftOrdering(described(tmp_path))
+    for op in (
+        b"",
+        b"x",
+        b"\xc1",
+        wire.encode_body([7]),
+        wire.encode_body("\ud800".encode("utf-8", "surrogatepass")),
+        b"\x91\x94\xa1q\x01\x90" + b"\x91" * 5 + b"\x90",  # a query, followed by nested data
+        b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
+    ):
+        [told] = msgspec.msgpack.decode(host._execute(Operation("c", 1, op)), type=wire.Told)
+        assert told == wire.Refused("f", 0, "not a list of requests")
+
+
+def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
+    host = PbftOrdering(described(tmp_path))
+    long = [wire.Put(bytes([65 + i]), bytes(wire.VALUE_BYTES_MAX)) for i in range(3)]
+    asked = [
+        wire.Write(7, 1, 1, 0, [wire.OpenSession(), *long]),
+        wire.Query(5, [wire.Get(b"A"), wire.Get(b"B"), wire.Get(b"C")]),
+        wire.Query(6, [wire.Get(b"A")]),
+        wire.Write(7, 5, 1, 0, [wire.Put(b"", b"")]),
+        wire.Query(7, [wire.Get(b"B")]),
+        wire.Write(7, 5, 1, 0, [wire.Delete(b"A")]),
+    ]
+    told = host._execute(Operation("c", 1, wire.encode_body(asked)))
+    first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=wire.Told)
+    assert first == wire.Written(7, 1, [0, 1, 2, 3])
+    assert second == wire.Refused("q", 5, "the answer is too long: ask for less, with a limit")
+    assert type(third) is wire.Answer
+    assert fourth == wire.Refused("w", 5, "a key has 1 to 4096 bytes, not 0", "", 1)
+    assert later == [wire.Refused("q", 7, "busy"), wire.Refused("w", 5, "busy", "", 1)]
+    assert len(host.machine) == 3
+
+
+def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) -> None:
+    host = PbftOrdering(described(tmp_path))
+    host._execute(
+        Operation("c", 1, wire.encode_body([wire.Write(7, 1, 1, 0, [wire.OpenSession()])]))
+    )
+    for number in range(2, 200):
+        put = wire.Write(7, number, number, 0, [wire.Put(b"%d" % number, bytes(500_000))])
+        [told] = msgspec.msgpack.decode(
+            host._execute(Operation("c", number, wire.encode_body([put]))), type=wire.Told
+        )
+    assert told == wire.Written(7, 199, [wire.FULL])
+    assert 40 << 20 < len(host.machine.to_bytes()) < Limits().frame_bytes - LATEST_BYTES_MAX
+
+
+def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
+    """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
+    host = PbftOrdering(described(tmp_path))
+    put = wire.Put(b"k", bytes(wire.VALUE_BYTES_MAX))
+    host._execute(
+        Operation("c", 1, wire.encode_body([wire.Write(7, 1, 1, 0, [wire.OpenSession(), put])]))
+    )
+    asked = [wire.Query(number, [wire.Range(b"", b"", 0)] * 1000) for number in range(100)]
+    with mock.patch.object(host.machine, "read", side_effect=host.machine.read) as read:
+        host._execute(Operation("c", 2, wire.encode_body(asked)))
+    assert 0 < read.call_count < 100
+
+
+def test_large_answers_can_be_read_at_once(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster, patient(cluster) as client:
+            keys = [f"k{number}" for number in range(3)]
+            await asyncio.gather(*(client.put(key, "x" * 400_000) for key in keys))
+            assert len(await client.range()) == 3
+            assert None not in await asyncio.gather(*map(client.get, keys))
+
+    run(body())
+
+
+def test_a_refusal_reaches_only_the_client_that_asked(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorate.service.replication.pbft.ANSWER_BYTES_MAX", 1000)
+
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster, patient(cluster) as one:
+            for key in "abc":
+                await one.put(key, bytes(400))
+            with pytest.raises(Unavailable, match="too long"):
+                await one.range()
+            assert len(await one.range(limit=1)) == 1
+
+    run(body())
+
+
+def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with replicas(tmp_path) as cluster:
+            naive = client_of(",".join(cluster.members.clients().values()))
+            async with naive:
+                with pytest.raises(Unavailable, match=r"need the cluster.toml"):
+                    await naive.get("k")
+                with pytest.raises(Unavailable, match=r"need the cluster.toml"):
+                    await naive.put("k", "v")
+
+    run(body())
+
+
+def test_the_client_of_a_local_pbft_cluster_asks_several_replicas(tmp_path: Path) -> None:
+    with LocalCluster(tmp_path, port=0, protocol="pbft").client() as client:
+        assert isinstance(client._client, PbftClient)
+
+
+def test_an_async_client_refuses_the_file_of_a_pbft_cluster(tmp_path: Path) -> None:
+    """AsyncClient would believe a single replica. The error names the clients that do not."""
+    prepare(tmp_path, 4, 7001, "pbft", signed=False)
+    with pytest.raises(UsageError, match=r"use quorate.Client, or client_of"):
+        AsyncClient(tmp_path / "cluster.toml")
+
+
+def test_a_client_that_can_never_connect_says_why_at_once(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    prepare(tmp_path, 4, 7001, "pbft", signed=False)
+    members = load_members(tmp_path / "cluster.toml")
+    three = {name: members.replicas[name] for name in ("n1", "n2", "n3")}
+    with pytest.raises(UsageError, match="take 4 or more"):
+        PbftClient(msgspec.structs.replace(members, replicas=three))
+    monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives.asymmetric.ed25519", None)
+    with pytest.raises(ImportError, match="cryptography"):
+        PbftClient(members)
+
+
+def test_a_program_that_runs_without_assertions_is_refused_at_once(tmp_path: Path) -> None:
+    prepare(tmp_path, 4, 7001, "pbft", signed=False)
+    program = f"from quorate import Client; Client({str(tmp_path / 'cluster.toml')!r})"
+    ended = subprocess.run([sys.executable, "-O", "-c", program], capture_output=True, text=True)
+    assert "run without -O" in ended.stderr
+
+
+def test_clients_leave_a_replica_the_files_that_it_needs(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(server, "raise_file_limit", lambda: 1024)
+    replica = server.Server(load(prepare(tmp_path, 4, 7001, "pbft", signed=False)[0]), print)
+    clients = replica._clients_max + replica.node.transport.limits.guests
+    assert clients == 1024 - server.RESERVED_FILES
+
+
+def test_three_replicas_tolerate_no_traitor(tmp_path: Path) -> None:
+    with pytest.raises(UsageError, match="3 replicas tolerate no traitor: take 4 or more"):
+        prepare(tmp_path, 3, 7001, "pbft", signed=False)
+    assert not list(tmp_path.iterdir())

@@ -1,0 +1,100 @@
+"""Connections that a replica relays to the leader."""
+
+from __future__ import annotations
+
+import asyncio
+import socket
+from typing import Any
+from unittest import mock
+
+from quorate.cli.service import members
+from quorate.cli.service.doctor import diagnose
+from quorate.service.api.messages import Reconfigure
+from quorate.service.client.rpc.admin import ask_all, status
+from quorate.service.server.relay import relay
+from quorate.service.server.replica import Connection, Server
+from quorate.testing import World, simulate
+from quorate.testing.loop import Loop
+from service.simulated import ENDPOINTS, NAMES, start_replicas
+
+
+def test_nothing_is_relayed_for_a_client_that_has_disconnected() -> None:
+    """Otherwise, each such client would leave a connection to the leader behind forever."""
+
+    async def main() -> None:
+        ended = asyncio.Event()
+
+        async def lead(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+            await reader.read()
+            writer.close()
+            ended.set()
+
+        client: Any = mock.Mock()
+        client.is_closing.return_value = True
+        async with await asyncio.start_server(lead, "127.0.0.1", 0) as leader:
+            await asyncio.wait_for(relay(client, leader.sockets[0].getsockname()), 5)
+            await asyncio.wait_for(ended.wait(), 5)
+
+    asyncio.run(main())
+
+
+@simulate(seeds=1)
+async def test_a_leader_whose_name_resolves_slowly_is_found_by_a_later_attempt(
+    world: World,
+) -> None:
+    start_replicas(world)
+    await asyncio.sleep(1)
+    client: Any = mock.Mock()
+    client.is_closing.return_value = False
+    look_up = Loop.getaddrinfo
+
+    async def slow(loop: Loop, host: Any, port: Any, **kind: Any) -> Any:
+        await asyncio.sleep(0.7)
+        return await look_up(loop, host, port, **kind)
+
+    with mock.patch.object(Loop, "getaddrinfo", slow):
+        for _ in range(4):
+            await asyncio.wait({asyncio.create_task(relay(client, ("n1", 7001)))}, timeout=1)
+    assert client.set_protocol.called
+
+
+def test_a_client_that_reads_nothing_can_still_be_disconnected() -> None:
+    """Otherwise, its file descriptor would stay in use without being counted."""
+
+    async def main() -> None:
+        loop = asyncio.get_running_loop()
+        crowded: Any = mock.Mock(connections={}, _tasks=(), _clients_max=0)
+        crowded.hello.return_value = bytes(8 << 20)
+        crowded.joined.side_effect = lambda connection: crowded.connections.update(
+            {connection: None}
+        )
+        async with await loop.create_server(lambda: Connection(crowded), "127.0.0.1", 0) as there:
+            with socket.create_connection(there.sockets[0].getsockname()):
+                while not crowded.connections:
+                    await asyncio.sleep(0)
+                Server._make_room(crowded)
+                async with asyncio.timeout(5):
+                    while not crowded.ordering.unwatch.called:  # set when the connection is lost
+                        await asyncio.sleep(0)
+
+    asyncio.run(main())
+
+
+@simulate(seeds=1)
+async def test_operators_who_reach_one_replica_can_change_members_and_see_the_leader(
+    world: World,
+) -> None:
+    """This happens when the other addresses are valid only inside containers."""
+    start_replicas(world)
+    await asyncio.sleep(2)
+    leader = next(it.node for it in (await members._reports(ENDPOINTS)).values() if it.leads)
+    here, other = (name for name in NAMES if name != leader)
+    world.partition(["scenario"], [leader, other])
+    assert leader in await members._reports([f"{here}:7001"])
+    answers = await ask_all([here, leader])
+    assert [it.endpoint for it in answers] == [here, leader, f"{other}:7001"]
+    assert [it.report and it.report.role for it in answers] == ["follower", "leader", None]
+    found = diagnose(await ask_all([f"{here}:7001"]))
+    assert [it.problem.split(":")[0] for it in found] == [f"{other} is missing"]
+    assert await members._ask_leaders(f"{here}:7001", Reconfigure("lead", here)) is None
+    assert (await status(f"{here}:7001")).leads

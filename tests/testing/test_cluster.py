@@ -1,0 +1,124 @@
+"""The cluster of `quorate_cluster`: its replicas can be paused, killed and cut off."""
+
+from __future__ import annotations
+
+import time
+import warnings
+from collections.abc import Iterator
+
+import pytest
+
+from quorate import Unavailable
+from quorate.errors import UsageError
+from quorate.testing import FaultyCluster
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]:
+    with FaultyCluster(tmp_path_factory.mktemp("cluster")) as cluster:
+        yield cluster
+
+
+def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
+    former = cluster.leader()
+    with cluster.client(30) as client:
+        with cluster.cut(former):
+            assert cluster.leader() != former  # the former leader has not noticed yet
+            client.put("colour", "green")
+            latter = cluster.leader()
+            assert latter != former
+        client.put("colour", "red")
+
+
+def test_the_leader_is_known_while_no_client_reaches_it(
+    cluster: FaultyCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with cluster.cut("clients"):
+        former = cluster.leader()
+        with cluster.pause(former):
+            monkeypatch.setattr(time, "monotonic", lambda: 0.0)  # as freezegun does
+            assert cluster.leader() != former
+
+
+def test_a_replica_that_was_killed_cannot_be_paused_or_killed(cluster: FaultyCluster) -> None:
+    cluster.kill("n1")
+    with pytest.raises(UsageError, match="n1 is not running here"), cluster.pause("n1"):
+        pass
+    with pytest.raises(UsageError, match="n1 is not running here"):
+        cluster.kill("n1")
+    cluster.start()
+
+
+def test_a_fault_outside_a_with_block_is_reported(cluster: FaultyCluster) -> None:
+    with pytest.warns(RuntimeWarning, match="`pause` does nothing without `with`"):
+        cluster.pause("n1")
+    with warnings.catch_warnings(action="error"), cluster.cut("n1"):
+        pass
+
+
+def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
+    with (
+        cluster.cut("clients", one_way=True),
+        cluster.client(0.5) as client,
+        pytest.raises(Unavailable),
+    ):
+        client.get("colour")
+    with cluster.client(30) as client:
+        client.put("colour", "green")
+
+
+def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
+    cluster: FaultyCluster,
+) -> None:
+    with cluster.client(30) as client, cluster.cut("clients", former := cluster.leader()):
+        client.put("colour", "green", timeout=10)
+        assert cluster.leader() == former
+        with cluster.cut("clients"), pytest.raises(Unavailable):
+            client.get("colour", timeout=0.5)
+
+
+def test_a_fault_of_an_unknown_replica_is_refused(cluster: FaultyCluster) -> None:
+    for fault in (cluster.cut, cluster.pause):
+        with pytest.raises(UsageError, match="there is no replica 'n9'"), fault("n9"):
+            pass
+
+
+def test_cuts_add_up(cluster: FaultyCluster) -> None:
+    with cluster.client(30) as client, cluster.cut("n1", "n2"), cluster.cut("n1", "n3"):
+        with cluster.cut("n2", "n3", one_way=True):
+            pass
+        client.put("colour", "green")
+        assert cluster.leader() != "n1"
+
+
+def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster) -> None:
+    """Its clients find it at the same addresses."""
+    with cluster.client() as client:
+        client.put("key", "value")
+        with cluster.cut("leader"):
+            client.put("key", "other", timeout=20)
+        cluster.stop()
+        cluster.start()
+        with cluster.cut("leader"):
+            item = client.get("key", timeout=20)
+        assert item is not None
+        assert item.value == b"other"
+
+
+def test_a_test_finds_no_key_of_an_earlier_test(cluster: FaultyCluster) -> None:
+    with cluster.client() as client:
+        client.put("colour", "green")
+        with client.lock("invoices"):
+            cluster.clear()
+            assert client.range() == []
+
+
+def test_keys_are_removed_while_a_test_has_frozen_the_clock(
+    cluster: FaultyCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(time, "monotonic", lambda: 0.0)
+    cluster.kill("leader")
+    cluster.clear()
+    cluster.start()

@@ -1,0 +1,323 @@
+"""Warnings about likely mistakes that violate no property, with the name that was meant."""
+
+from __future__ import annotations
+
+import time
+from re import fullmatch
+from typing import ClassVar
+
+import msgspec
+import pytest
+
+from quorate.errors import UsageError
+from quorate.kernel import (
+    Actor,
+    Context,
+    Message,
+    Network,
+    NodeId,
+    Output,
+    Property,
+    View,
+    World,
+    always,
+    eventually,
+    forget,
+    noted,
+)
+from quorate.properties.consensus import agreement
+from quorate.protocols import build_world
+from quorate.workbench.lint.rules import oversights
+from quorate.workbench.modelcheck import check
+from quorate.workbench.sim import Faults, simulate
+
+
+class Deposit(Message, frozen=True):
+    pass
+
+
+class Deposits(Message, frozen=True):
+    pass
+
+
+class Paid(Output, frozen=True):
+    pass
+
+
+class Payed(Output, frozen=True):
+    pass
+
+
+class Customer(Actor):
+    bank: NodeId
+    msg: Message = Deposit()
+    timer: str = "again"
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.send(self.bank, self.msg)
+        ctx.set_timer(self.timer, 100)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer == "again":
+            ctx.send(self.bank, self.msg)
+
+
+class Bank(Actor):
+    def on_deposit(self, ctx: Context, src: NodeId, m: Deposit) -> None:
+        ctx.output(Paid())
+
+
+class Shop(Actor):
+    pass
+
+
+def about(kind: type[Output]) -> Property:
+    return always("paid by banks", lambda view: all(n == "bank" for n, _ in view.outputs(kind)))
+
+
+def world(prop: Property | None = None, **fields: object) -> World:
+    customer = Customer("customer", **{"bank": "bank", **fields})  # type: ignore[arg-type]
+    properties = (prop or about(Paid),)
+    return World(processes=(customer, Bank("bank")), properties=properties, network=Network.SET)
+
+
+WRONG = [
+    (world(), ()),
+    (world(bank="bnak"), ("'bnak', which does not exist; did you mean bank?",)),
+    (world(bank=None), ("customer sends Deposit to None, which does not exist",)),
+    (world(msg=Deposits()), ("no handler for Deposits, which it receives; did you mean Deposit?",)),
+    (world(timer="agian"), ("on_timer knows 'again', but the timer is called 'agian'",)),
+    (world(about(Payed)), ("looks for Payed, but there is none; did you mean Paid?",)),
+    (world(always("never", lambda view: not view.outputs(Payed))), ()),
+    (
+        world(always("sent", lambda view: not view.outputs(Deposit))),
+        ("looks for Deposit, but there is none",),  # it is a message, not an output
+    ),
+    (world(always("true", lambda view: True)), ("'true' reads nothing",)),
+    (
+        world(
+            always("few", lambda view: len(view.emitted) < 9, per=lambda o: getattr(o, "nr", None))
+        ),
+        ("'few' judges nothing: its `per` returns None",),
+    ),
+    (world(always("none", lambda view: False, per=lambda o: getattr(o, "nr", None))), ()),
+    (world(always("one", lambda view: bool(view.emitted), per=type)), ()),
+    (
+        world(eventually("open", lambda view: all(view.roles(Shop)), reads_actors=True)),
+        ("looks for Shop, but there is none",),
+    ),
+]
+
+
+@pytest.mark.parametrize(("wrong", "said"), WRONG)
+def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ...]) -> None:
+    checked = check(wrong, graph_max=0).oversights
+    assert all(any(each in line for line in checked) for each in said)
+    assert bool(checked) == bool(said)
+    forget()
+    simulate(wrong, seed=0, faults=Faults())
+    assert oversights(wrong, noted, whole=True) == checked
+
+
+def test_a_property_that_gives_no_answer_is_refused() -> None:
+    endless = always("all paid", lambda view: (each for each in view.outputs(Paid)))  # type: ignore
+    with pytest.raises(UsageError, match="'all paid' gives a generator, which is always true"):
+        check(world(endless))
+
+
+def _asserted(view: View) -> bool:  # type: ignore[return]
+    assert len(view.emitted) < 100
+
+
+def test_a_property_made_of_asserts_is_refused() -> None:
+    """It returns None, so it would be violated wherever it holds."""
+    with pytest.raises(UsageError, match="'few' gives no answer: return whether it holds"):
+        check(world(always("few", _asserted)))
+
+
+def test_a_grouping_function_without_return_is_refused() -> None:
+    """Otherwise, the property would ignore all outputs, and always hold."""
+
+    def by_kind(output: Output) -> None:
+        type(output)
+
+    with pytest.raises(UsageError, match="`per` of 'never' returns nothing"):
+        check(world(always("never", lambda view: not view.emitted, per=by_kind)))
+
+
+def test_a_property_may_return_none() -> None:
+    some = always("some", lambda view: next(iter(view.outputs(Paid)), None) or None)  # type: ignore
+    assert check(world(some)).exit_code == 1
+
+
+def test_a_property_may_not_return_a_list() -> None:
+    each = always("each", lambda view: [bool(view.outputs(Paid)), False])  # type: ignore
+    with pytest.raises(UsageError, match=r"'each' gives a list, .*: use all"):
+        check(world(each))
+
+
+def test_a_wrong_answer_in_a_later_state_is_refused_too() -> None:
+    late = always("late", lambda view: not view.outputs(Paid) or (lambda: False))  # type: ignore
+    for executor in (check, lambda wrong: simulate(wrong, seed=0, faults=Faults())):
+        with pytest.raises(UsageError, match="'late' gives a function, which is always true"):
+            executor(world(late))  # type: ignore[operator]
+
+
+def test_a_class_is_neither_sent_nor_output() -> None:
+    with pytest.raises(UsageError, match="send Ping"):
+        check(world(msg=Deposit))
+    with pytest.raises(UsageError, match="Paid is a class"):
+        Context("bank").output(Paid)  # type: ignore[arg-type]
+
+
+def test_a_handler_that_is_never_called_is_named() -> None:
+    alone = World(processes=(Bank("bank"),), properties=())
+    assert check(alone).oversights == (
+        "the world has no properties: the only check is that no step fails",
+        "Bank.on_deposit is never called: no Deposit arrives",
+    )
+
+
+@pytest.mark.parametrize("name", ["paxos_commit", "abcast_by_token", "read_one_write_all"])
+def test_worlds_of_the_catalogue_have_no_warnings(name: str) -> None:
+    assert check(build_world(name, "small"), states_max=10_000, graph_max=0).oversights == ()
+
+
+@pytest.mark.parametrize("most", [1, 2])
+def test_a_property_that_counts_repeated_outputs_is_named(most: int) -> None:
+    """A bank that gets the deposit twice has two equal outputs, but the property sees only one."""
+    rarely = always("paid rarely", lambda view: len(view.outputs(Paid)) <= most)
+    found = [check(world(rarely)).oversights]
+    forget()
+    simulate(world(rarely), seed=0, faults=Faults())
+    found.append(oversights(world(rarely), noted, whole=False))
+    for each in found:
+        assert any("'paid rarely' counts Paid" in text for text in each) == (most == 1)
+
+
+class Ledger(Bank):
+    paid = set[NodeId]()  # noqa: RUF012
+
+    def on_deposit(self, ctx: Context, src: NodeId, m: Deposit) -> None:
+        self.paid.add(src)
+
+
+def test_a_mutable_class_variable_in_place_of_a_field_is_refused() -> None:
+    """Otherwise, each node would know what others received, in this or another run."""
+    shared = World(processes=(Customer("customer", "bank"), Ledger("bank")), properties=())
+    for _ in range(2):  # the second time, nothing changes
+        with pytest.raises(UsageError, match=r"Ledger.paid changes, and all nodes .* share it"):
+            check(shared)
+
+
+class Routed(Bank):
+    routes: ClassVar[dict[NodeId, int]] = {}
+
+    def on_deposit(self, ctx: Context, src: NodeId, m: Deposit) -> None:
+        self.routes[src] = len(src)
+
+
+def test_a_class_variable_that_changes_causes_a_warning() -> None:
+    """It may be a cache, which does not change any result."""
+    found = check(World(processes=(Customer("customer", "bank"), Routed("bank")), properties=()))
+    assert any(each.startswith("Routed uses routes, which changes") for each in found.oversights)
+
+
+class Odd:
+    def __repr__(self) -> str:
+        raise RuntimeError
+
+
+ODD = Odd()
+
+
+class Ordinary(Bank):
+    """Looks similar to actors that cause warnings."""
+
+    time: int = 0
+    phase: str = ""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        self.phase = "preparing"
+        ctx.set_timer("vote", 100)
+
+    def on_deposit(self, ctx: Context, src: NodeId, m: Deposit) -> None:
+        ctx.cancel_timer("vote")
+        self.phase = "prepared" if fullmatch("[a-z]+", src) and ODD else ""
+        self.time += 1
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        self.phase = "vote"
+
+    def age_s(self) -> float:
+        return time.time() - self.time
+
+
+def test_ordinary_actors_and_properties_cause_no_warning() -> None:
+    few = always("few", lambda view: len(view.outputs(Paid)) < 9 or late)
+    processes = Customer("customer", "bank"), Ordinary("bank")
+    assert check(World(processes=processes, properties=(few,))).oversights == ()
+    late = True
+
+
+def test_a_property_that_remembers_other_states_is_named() -> None:
+    """After one state in which a bank was paid, the property would be violated in all others."""
+    most = {"paid": 0}
+
+    def never_less(view: View) -> bool:
+        paid, most["paid"] = most["paid"], max(most["paid"], len(view.outputs(Paid)))
+        return len(view.outputs(Paid)) >= paid
+
+    (said,) = check(world(always("never less", never_less))).oversights
+    assert "'never less' remembers most from other states and runs" in said
+
+
+def test_properties_made_in_a_loop_for_the_same_node_are_named() -> None:
+    nodes = ("customer", "bank")
+    late = tuple(always(f"{n} is", lambda view: view.actors[n].me == "bank") for n in nodes)  # noqa: B023
+    bound = tuple(always(f"{n} is", lambda view, n=n: view.actors[n].me == n) for n in nodes)  # type: ignore
+    for properties, count in ((late, 1), (bound, 0)):
+        found = check(msgspec.structs.replace(world(), properties=properties)).oversights
+        assert sum("'customer is' and 'bank is' ask the same" in each for each in found) == count
+
+
+class Tired(Bank):
+    is_closed: bool = False
+
+    def on_deposit(self, ctx: Context, src: NodeId, m: Deposit) -> None:
+        self.is_closed = int(time.time()) > 10**11
+
+
+def test_an_actor_that_reads_the_system_clock_is_named() -> None:
+    """By that clock, a lease of ten seconds would never end in a simulation."""
+    found = check(World(processes=(Customer("customer", "bank"), Tired("bank")), properties=()))
+    assert any("Tired.on_deposit reads the clock of this machine" in e for e in found.oversights)
+
+
+class Patient(Customer):
+    def on_deposit(self, ctx: Context, src: NodeId, m: Deposit) -> None:
+        ctx.cancel_timer("agian")
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.set_timer("again", 100)
+
+
+def test_a_timer_that_is_cancelled_by_a_wrong_name_is_named() -> None:
+    found = check(World(processes=(Patient("customer", "bank"), Bank("bank")), properties=()))
+    assert "Patient cancels 'agian', but the timer is called 'again'" in found.oversights
+
+
+class Decided(Output, frozen=True):
+    value: NodeId
+
+
+class Opinionated(Actor):
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        ctx.output(Decided(self.me))
+
+
+def test_a_property_about_another_class_of_the_same_name_is_named() -> None:
+    """Otherwise, it would hold although each node decides for itself."""
+    world = World(processes=(Opinionated("a"), Opinionated("b")), properties=(agreement,))
+    (said,) = check(world).oversights
+    assert "looks for Decided of quorate.properties.consensus, but there is only that of" in said

@@ -1,0 +1,92 @@
+"""An endless search stops soon without a verdict, and names what keeps growing."""
+
+from __future__ import annotations
+
+import pytest
+
+from quorate.kernel import Actor, Context, Message, Network, NodeId, Output, World, always
+from quorate.workbench.modelcheck import check
+
+ALWAYS = always("true", lambda view: len(view.emitted) >= 0)
+
+
+class Token(Message, frozen=True):
+    value: int
+
+
+class Seen(Output, frozen=True):
+    number: int
+
+
+class Member(Actor):
+    """Passes on a token, and adds to what grows according to `kind`."""
+
+    next: NodeId
+    kind: str
+    most: int = 0
+    number: int = 0
+    heard: tuple[int | tuple[int, ...], ...] = ()
+    name: str = ""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        if self.kind == "flood" and self.me == "b":
+            ctx.set_timer("again", 100)
+        elif self.kind == "timer" and self.me == "a":
+            ctx.set_timer("no. 1", 100)
+        elif self.me == "a":
+            ctx.send(self.next, Token(1))
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if self.kind == "timer":
+            return ctx.set_timer(f"no. {int(timer[4:]) + 1}", 100)
+        ctx.send(self.next, Token(0))
+        ctx.set_timer("again", 100)
+
+    def on_token(self, ctx: Context, src: NodeId, m: Token) -> None:
+        if self.kind == "flood" or m.value == self.most:
+            return
+        number = m.value
+        if self.kind == "number":
+            self.number = -number
+        elif self.kind == "heard":
+            self.heard = (*self.heard, 0)
+        elif self.kind == "nested":
+            self.heard = (self.heard,)
+        elif self.kind == "name":
+            self.name = f"x{number}"
+        elif self.kind == "output":
+            ctx.output(Seen(number))
+        ctx.send(self.next, Token(number + 1))
+
+
+def ring(kind: str, most: int = 0) -> World:
+    processes = (Member("a", "b", kind, most), Member("b", "a", kind, most))
+    return World(processes=processes, properties=(ALWAYS,), network=Network.FIFO)
+
+
+@pytest.mark.parametrize(
+    ("kind", "named"),
+    [
+        ("number", "Member.number"),
+        ("heard", "Member.heard"),
+        ("nested", "Member.heard"),
+        ("name", "Member.name"),
+        ("timer", "the name of a timer of a"),
+        ("output", "the outputs of a"),
+        ("flood", "the messages on their way to a"),
+    ],
+)
+def test_what_grows_without_limit_is_named(kind: str, named: str) -> None:
+    found = check(ring(kind), engine="plain")
+    assert found.exit_code == 2
+    assert named in found.growing
+
+
+def test_a_bounded_counter_is_explored_completely() -> None:
+    found = check(ring("number", most=300), engine="plain")
+    assert (found.exit_code, found.cut, found.growing) == (0, None, ())
+
+
+def test_with_a_maximum_depth_the_search_reaches_it() -> None:
+    found = check(ring("token"), engine="plain", depth_max=3_000, states_max=2_000)
+    assert found.cut == "2000 states"

@@ -1,0 +1,26 @@
+"""Seeds find every mutant of PBFT. The traces are not shrunk, because that takes too much time.
+
+tests/protocols/test_pbft_new_view.py also tests the beginning of a new view, case by case.
+"""
+
+from __future__ import annotations
+
+import pytest
+
+from quorate.workbench.mutants import Mutant, find_mutants
+from quorate.workbench.sim import Faults, simulate
+
+pytestmark = pytest.mark.slow
+
+SEEDS = 400
+MUTANTS = find_mutants("pbft")
+
+
+@pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
+def test_a_seed_finds_each_mutant(mutant: Mutant) -> None:
+    world = mutant.trial()
+    assert len(world.properties) == 1
+    assert any(
+        simulate(world, seed=seed, faults=Faults.swarm(seed)).violated == mutant.breaks
+        for seed in range(SEEDS)
+    )

@@ -1,0 +1,54 @@
+"""The fast path gives the same results as the careful one, which runs with a trace take."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from quorate.kernel import World
+from quorate.protocols import build_world
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.engine import Simulation
+from workbench.sim.toys import Babbler, Chooser, Clumsy, Counter, Sender, world
+
+TOYS = world(Sender("s", ("c", "nobody"), count=30, every_ms=20), Counter("c"), Chooser("h"))
+WORLDS = {
+    "toys": TOYS,
+    "paxos": build_world("paxos", "main", {}),
+    "multi_paxos": build_world("multi_paxos", "main", {"nodes": 5, "values": 5, "truncate": 2}),
+}
+CONDITIONS: dict[str, dict[str, Any]] = {
+    "calm": {},
+    "partitions": {"partition_rate": 2.0, "partition_ms": (50, 200)},
+    "pauses": {"pause_rate": 2.0, "pause_ms": (50, 200)},
+    "losses until healed": {"loss": 0.2},
+}
+
+
+@pytest.mark.parametrize("conditions", CONDITIONS)
+@pytest.mark.parametrize("name", WORLDS)
+def test_the_fast_path_gives_the_same_result(name: str, conditions: str) -> None:
+    def end(tracing: bool) -> tuple[Any, ...]:
+        faults = Faults(unsafe_ms=1_500, **CONDITIONS[conditions])
+        simulation = Simulation(WORLDS[name], 7, faults, tracing)
+        assert simulation.calm == (not tracing and faults.loss == 0)
+        simulation.start()
+        simulation.run(1_500_000, 100_000)
+        simulation.heal()
+        assert simulation.calm == (not tracing)
+        simulation.run(3_000_000, 100_000)
+        view = simulation.judge.view()
+        return simulation.steps, simulation.deliveries, simulation.lost, view.emitted, view.actors
+
+    assert end(tracing=False) == end(tracing=True)
+
+
+def stopped(of: World) -> str | None:
+    return simulate(of, seed=0, faults=Faults()).violated
+
+
+def test_the_fast_path_finds_errors_and_endless_loops() -> None:
+    assert stopped(world(Sender("s", ("c",)), Clumsy("c"))) == "no step fails (c: KeyError: 1)"
+    endless = "no step fails (b: ProtocolBug: it sends to itself without end)"
+    assert stopped(world(Sender("s", ("b",)), Babbler("b"))) == endless

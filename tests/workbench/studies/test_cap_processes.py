@@ -1,0 +1,73 @@
+"""The processes of a world run as processes of this machine."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+
+import pytest
+
+from quorate.kernel import Actor, NodeId, Output, StorageError, View
+from quorate.properties.linearizable import History, Returned
+from quorate.properties.register import atomic, finished
+from quorate.protocols import build_world
+from quorate.runtime import run
+from quorate.workbench.studies.cap.processes import Ensemble
+
+
+class Stranger(Actor):
+    """An actor whose process cannot find the module that defines it."""
+
+
+@pytest.mark.slow
+def test_a_world_runs_on_processes_and_its_outputs_satisfy_its_properties(tmp_path: Path) -> None:
+    world = build_world("quorum_register", settings={"writers": 1, "readers": 1, "replicas": 2})
+    answers = 0
+    enough = asyncio.Event()
+
+    def on_output(role: NodeId, output: Output) -> None:
+        nonlocal answers
+        answers += isinstance(output, Returned)
+        if answers == 3 + 4:
+            enough.set()
+
+    async def main() -> Ensemble:
+        async with asyncio.timeout(60), Ensemble(world.processes, tmp_path, on_output) as ensemble:
+            await enough.wait()
+        return ensemble
+
+    history = History("history")
+    for _, role, output in run(main()).emitted:
+        history = history.see(role, output)
+    view = View({history.me: history}, ())
+    assert atomic.holds(view)
+    assert finished.holds(view)
+
+
+def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+    async def main() -> None:
+        async with asyncio.timeout(60), Ensemble([Stranger("n1")], tmp_path, print):
+            await asyncio.Event().wait()
+
+    with pytest.raises(StorageError, match="the process of n1 ended"):
+        run(main())
+
+
+def test_a_process_that_is_killed_later_is_named(tmp_path: Path) -> None:
+    world = build_world("quorum_register", settings={"writers": 1, "readers": 0, "replicas": 1})
+
+    async def main() -> None:
+        started = asyncio.Event()
+
+        async with (
+            asyncio.timeout(60),
+            Ensemble(world.processes, tmp_path, lambda *_: started.set()) as ensemble,
+        ):
+            await started.wait()
+            ensemble._processes[1].kill()
+            await asyncio.Event().wait()
+
+    with pytest.raises(StorageError, match="the process of s1 ended"):
+        run(main())

@@ -1,0 +1,102 @@
+"""Every claim of the lecture holds."""
+
+from __future__ import annotations
+
+import pytest
+
+from meta.source import script
+from quorate.cli import run
+from quorate.protocols import names
+from quorate.workbench.studies.lecture import Finding, claims, find_claim, verdict_of
+from quorate.workbench.studies.lecture.outline import HEADINGS, SHOWN_BY, WORDS_ALONE
+
+docs = script("docs")
+
+
+LONG = {
+    "3pc-does-not-block",
+    "a-master-lease",
+    "a-partition-leaves-one-group",
+    "a-room-for-everybody",
+    "accurate-or-live",
+    "bayou-agrees-in-the-end",
+    "coins-instead-of-clocks",
+    "delays-may-not-grow-for-ever",
+    "groupthink",
+    "leaders-race",
+    "leases-and-fencing",
+    "names-or-none",
+    "neither-eager-nor-slow",
+    "no-work-no-answer",
+    "paxos-commit-does-not-block",
+    "paxos-elects-the-primary",
+    "pings-and-heartbeats",
+    "so-is-order-and-commit",
+    "survivors-agree-on-the-new-view",
+    "tune-to-latencies",
+}
+"""Claims that take most of the time. The tests of their protocols show the same in every run."""
+
+FIRST = {claim.section: claim.name for claim in reversed(claims())}
+"""By section of the lecture."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param(
+            claim.name,
+            marks=[]
+            if claim.name == FIRST[claim.section] and claim.name not in LONG
+            else [pytest.mark.nightly],
+        )
+        for claim in claims()
+    ],
+)
+def test_a_claim_holds_and_has_a_page(name: str) -> None:
+    assert docs.lecture_page(name).startswith(f"# {name}\n")  # raises unless the claim holds
+
+
+def test_names_are_unique_and_all_named_protocols_exist() -> None:
+    known = [claim.name for claim in claims()]
+    assert len({*known, *names()}) == len(known) + len(names())
+    assert {name for claim in claims() for name in claim.protocols} <= set(names())
+
+
+def test_every_heading_has_a_claim_or_an_explanation() -> None:
+    known = {claim.name for claim in claims()}
+    claimed = {claim.section for claim in claims()}
+    assert set(SHOWN_BY.values()) <= known
+    assert claimed <= set(HEADINGS)
+    assert set(HEADINGS) - claimed <= SHOWN_BY.keys() | WORDS_ALONE
+    assert not WORDS_ALONE & (claimed | SHOWN_BY.keys())
+
+
+def test_a_claim_fails_if_one_run_has_another_outcome() -> None:
+    good = Finding(what="", expected="violated", found="violated")
+    bad = Finding(what="", expected="violated", found="holds")
+    assert verdict_of((good,)) == "holds"
+    assert verdict_of((good, bad)) == "violated"
+
+
+def test_an_unknown_claim_is_refused_with_suggestions(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    assert run(["lecture", "paxos-is-save"]) == 254
+    assert "Did you mean paxos-is-safe" in capsys.readouterr().err
+
+
+def test_the_name_of_a_protocol_selects_its_claims(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["lecture", "ricart_agrawala"]) == 0
+    out = capsys.readouterr().out
+    assert "Coordination and consensus\n  ✓ mutual-exclusion\n" in out
+    assert "All 1 hold." in out
+
+
+def test_claims_are_listed_in_order(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["lecture", "--list"]) == 0
+    out = capsys.readouterr().out
+    places = [out.index(f"  {claim.name}") for claim in claims()]
+    assert places == sorted(places)
+    assert find_claim("paxos-is-safe").section in out

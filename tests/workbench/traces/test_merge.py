@@ -1,0 +1,147 @@
+"""Recordings of several nodes, merged in a possible order."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from quorate.kernel import Actor, Crash, Header, Receive, Record, Start, Trace, UsageError, core
+from quorate.protocols import build_world
+from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.sim.replay import load
+from quorate.workbench.traces.merge import Departure, merge
+from quorate.workbench.traces.spacetime import retell
+from workbench.sim.toys import Counter, Sender, run, world
+
+
+def apart(processes: tuple[Actor, ...], trace: Trace, clocks_us: dict[str, int]) -> list:
+    """The recording of each node, with the given errors of the clocks."""
+    found = []
+    for process in processes:
+        mine = [record for record in trace.records if record.node == process.me]
+        began = mine[0].at_us
+        settings = {"began_us": 1_000_000 + began + clocks_us.get(process.me, 0)}
+        header = Header(protocol="multi_paxos", executor="runtime", settings=settings)
+        shifted = (msgspec.structs.replace(r, at_us=r.at_us - began) for r in mine)
+        found.append((process, Trace(header, tuple(shifted))))
+    return found
+
+
+def quiet(protocol: str, **settings: object) -> tuple[tuple[Actor, ...], Trace]:
+    of = build_world(protocol, settings=settings)
+    header = Header(protocol=protocol, executor="sim")
+    faults = Faults(unsafe_ms=2_000, loss=0.1)
+    trace = simulate(of, seed=3, faults=faults, header=header).trace
+    assert trace is not None
+    assert not any(isinstance(record.event, Crash) for record in trace.records)
+    return of.processes, trace
+
+
+@pytest.mark.parametrize("clocks_us", [{}, {"n1": 40_000, "n2": -70_000, "c1": 3_000}])
+def test_in_merged_recordings_messages_arrive_after_they_were_sent(clocks_us: dict) -> None:
+    processes, trace = quiet("multi_paxos", values=5)
+    merged, departure = merge(apart(processes, trace, clocks_us))
+    assert departure is None
+    assert len(merged.records) == len(trace.records)
+    for process in processes:
+        mine = [r.event for r in merged.records if r.node == process.me]
+        assert mine == [r.event for r in trace.records if r.node == process.me]
+    times = [record.at_us for record in merged.records]
+    assert times == sorted(times)
+    diagram = retell(merged, processes)
+    for message in diagram.messages:
+        assert message.sent is not None
+        assert message.received is None or message.received > message.sent
+    if not clocks_us:
+        assert [r.event for r in merged.records] == [r.event for r in trace.records]
+
+
+def test_a_single_recording_is_shown_with_the_other_nodes() -> None:
+    processes, trace = quiet("multi_paxos", values=2)
+    [alone] = [each for each in apart(processes, trace, {}) if each[0].me == "n2"]
+    merged, departure = merge([alone])
+    assert departure is None
+    diagram = retell(merged, [alone[0]])
+    assert diagram.inside == 1
+    events = [core(record.event) for record in merged.records]
+    assert {event.src for event in events if isinstance(event, Receive)} < set(diagram.nodes)
+    came = [m for m in diagram.messages if m.received is not None and not m.local]
+    assert {message.sent for message in came} == {None}
+    received = sum(isinstance(core(r.event), Receive) for r in merged.records)
+    assert len([m for m in diagram.messages if m.received is not None]) == received
+
+
+def test_a_merged_trace_cannot_be_replayed_itself(tmp_path: Path) -> None:
+    of = world(Sender("s", ("c",)), Counter("c"))
+    trace = run(of).trace
+    assert trace is not None
+    merge(apart(of.processes, trace, {})).trace.write(tmp_path / "all.json")
+    with pytest.raises(UsageError, match="merged from 2 recordings: replay those"):
+        load(tmp_path / "all.json")
+
+
+def test_two_recordings_of_one_node_are_refused() -> None:
+    of = world(Sender("s", ("c",)), Counter("c"))
+    trace = run(of).trace
+    assert trace is not None
+    parts = apart(of.processes, trace, {})
+    with pytest.raises(UsageError, match="two recordings are of node s"):
+        merge([parts[0], parts[0]])
+    with pytest.raises(UsageError, match="no recording"):
+        merge([])
+
+
+@pytest.mark.parametrize("recovered", [True, False], ids=["with a disk", "without one"])
+def test_messages_from_before_a_restart_are_accepted(recovered: bool) -> None:
+    of = world(Sender("s", ("c",), count=3, every_ms=10), Counter("c"))
+    trace = run(of).trace
+    assert trace is not None
+    (sender, first), counter = apart(of.processes, trace, {})
+    later = {"began_us": first.header.settings["began_us"] + 60_000_000}
+    start = msgspec.structs.replace(first.records[0], event=Start(recovered))
+    again = msgspec.structs.replace(first.header, settings=later)
+    merged, departure = merge([(sender, Trace(again, (start, first.records[1]))), counter])
+    assert departure is None
+    assert len(merged.records) == 2 + len(counter[1].records)
+    if recovered:  # otherwise, the clocks may differ by this much
+        assert [record.node for record in merged.records[-2:]] == ["s", "s"]
+
+
+def test_a_changed_or_missing_step_is_found() -> None:
+    processes, trace = quiet("paxos", proposers=1)
+    parts = apart(processes, trace, {})
+
+    def departure(number: int, at: int, *instead: Record) -> Departure | None:
+        process, recording = parts[number]
+        records = (*recording.records[:at], *instead, *recording.records[at + 1 :])
+        changed = [*parts]
+        changed[number] = process, Trace(recording.header, records)
+        return merge(changed).departure
+
+    places: list[tuple[int, int]] = []  # for each step of the whole run
+    for record in trace.records:
+        number = next(i for i, process in enumerate(processes) if process.me == record.node)
+        at = sum(where == number for where, _ in places)
+        places.append((number, at))
+        found = departure(number, at, msgspec.structs.replace(record, digest="other"))
+        assert found == (number, at, "its effects differ from those recorded")
+    messages = retell(trace, processes).messages
+    last = {record.node: at for at, record in enumerate(trace.records)}
+    missed = 0
+    for message in messages:
+        alike = [
+            m for m in messages if (m.src, m.to, m.msg) == (message.src, message.to, message.msg)
+        ]
+        if message.sent is None or message.received is None or len(alike) > 1 or message.local:
+            continue
+        if last[message.src] < message.received:
+            continue  # its recording may have ended early
+        missed += 1
+        sender, at = places[message.sent]
+        found = departure(sender, at)
+        assert found is not None
+        assert found[:2] == places[message.received] or found[0] == sender
+        assert found.recording != sender or found.step >= at
+    assert missed == 5
