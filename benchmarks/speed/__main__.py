@@ -3,8 +3,8 @@
 import sys
 
 import typer
-from benchmarks.speed import byzantine_replicas, checker, failover, service, simulator, store
 
+from benchmarks.speed import byzantine_replicas, checker, failover, service, simulator, store
 from quorate.errors import QuorateError
 
 app = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)

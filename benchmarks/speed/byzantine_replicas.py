@@ -21,9 +21,9 @@ from typing import Annotated
 
 import msgspec
 import typer
+
 from benchmarks.speed.load import load
 from benchmarks.speed.users import User
-
 from quorate._util import terminal
 from quorate.runtime.loop import run
 from quorate.service.client.async_client import client_of, status

@@ -17,8 +17,8 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from benchmarks.speed.faults import FAULTS, FailingCluster
 
+from benchmarks.speed.faults import FAULTS, FailingCluster
 from quorate._util import terminal
 from quorate.runtime.loop import run
 from quorate.service.client.async_client import AsyncClient, ServiceError

@@ -24,8 +24,8 @@ from typing import Annotated, Any
 
 import msgspec
 import typer
-from benchmarks.speed.load import load
 
+from benchmarks.speed.load import load
 from quorate._util import terminal
 from quorate.kernel import UsageError
 from quorate.runtime.loop import run

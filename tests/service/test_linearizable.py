@@ -10,8 +10,8 @@ from typing import Any
 
 import msgspec
 import pytest
-from benchmarks.speed.users import User
 
+from benchmarks.speed.users import User
 from quorate.service.client.async_client import AsyncClient, Unavailable, status
 from quorate.service.server.main import LocalCluster
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report

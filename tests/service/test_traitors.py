@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from benchmarks.speed.users import User
 
+from benchmarks.speed.users import User
 from quorate._util.terminal import CONSENT
 from quorate.cli import run as quorate
 from quorate.kernel import NodeId

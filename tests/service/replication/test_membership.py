@@ -9,8 +9,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from benchmarks.speed.users import User
 
+from benchmarks.speed.users import User
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.cluster import UNAVAILABLE
