@@ -12,7 +12,7 @@ from functools import cache
 
 import pytest
 
-from meta.source import ROOT, script
+from meta.source import ROOT
 from quorate.properties.cost import Cost, formulas, sentence
 from quorate.protocols import Protocol, all_protocols, find, settings_of
 from quorate.workbench.studies.cost import SIZES, CostFigure, cost_rows, expected, size_rows
@@ -346,12 +346,6 @@ def test_the_results_file_is_up_to_date() -> None:
     assert sorted(tuple(row[name] for name in names) for row in mine) == sorted(
         tuple(getattr(row, name) for name in names) for row in rows()
     )
-
-
-@pytest.mark.nightly
-def test_the_page_of_costs_is_up_to_date() -> None:
-    page = (ROOT / "docs" / "reference" / "cost.md").read_text()
-    assert page == script("docs").cost_page(), "make docs"
 
 
 every_protocol = pytest.mark.parametrize("protocol", all_protocols(), ids=lambda p: p.name)

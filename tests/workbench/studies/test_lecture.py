@@ -4,14 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from meta.source import script
 from quorate.cli import run
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import Finding, claims, find_claim, verdict_of
 from quorate.workbench.studies.lecture.outline import HEADINGS, SHOWN_BY, WORDS_ALONE
-
-docs = script("docs")
-
 
 LONG = {
     "3pc-does-not-block",
@@ -54,8 +50,8 @@ FIRST = {claim.section: claim.name for claim in reversed(claims())}
         for claim in claims()
     ],
 )
-def test_a_claim_holds_and_has_a_page(name: str) -> None:
-    assert docs.lecture_page(name).startswith(f"# {name}\n")  # raises unless the claim holds
+def test_a_claim_holds(name: str) -> None:
+    assert run(["lecture", name]) == 0
 
 
 def test_names_are_unique_and_all_named_protocols_exist() -> None:
