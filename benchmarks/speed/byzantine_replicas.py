@@ -26,7 +26,8 @@ from benchmarks.speed.load import load
 from benchmarks.speed.users import User
 from quorate._util import terminal
 from quorate.runtime.loop import run
-from quorate.service.client.async_client import client_of, status
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
 from quorate.service.config import Protocol
 from quorate.service.server.main import LocalCluster
 from quorate.workbench.adversary import STRATEGIES, strategy_of
@@ -172,7 +173,7 @@ async def _use(
     recorder, ended = Recorder(), asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         links = [
-            await stack.enter_async_context(client_of(str(cluster.members), TIMEOUT_S))
+            await stack.enter_async_context(AsyncClient(str(cluster.members), TIMEOUT_S))
             for _ in range(CONNECTIONS)
         ]
         users = [User(i, links[i % CONNECTIONS], recorder) for i in range(clients)]

@@ -21,7 +21,8 @@ import typer
 from benchmarks.speed.faults import FAULTS, FailingCluster
 from quorate._util import terminal
 from quorate.runtime.loop import run
-from quorate.service.client.async_client import AsyncClient, ServiceError
+from quorate.service.api.errors import ServiceError
+from quorate.service.client.async_client import AsyncClient
 
 CLIENTS = 4
 PAUSE_S = 0.02

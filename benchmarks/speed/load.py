@@ -8,7 +8,8 @@ from collections.abc import Sequence
 
 import msgspec
 
-from quorate.service.client.async_client import AsyncClient, ServiceError, client_of
+from quorate.service.api.errors import ServiceError
+from quorate.service.client.async_client import AsyncClient
 
 KEYS = 1000
 WARM_S = 1.0
@@ -66,7 +67,7 @@ async def load(
     connections: int = 1,
 ) -> Load:
     """Run `clients` concurrent callers over `connections` connections of this process."""
-    links = [client_of(endpoints, timeout=10) for _ in range(connections)]
+    links = [AsyncClient(endpoints, timeout=10) for _ in range(connections)]
     callers = _Callers(links, operation, b"x" * value_bytes)
     try:
         await asyncio.gather(*(link.get(b"") for link in links))  # connect first

@@ -22,7 +22,8 @@ from quorate._util import terminal
 from quorate.runtime.loop import run
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
-from quorate.service.client.async_client import AsyncClient, status
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
 from quorate.service.server.main import LocalCluster
 
 FILLERS = 256

@@ -6,7 +6,8 @@ import asyncio
 import random
 from typing import Any
 
-from quorate.service.client.async_client import AsyncClient, ServiceError, Unavailable
+from quorate.service.api.errors import ServiceError, Unavailable
+from quorate.service.client.async_client import AsyncClient
 from quorate.workbench.history import Recorder
 
 KEYS = "abc"
@@ -57,4 +58,4 @@ class User:
         item = await self._client.get(key)
         if item is None:
             return None
-        return (item.value.decode(), item.created, item.modified, item.version)
+        return (item.value.decode(), item.create_revision, item.mod_revision, item.version)

@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
     from quorate.service.api.errors import ServiceError as ServiceError
     from quorate.service.api.errors import Unavailable as Unavailable
+    from quorate.service.api.items import Change as Change
+    from quorate.service.api.items import Item as Item
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.fencing.database import create_fence as create_fence
     from quorate.service.client.fencing.database import fence as fence
@@ -26,11 +28,9 @@ if TYPE_CHECKING:
     from quorate.service.client.fencing.files import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.files import fence_file as fence_file
     from quorate.service.client.recipes.atomic import Transaction as Transaction
-    from quorate.service.client.recipes.jobs import Run as Run
+    from quorate.service.client.recipes.jobs import JobRun as JobRun
     from quorate.service.client.recipes.lock import Lock as Lock
     from quorate.service.client.recipes.mirror import Mirror as Mirror
-    from quorate.service.client.rpc.watch import Change as Change
-    from quorate.service.client.rpc.watch import Item as Item
     from quorate.service.client.sync_client import Client as Client
     from quorate.service.client.sync_client import HeldLock as HeldLock
     from quorate.service.server.main import LocalCluster as LocalCluster
@@ -48,10 +48,10 @@ _EXPORTS = {
     ),
     "quorate.service.client.fencing.database": ("create_fence", "fence", "fence_headers"),
     "quorate.service.client.fencing.files": ("FenceMiddleware", "fence_file"),
-    "quorate.service.client.recipes.jobs": ("Run",),
+    "quorate.service.client.recipes.jobs": ("JobRun",),
     "quorate.service.client.recipes.lock": ("Lock",),
     "quorate.service.client.recipes.mirror": ("Mirror",),
-    "quorate.service.client.rpc.watch": ("Change", "Item"),
+    "quorate.service.api.items": ("Change", "Item"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.server.main": ("LocalCluster",),
 }

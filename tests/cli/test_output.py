@@ -17,7 +17,7 @@ from quorate.cli.commands import COMMANDS, EXTRAS, all_commands, load
 from quorate.cli.hang_detector import watch
 from quorate.cli.service.cluster import plain
 from quorate.cli.service.locks import _news
-from quorate.service.client.rpc.watch import Change, Item
+from quorate.service.api.items import Change, Item
 from quorate.service.config import endpoints_in
 from quorate.workbench import display
 

@@ -7,15 +7,11 @@ import contextlib
 import random
 from collections.abc import Sequence
 
-from quorate.service.client.async_client import (
-    AsyncClient,
-    Change,
-    Item,
-    ServiceError,
-    Unavailable,
-    status,
-)
+from quorate.service.api.errors import ServiceError, Unavailable
+from quorate.service.api.items import Change, Item
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.rpc.admin import status
 from quorate.testing import World
 from service.simulated import ENDPOINTS, TIMEOUT_S, WAIT_MAX_S, Violated
 
@@ -96,7 +92,7 @@ class Watchers:
         else:
             if change.revision < (revision or 0):
                 raise Violated("watch", f"{name} goes back from {revision} to {change.revision}")
-            told = [(item.modified, item.key, item) for item in change.items]
+            told = [(item.mod_revision, item.key, item) for item in change.items]
         for at, key, item in told:
             if self._seen.setdefault(at, (key, item)) != (key, item):
                 raise Violated("watch", f"{name} got another change at {at} than others")

@@ -9,7 +9,8 @@ from collections.abc import Iterator
 from functools import partial
 from unittest import mock
 
-from quorate.service.client.async_client import Unavailable, status
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.rpc.admin import status
 from quorate.service.replication import state_transfer
 from quorate.service.store import state_machine
 from quorate.testing import LOSSES, Fault, World

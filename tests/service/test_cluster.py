@@ -19,7 +19,8 @@ from quorate.kernel import UsageError
 from quorate.service import config as configs
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.client.async_client import AsyncClient, status
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
 from quorate.service.client.sync_client import Client
 from quorate.service.server.main import LocalCluster
 from service.cluster import free_port
@@ -40,7 +41,12 @@ def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
         assert client.put("k", "v") == 1
         item = client.get("k")
         assert item is not None
-        assert (item.value, item.created, item.modified, item.version) == (b"v", 1, 1, 1)
+        assert (item.value, item.create_revision, item.mod_revision, item.version) == (
+            b"v",
+            1,
+            1,
+            1,
+        )
         assert client.compare_and_set("k", "other", "w") == 0
         assert client.compare_and_set("k", "v", "w") == 2
         assert client.put("l", b"\x00\xff") == 3

@@ -11,7 +11,8 @@ import pytest
 
 from quorate.kernel import UsageError
 from quorate.service.admin.bootstrap import prepare
-from quorate.service.client.async_client import AsyncClient, Unavailable, client_of
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import PbftClient
 from quorate.service.client.sync_client import Client
 from quorate.service.config import (
@@ -181,7 +182,7 @@ def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
     tmp_path: Path, protocol: Protocol, kind: type[AsyncClient]
 ) -> None:
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
-    assert type(client_of(str(tmp_path / "cluster.toml"))) is kind
+    assert type(AsyncClient(str(tmp_path / "cluster.toml"))) is kind
     public = (tmp_path / "cluster.toml").read_text()
     assert all(load(path).secret not in public for path in paths)
 

@@ -8,7 +8,8 @@ from functools import partial
 
 import pytest
 
-from quorate.service.client.async_client import AsyncClient, status
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
 from quorate.testing import World, simulate
 from quorate.testing.service import start_service
 

@@ -18,12 +18,12 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.api.errors import ServiceError
+from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.messages import VALUE_BYTES_MAX, Done, Reconfigure, Refused, Report
-from quorate.service.client.async_client import AsyncClient, OutcomeUnknown, Unavailable, status
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.atomic import Transaction
 from quorate.service.client.rpc import leader as search
-from quorate.service.client.rpc.admin import ask
+from quorate.service.client.rpc.admin import ask, status
 from quorate.service.client.rpc.connection import Connection, connect
 from quorate.service.config import Members, Replica
 from quorate.service.replication import flow_control, state_transfer

@@ -15,7 +15,8 @@ from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
-from quorate.service.client.rpc.pbft import INTERVAL, PbftClient
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.pbft import INTERVAL
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members
 from quorate.service.replication.pbft import PbftOrdering
@@ -33,7 +34,7 @@ async def use(members: Members, kill: Any = None) -> tuple[Operation, ...]:
     """What users see, each of whom does the same number of operations. `kill` runs halfway
     through."""
     recorder = Recorder()
-    async with PbftClient(members, PATIENT_S) as one, PbftClient(members, PATIENT_S) as other:
+    async with AsyncClient(members, PATIENT_S) as one, AsyncClient(members, PATIENT_S) as other:
         users = [User(number, (one, other)[number % 2], recorder) for number in range(USERS)]
 
         async def work(user: User) -> None:
@@ -135,7 +136,7 @@ def test_one_liar_is_not_believed_but_two_are(tmp_path: Path, liars: int, seen: 
     """At least f + 1 replicas must agree. With that many liars, nothing is certain."""
 
     async def body() -> None:
-        async with replicas(tmp_path) as cluster, PbftClient(cluster.members, PATIENT_S) as client:
+        async with replicas(tmp_path) as cluster, AsyncClient(cluster.members, PATIENT_S) as client:
             await client.put("colour", "green")
             servers = list(cluster.servers.values())
             for server in servers[:liars]:

@@ -8,13 +8,9 @@ import random
 from collections.abc import Awaitable, Mapping, Sequence
 from typing import Any, ClassVar
 
-from quorate.service.client.async_client import (
-    AsyncClient,
-    Item,
-    OutcomeUnknown,
-    ServiceError,
-    Unavailable,
-)
+from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api.items import Item
+from quorate.service.client.async_client import AsyncClient
 from quorate.testing import World
 from quorate.workbench.history import UNKNOWN, Model, Operation, Recorder, check_history, report
 from service.simulated import ENDPOINTS, TIMEOUT_S, WAIT_MAX_S, Violated
@@ -119,7 +115,8 @@ class Writers:
             return FAILED
         if isinstance(found, Item):
             self.recorder.ok(
-                me, (writer_of(found.value), found.created, found.modified, found.version)
+                me,
+                (writer_of(found.value), found.create_revision, found.mod_revision, found.version),
             )
         else:
             self.recorder.ok(me, found)

@@ -394,7 +394,7 @@ def test_threads_and_forks_share_state(tmp_path: Path, work: Callable[[str], Non
         await server.start()
         try:
             endpoint = config.replicas[config.node].client
-            async with AsyncClient([endpoint]) as client, client.present("web", "me"):
+            async with AsyncClient([endpoint]) as client, client.join_group("web", "me"):
                 await asyncio.to_thread(work, endpoint)
         finally:
             await server.stop()

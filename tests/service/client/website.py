@@ -119,7 +119,7 @@ class Website:
         """Check that no order was lost, and that the singleton never ran twice at once."""
         with Client(self._home / ".quorate", HANG_S) as client:
             items = client.range(ORDERS, "orders0")
-        stored = {item.key.decode(): item.modified for item in items}
+        stored = {item.key.decode(): item.mod_revision for item in items}
         assert self.acknowledged.items() <= stored.items(), "an order was lost or written twice"
         tokens = [beat.token for beat in self.beats()]
         assert tokens == sorted(tokens), "a process ran the singleton after its successor"

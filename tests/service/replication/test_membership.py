@@ -17,7 +17,8 @@ from quorate.cli.service.cluster import UNAVAILABLE
 from quorate.service import config as configs
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
-from quorate.service.client.async_client import AsyncClient, status
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
 from quorate.service.server.main import LocalCluster
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port

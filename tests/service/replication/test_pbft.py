@@ -18,7 +18,8 @@ from quorate.protocols.pbft.state import LATEST_BYTES_MAX, Operation
 from quorate.runtime import Limits, run
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api import messages as wire
-from quorate.service.client.async_client import AsyncClient, Unavailable, client_of
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import PbftClient
 from quorate.service.config import Config, Members, load, load_members
 from quorate.service.replication.pbft import PbftOrdering, group_of
@@ -34,9 +35,9 @@ def described(directory: Path) -> Config:
     return load(prepare(directory, 4, 7001, "pbft", signed=False)[0])
 
 
-def patient(cluster: Replicas) -> PbftClient:
+def patient(cluster: Replicas) -> AsyncClient:
     """A client whose timeouts are long enough for any machine."""
-    return PbftClient(cluster.members, timeout=300.0)
+    return AsyncClient(cluster.members, timeout=300.0)
 
 
 async def settled(cluster: Replicas, requests: int) -> None:
@@ -53,7 +54,12 @@ def test_clients_get_and_put_as_with_a_single_machine(tmp_path: Path, signed: bo
             assert await one.put("k", "v") == 1
             item = await one.get("k")
             assert item is not None
-            assert (item.value, item.created, item.modified, item.version) == (b"v", 1, 1, 1)
+            assert (item.value, item.create_revision, item.mod_revision, item.version) == (
+                b"v",
+                1,
+                1,
+                1,
+            )
             async with patient(cluster) as other:
                 assert await other.compare_and_set("k", "other", "w") == 0
                 assert await other.compare_and_set("k", "v", "w") == 2
@@ -249,7 +255,7 @@ def test_a_refusal_reaches_only_the_client_that_asked(
 def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_path: Path) -> None:
     async def body() -> None:
         async with replicas(tmp_path) as cluster:
-            naive = client_of(",".join(cluster.members.clients().values()))
+            naive = AsyncClient(",".join(cluster.members.clients().values()))
             async with naive:
                 with pytest.raises(Unavailable, match=r"need the cluster.toml"):
                     await naive.get("k")
@@ -264,13 +270,6 @@ def test_the_client_of_a_local_pbft_cluster_asks_several_replicas(tmp_path: Path
         assert isinstance(client._client, PbftClient)
 
 
-def test_an_async_client_refuses_the_file_of_a_pbft_cluster(tmp_path: Path) -> None:
-    """AsyncClient would believe a single replica. The error names the clients that do not."""
-    prepare(tmp_path, 4, 7001, "pbft", signed=False)
-    with pytest.raises(UsageError, match=r"use quorate.Client, or client_of"):
-        AsyncClient(tmp_path / "cluster.toml")
-
-
 def test_a_client_that_can_never_connect_says_why_at_once(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -278,10 +277,10 @@ def test_a_client_that_can_never_connect_says_why_at_once(
     members = load_members(tmp_path / "cluster.toml")
     three = {name: members.replicas[name] for name in ("n1", "n2", "n3")}
     with pytest.raises(UsageError, match="take 4 or more"):
-        PbftClient(msgspec.structs.replace(members, replicas=three))
+        AsyncClient(msgspec.structs.replace(members, replicas=three))
     monkeypatch.setitem(sys.modules, "cryptography.hazmat.primitives.asymmetric.ed25519", None)
     with pytest.raises(ImportError, match="cryptography"):
-        PbftClient(members)
+        AsyncClient(members)
 
 
 def test_a_program_that_runs_without_assertions_is_refused_at_once(tmp_path: Path) -> None:

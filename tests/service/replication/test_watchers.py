@@ -150,7 +150,7 @@ def test_a_large_store_is_sent_as_fast_as_a_client_reads(monkeypatch: pytest.Mon
 
     assert read_all(machine, client, change) < 3000
     first, *others = client.watch.changes
-    assert {(item.key, item.modified) for item in first.items or ()} == {
+    assert {(item.key, item.mod_revision) for item in first.items or ()} == {
         (b"%d" % number, number + 1) for number in range(2000)
     }
     assert [change.revision for change in others] == [2001, 2002, 2003]

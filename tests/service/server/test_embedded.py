@@ -28,8 +28,8 @@ from quorate.cli.service.cluster import UNAVAILABLE
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.messages import Report
-from quorate.service.client.async_client import status
 from quorate.service.client.rpc import embedded
+from quorate.service.client.rpc.admin import status
 from quorate.service.config import Config, load
 from quorate.service.server import embedded as serving
 from quorate.service.server.embedded import configuration

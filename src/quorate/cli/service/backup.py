@@ -17,7 +17,7 @@ from quorate.cli.service.cluster import DEFAULT, LOCAL, Endpoints, TimeoutS, exp
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.api.messages import LEASED
-from quorate.service.client.async_client import AsyncClient, client_of
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.config import endpoints_in
 
 AT_ONCE = 500
@@ -127,7 +127,7 @@ def _saved(directories: list[Path], scratch: Path) -> tuple[Items, int]:
 
 async def _read(endpoints: str, timeout: float) -> tuple[Items, int]:
     """A snapshot of a store, and its revision."""
-    async with client_of(endpoints, timeout) as source:
+    async with AsyncClient(endpoints, timeout) as source:
         with source.watched(b"", b"") as watch:
             reading = asyncio.ensure_future(watch.next())
             while not reading.done():  # this may take long, and the cluster may fail meanwhile

@@ -23,8 +23,8 @@ from quorate._util import terminal
 from quorate._util.terminal import CONSENT
 from quorate.errors import UsageError
 from quorate.service import config as configs
-from quorate.service.api.errors import OtherVersion
-from quorate.service.client.async_client import Item, OutcomeUnknown, ServiceError
+from quorate.service.api.errors import OtherVersion, OutcomeUnknown, ServiceError
+from quorate.service.api.items import Item
 from quorate.service.client.rpc.admin import ask_all
 from quorate.service.client.rpc.dispatcher import LATE
 from quorate.service.client.sync_client import Client

@@ -18,7 +18,7 @@ from quorate.cli.service import watchdog
 from quorate.cli.service.cluster import DEFAULT, Endpoints, TimeoutS, there
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
-from quorate.service.client.async_client import AsyncClient, client_of
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.lock import Lock
 
 NO_SERVICE, TAKEN, LOST, NOT_EXECUTABLE, NOT_FOUND = 69, 75, 76, 126, 127
@@ -61,7 +61,7 @@ def lock_command(
     """
     if not hasattr(signal, "pthread_sigmask"):
         raise UsageError("Windows cannot run this; a program in Python can hold the lock there")
-    client = client_of(there(endpoints, new=True), timeout)
+    client = AsyncClient(there(endpoints, new=True), timeout)
     return asyncio.run(_Holding(command, grace).run(client, name, ttl, wait))
 
 
@@ -153,7 +153,7 @@ def _in_foreground() -> bool:
 @contextlib.contextmanager
 def _guarding(lock: Lock, grace_s: float) -> Iterator[subprocess.Popen[bytes]]:
     """A process that stops the command when the lock is lost, even if this process cannot."""
-    until = time.monotonic() + lock.left_s
+    until = time.monotonic() + lock.expires_in
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, PASSED_ON)  # the guard gets its signals, too
     try:
         process = subprocess.Popen(
@@ -176,7 +176,7 @@ def _guarding(lock: Lock, grace_s: float) -> Iterator[subprocess.Popen[bytes]]:
 async def _renew(process: subprocess.Popen[bytes], target: int, lock: Lock, ttl: float) -> None:
     """Let the command run for as long as the lock is certainly held."""
     while True:
-        _order(process, target, time.monotonic() + lock.left_s)
+        _order(process, target, time.monotonic() + lock.expires_in)
         await asyncio.sleep(ttl / 20)
 
 

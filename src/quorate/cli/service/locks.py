@@ -27,9 +27,9 @@ from quorate.cli.service.cluster import (
     typed,
     use_client,
 )
-from quorate.service.client.async_client import AsyncClient, client_of
-from quorate.service.client.recipes.lock import Place
-from quorate.service.client.rpc.watch import Change, Item
+from quorate.service.api.items import Change, Item
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.recipes.lock import QueueEntry
 from quorate.service.client.sync_client import Client
 
 
@@ -53,7 +53,7 @@ def locks_command(
     return use_client(there(endpoints), timeout, show)
 
 
-def _row(place: Place) -> tuple[str, ...]:
+def _row(place: QueueEntry) -> tuple[str, ...]:
     holder = place.holder
     since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
     does = "held by" if place.holds else "waits"
@@ -75,7 +75,7 @@ def watch_command(
     with contextlib.suppress(KeyboardInterrupt):
         return explained(
             endpoints,
-            lambda: asyncio.run(_watch(client_of(there(endpoints), timeout), prefix, json)),
+            lambda: asyncio.run(_watch(AsyncClient(there(endpoints), timeout), prefix, json)),
         )
     return 0
 
@@ -128,7 +128,7 @@ def _news(known: dict[bytes, int], change: Change) -> Iterator[tuple[bytes, Item
     else:
         present = {item.key: item for item in change.items}
         gone = [(key, None, change.revision) for key in known.keys() - present.keys()]
-        found = [(item.key, item, item.modified) for item in change.items]
+        found = [(item.key, item, item.mod_revision) for item in change.items]
         found = sorted(gone + found, key=lambda news: news[2])
     for key, item, revision in found:
         if item is None:

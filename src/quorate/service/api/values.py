@@ -40,7 +40,7 @@ def as_bytes(text: str | bytes) -> bytes:
     raise TypeError(f"keys and values are str or bytes, not {kind}: encode it, with str() or json")
 
 
-def after(prefix: bytes) -> bytes:
+def prefix_end(prefix: bytes) -> bytes:
     """The first key after all those that begin with `prefix`; b"" if there is none."""
     rest = prefix.rstrip(b"\xff")
     return rest[:-1] + bytes([rest[-1] + 1]) if rest else b""

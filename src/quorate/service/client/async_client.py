@@ -14,22 +14,17 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from quorate.errors import UsageError
 from quorate.service.api import messages as wire
-from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.values import after, as_bytes, changed, seconds
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.items import Item
+from quorate.service.api.values import as_bytes, changed, prefix_end, seconds
 from quorate.service.client.recipes.atomic import Transaction, Turns, atomically, key_of
-from quorate.service.client.recipes.group import GROUPS, present
-from quorate.service.client.recipes.lock import PREFIX, Lock, Place, places_of, prefix_of
+from quorate.service.client.recipes.group import GROUPS, join_group
+from quorate.service.client.recipes.lock import PREFIX, Lock, QueueEntry, prefix_of, queue_entries
 from quorate.service.client.recipes.mirror import Mirror
 from quorate.service.client.recipes.singleton import lead, log
-from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.dispatcher import Requests
-from quorate.service.client.rpc.watch import Change, Changes, Item, Watch
-from quorate.service.config import Where, cluster_in, located
-
-__all__ = [
-    "AsyncClient", "Change", "Item", "OutcomeUnknown", "ServiceError", "Unavailable", "client_of",
-    "status",
-]  # fmt: skip
+from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.client.rpc.watch import Changes, Watch
+from quorate.service.config import Members, Where, cluster_in, located
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -38,7 +33,7 @@ Leader = TypeVar("Leader", bound=Callable[[Lock], Awaitable[None]])
 Scheduled = TypeVar("Scheduled", bound=Callable[..., Awaitable[None]])
 
 
-class AsyncClient(Requests):
+class AsyncClient(Dispatcher):
     """A client of a cluster: `async with AsyncClient(["host1", "host2", "host3"]) as client`.
 
     `AsyncClient("./folder")` needs no cluster: one process on this machine stores the data in that
@@ -52,18 +47,19 @@ class AsyncClient(Requests):
     is first used. It serves one event loop at a time. A forked child connects anew.
     """
 
-    def __init__(self, endpoints: Where = None, timeout: float = 5.0) -> None:
+    def __new__(cls, endpoints: Where | Members = None, *_: Any, **__: Any) -> Any:
+        cluster = endpoints if isinstance(endpoints, Members) else cluster_in(located(endpoints))
+        if cluster is None or cluster.protocol != "pbft":
+            return super().__new__(cls)
+        from quorate.service.client.rpc.pbft import PbftClient  # slow to import
+
+        return super().__new__(PbftClient)
+
+    def __init__(self, endpoints: Any = None, timeout: float = 5.0) -> None:
         super().__init__(endpoints, timeout)
         self._jobs: dict[str, Callable[[], Coroutine[Any, Any, None]]] = {}
         self._runs, self._turns = False, Turns()
         self._clock: Any = None  # shared by all jobs
-
-    def _locate(self, endpoints: Where) -> None:
-        super()._locate(endpoints)
-        cluster = cluster_in(self._named)
-        if cluster is not None and cluster.protocol == "pbft":
-            advice = "use quorate.Client, or client_of(…) from quorate.service.client.async_client"
-            raise UsageError(f"{self._named}: AsyncClient trusts a single replica; {advice}")
 
     def __reduce__(self) -> tuple[type[AsyncClient], tuple[Any, float]]:
         self._look_again()  # another process connects anew, and may run in another directory
@@ -132,25 +128,25 @@ class AsyncClient(Requests):
         return Lock(self, name, ttl, wait)
 
     def semaphore(
-        self, name: str, places: int, ttl: float = 10.0, wait: float | None = None
+        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
     ) -> Lock:
-        """A lock that up to `places` clients can hold at once; all of them must give the same
+        """A lock that up to `permits` clients can hold at once; all of them must give the same
         number. It cannot be fenced, because a fence admits only the latest holder."""
-        return Lock(self, name, ttl, wait, places)
+        return Lock(self, name, ttl, wait, permits)
 
-    async def locks(self, timeout: float | None = None) -> list[Place]:
+    async def locks(self, timeout: float | None = None) -> list[QueueEntry]:
         """The holders of all locks and those who wait for them, by lock, in the order of the queue.
 
         Each has `lock`, `token`, `holds`, and `holder`, with `host`, `pid` and `since`.
         """
         start = PREFIX.encode()
-        with self.watched(start, after(start)) as watch:
+        with self.watched(start, prefix_end(start)) as watch:
             try:
                 async with asyncio.timeout(self._timeout if timeout is None else seconds(timeout)):
                     items = (await watch.next()).items or ()
             except TimeoutError:
                 raise Unavailable(self.late) from None
-            return places_of(watch.store, items)
+            return queue_entries(watch.store, items)
 
     def watch(
         self, prefix: str | bytes = b"", since: int | None = None, store: int | None = None
@@ -173,7 +169,7 @@ class AsyncClient(Requests):
         of = index(store or 0) % (1 << 63)
 
         def begin() -> Watch:
-            watch = self.begin_watch(start, after(start), known, of)
+            watch = self.begin_watch(start, prefix_end(start), known, of)
             watch.deadline = self._time() + self._timeout
             return watch
 
@@ -246,21 +242,23 @@ class AsyncClient(Requests):
             raise Unavailable(self.late) from None
         return mirror
 
-    def present(
+    def join_group(
         self, group: str, info: Any, ttl: float = 10.0
     ) -> contextlib.AbstractAsyncContextManager[None]:
-        """Be a member of a group: `async with client.present("web", {"url": url})`.
+        """Be a member of a group: `async with client.join_group("web", {"url": url})`.
 
         `members` returns `info`, which must be serializable as JSON. If the process dies or is cut
         off, it remains a member for up to `ttl` seconds.
         """
-        return present(self, group, info, ttl)
+        return join_group(self, group, info, ttl)
 
     async def members(self, group: str, timeout: float | None = None) -> list[Any]:
         """The `info` of each member of a group, oldest member first."""
         prefix = prefix_of(GROUPS, group).encode()
-        items = await self.range(prefix, after(prefix), timeout=timeout)
-        return [json.loads(item.value) for item in sorted(items, key=lambda item: item.created)]
+        items = await self.range(prefix, prefix_end(prefix), timeout=timeout)
+        return [
+            json.loads(item.value) for item in sorted(items, key=lambda item: item.create_revision)
+        ]
 
     # Functions that run in one of many processes.
 
@@ -300,7 +298,7 @@ class AsyncClient(Requests):
         call `run`:
 
             @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
-            async def nightly(run: Run) -> None: ...
+            async def nightly(run: JobRun) -> None: ...
 
         If it raises or its process ends, it is started again, up to `attempts` times in all.
         `run.id` is the same for each attempt, so it can serve as an idempotency key. If runs were
@@ -376,18 +374,6 @@ class AsyncClient(Requests):
             finally:
                 running.cancel()
                 await asyncio.gather(running, return_exceptions=True)
-
-
-def client_of(where: Where = None, timeout: float = 5.0) -> AsyncClient:
-    """The client for what AsyncClient accepts, or for the `cluster.toml` of a Byzantine cluster."""
-    cluster = cluster_in(located(where))
-    if cluster is not None and cluster.protocol == "pbft":
-        from quorate.service.client.rpc.pbft import (
-            PbftClient,  # slow to import: it runs the protocol
-        )
-
-        return PbftClient(cluster, timeout)
-    return AsyncClient(where, timeout)
 
 
 def _refuse_blocking(name: str, function: object) -> None:

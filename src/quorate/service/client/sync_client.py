@@ -15,9 +15,10 @@ from quorate._util.fork import present_process
 from quorate._util.threads import Threads
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, OutcomeUnknown, Unavailable
+from quorate.service.api.items import Item
 from quorate.service.api.values import changed
-from quorate.service.client.async_client import AsyncClient, Item, client_of
-from quorate.service.client.recipes.lock import Lease, Lock, Place, go_by_now
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.recipes.lock import Lease, Lock, QueueEntry, go_by_now
 from quorate.service.client.recipes.mirror import Mirror
 from quorate.service.config import Where
 
@@ -69,20 +70,20 @@ class HeldLock:
     """
 
     def __init__(
-        self, client: Client, name: str, ttl: float, wait: float | None, places: int = 1
+        self, client: Client, name: str, ttl: float, wait: float | None, permits: int = 1
     ) -> None:
         self.name, self._client, self._ttl, self._wait = name, client, ttl, wait
-        self._places, self._used = places, False
-        self._lock = client._client.semaphore(name, places, ttl, wait)  # of the latest `with`
+        self._permits, self._used = permits, False
+        self._lock = client._client.semaphore(name, permits, ttl, wait)  # of the latest `with`
         self._others: list[tuple[int, HeldLock]] = []  # for threads that share it
         self._thread = 0  # the last one to take this very object, not one of `_others`
 
     def __enter__(self) -> Self:
-        lock = self._client._lock_of(self.name, self._places, self._ttl, self._wait)
+        lock = self._client._lock_of(self.name, self._permits, self._ttl, self._wait)
         place, me = self, threading.get_ident()
         with self._client._lock:
             if self._used:
-                place = type(self)(self._client, self.name, self._ttl, self._wait, self._places)
+                place = type(self)(self._client, self.name, self._ttl, self._wait, self._permits)
                 self._others.append((me, place))
             else:
                 self._used, self._thread = True, me
@@ -148,7 +149,7 @@ class Client:
 
     It accepts the same arguments as AsyncClient, or the path of a `cluster.toml`, which is required
     for a Byzantine cluster. Threads may share a client. In another process, forked or not, it
-    connects anew. For `watch`, `atomic`, `present` and jobs, run an AsyncClient with `asyncio.run`,
+    connects anew. For `watch`, `atomic`, `join_group` and jobs, run an AsyncClient,
     if necessary in a thread of its own.
     """
 
@@ -156,7 +157,7 @@ class Client:
     _closed = False
 
     def __init__(self, endpoints: Where = None, timeout: float = 5.0) -> None:
-        self._serve(client_of(endpoints, timeout))
+        self._serve(AsyncClient(endpoints, timeout))
 
     def _serve(self, client: AsyncClient) -> None:
         self._locks: dict[int, threading.RLock] = {}
@@ -272,19 +273,19 @@ class Client:
         return HeldLock(self, name, ttl, wait)
 
     def semaphore(
-        self, name: str, places: int, ttl: float = 10.0, wait: float | None = None
+        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
     ) -> HeldLock:
-        """A lock that up to `places` clients can hold at once: see AsyncClient.semaphore."""
-        return HeldLock(self, name, ttl, wait, places)
+        """A lock that up to `permits` clients can hold at once: see AsyncClient.semaphore."""
+        return HeldLock(self, name, ttl, wait, permits)
 
-    def _lock_of(self, name: str, places: int, ttl: float, wait: float | None) -> Lock:
+    def _lock_of(self, name: str, permits: int, ttl: float, wait: float | None) -> Lock:
         self._begin()
-        lock = self._client.semaphore(name, places, ttl, wait)
+        lock = self._client.semaphore(name, permits, ttl, wait)
         place, in_coroutine = (
             (repr(self._client._named), name),
             asyncio._get_running_loop() is not None,
         )
-        if wait is None and in_coroutine and _taken.count(place) >= places:
+        if wait is None and in_coroutine and _taken.count(place) >= permits:
             raise UsageError(
                 f"this thread already has lock {name!r}, and cannot release it while it waits: "
                 "use AsyncClient in coroutines"
@@ -299,7 +300,7 @@ class Client:
             _taken.leases[lock._lease] = place
         return lock
 
-    def locks(self, timeout: float | None = None) -> list[Place]:
+    def locks(self, timeout: float | None = None) -> list[QueueEntry]:
         """The holders of all locks, and those who wait for them: see AsyncClient.locks."""
         return self._call(self._client.locks(timeout))
 

@@ -31,7 +31,7 @@ async def test_a_member_exists_as_long_as_its_process(world: World) -> None:
     async def serve(name: str) -> None:
         async with (
             AsyncClient(ENDPOINTS, timeout=TTL_S) as client,
-            client.present("web", {"url": name}, ttl=TTL_S),
+            client.join_group("web", {"url": name}, ttl=TTL_S),
         ):
             await asyncio.sleep(20)
 
@@ -105,7 +105,7 @@ async def test_repeated_cancellation_leaves_locks_and_groups_at_once(world: Worl
     async with AsyncClient(ENDPOINTS) as client:
 
         async def hold_or_wait() -> None:
-            async with client.present("web", "me"), client.lock("a"):
+            async with client.join_group("web", "me"), client.lock("a"):
                 await asyncio.sleep(60)
 
         tasks = [asyncio.create_task(hold_or_wait()) for _ in range(2)]
@@ -167,7 +167,7 @@ async def test_a_membership_cannot_last_forever(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
         with pytest.raises(UsageError, match="a lease lasts"):
-            await client.present("web", "me", ttl=math.inf).__aenter__()
+            await client.join_group("web", "me", ttl=math.inf).__aenter__()
 
 
 @simulate(seeds=1)
@@ -193,7 +193,7 @@ async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: Worl
         await client.get("a")
         for name in NAMES:
             world.host(name).pause()
-        for place in (client.lock("a"), client.present("web", "me")):
+        for place in (client.lock("a"), client.join_group("web", "me")):
             with pytest.raises(Unavailable, match="no answer in time"):
                 await place.__aenter__()
 

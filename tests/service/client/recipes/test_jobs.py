@@ -19,7 +19,7 @@ from quorate.service.api import messages as wire
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.cron import Schedule
-from quorate.service.client.recipes.jobs import Clock, Job, Progress, Record, Run
+from quorate.service.client.recipes.jobs import Clock, Job, JobRun, Progress, Record
 from quorate.service.client.rpc import session
 from quorate.testing import World, simulate
 from service.client.recipes.test_singleton import times_out
@@ -61,7 +61,7 @@ class Office:
         async with AsyncClient(ENDPOINTS, timeout=self.ttl_s) as client:
             await job.run(client, partial(client.lock, "cron/nightly", self.ttl_s))
 
-    async def _nightly(self, run: Run) -> None:
+    async def _nightly(self, run: JobRun) -> None:
         me = run.scheduled.timestamp(), run.attempt
         self.started.append(me)
         await asyncio.sleep(random.uniform(0, 1))
@@ -114,7 +114,7 @@ async def test_a_job_that_raises_is_retried_and_then_given_up(world: World) -> N
 class Asking(Office):
     """A job that continues if an answer takes too long."""
 
-    async def _nightly(self, run: Run) -> None:
+    async def _nightly(self, run: JobRun) -> None:
         with contextlib.suppress(TimeoutError):
             await times_out()
         await super()._nightly(run)
@@ -132,7 +132,7 @@ async def test_a_job_continues_after_a_timeout_in_a_library(world: World) -> Non
 class Unheard(Office):
     """A job that returns just when all replicas hang."""
 
-    async def _nightly(self, run: Run) -> None:
+    async def _nightly(self, run: JobRun) -> None:
         self.started.append((run.scheduled.timestamp(), run.attempt))
         if len(self.started) == 1:
             for name in NAMES:
@@ -161,7 +161,7 @@ class Unreached(Office):
 
     ttl_s = 6.0
 
-    async def _nightly(self, run: Run) -> None:
+    async def _nightly(self, run: JobRun) -> None:
         self.started.append((run.scheduled.timestamp(), run.attempt))
         if len(self.started) == 1:
             for name in NAMES:
@@ -209,7 +209,7 @@ async def test_a_late_record_does_not_replace_a_newer_one(world: World) -> None:
     store = Store(Progress(time.time() - PERIOD_S, 1, done=True))
     record = Record(cast("Any", store), b"nightly")
 
-    async def function(_: Run) -> None:
+    async def function(_: JobRun) -> None:
         store.away = True
 
     job = Job("nightly", Often("0 3 * * *"), function, 3, 1)
@@ -317,10 +317,10 @@ async def test_no_run_is_repeated_after_all_clocks_were_wrong_for_a_while(
 @simulate(seeds=1)
 async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
     start_replicas(world)
-    client, runs = AsyncClient(ENDPOINTS, timeout=TTL_S), list[Run]()
+    client, runs = AsyncClient(ENDPOINTS, timeout=TTL_S), list[JobRun]()
 
     @client.cron("*/1 * * * *", tz="Europe/Berlin")
-    async def report(run: Run) -> None:
+    async def report(run: JobRun) -> None:
         runs.append(run)
 
     world.host("w1").run(partial(_run, client))
@@ -411,7 +411,7 @@ def test_a_far_future_time_recorded_by_an_earlier_version_does_not_delay_a_job()
 
 
 def test_a_job_without_a_name_is_refused() -> None:
-    async def send(where: str, run: Run) -> None: ...
+    async def send(where: str, run: JobRun) -> None: ...
 
     client, nightly = AsyncClient(ENDPOINTS), partial(send, "there")
     with pytest.raises(TypeError, match="has no name: give it one"):

@@ -20,11 +20,12 @@ from hypothesis import strategies as st
 
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api.items import Change, Item
 from quorate.service.api.values import changed, decode, encode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
 from quorate.service.client.recipes.mirror import Mirror
-from quorate.service.client.rpc.watch import Change, Item, Watch
+from quorate.service.client.rpc.watch import Watch
 from quorate.testing import World, simulate
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 

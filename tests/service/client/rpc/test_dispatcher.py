@@ -20,9 +20,11 @@ import pytest
 from quorate._util import net
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import Unavailable
+from quorate.service.api.items import Change
 from quorate.service.api.messages import VERSION, Hello, Written, encode
-from quorate.service.client.async_client import AsyncClient, status
-from quorate.service.client.rpc.watch import Change, Changes, Watch
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
+from quorate.service.client.rpc.watch import Changes, Watch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
 from service.client.test_async_client import Client

@@ -110,7 +110,7 @@ class FenceMiddleware:
     `app.add_middleware(FenceMiddleware, directory="fences")` in FastAPI and Starlette.
 
     It reads the header that `fence_headers` makes, and answers 412 if a later holder has sent a
-    request. Requests with the same lock are handled one after the other; those without the header
+    request. Dispatcher with the same lock are handled one after the other; those without the header
     are not affected. Tokens are stored in `directory`, which all processes of the application must
     share.
     """

@@ -16,7 +16,7 @@ from quorate.errors import UsageError
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import as_bytes, encode, seconds, value_or
-from quorate.service.client.rpc.dispatcher import Requests
+from quorate.service.client.rpc.dispatcher import Dispatcher
 
 T = TypeVar("T")
 _running: ContextVar[tuple[tuple[Transaction, asyncio.Lock], ...]]
@@ -28,7 +28,7 @@ that it calls concurrently run one after the other, so that they see each other'
 class Transaction:
     """What an `atomic` function reads and writes."""
 
-    def __init__(self, client: Requests) -> None:
+    def __init__(self, client: Dispatcher) -> None:
         self._client, self._store, self._ended = client, 0, False
         self._read: dict[bytes, int] = {}
         self._values: dict[bytes, bytes | None] = {}
@@ -93,7 +93,7 @@ class Transaction:
             _running.reset(outside)
 
 
-def key_of(client: Requests, key: str | bytes) -> bytes:
+def key_of(client: Dispatcher, key: str | bytes) -> bytes:
     """The key of a write outside of transactions, as bytes. Raises UsageError within an atomic
     function that has read the key: the function would be called again and again."""
     name = as_bytes(key)
@@ -122,7 +122,7 @@ class Turns:
             yield
 
 
-async def atomically(client: Requests, function: Callable[[Transaction], Awaitable[T]]) -> T:
+async def atomically(client: Dispatcher, function: Callable[[Transaction], Awaitable[T]]) -> T:
     """Call a function until no key that it reads changes while it runs. Returns its result."""
     for transaction, turn in _running.get():
         if transaction._client is client and not transaction._ended:

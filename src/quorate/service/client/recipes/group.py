@@ -12,7 +12,7 @@ import msgspec
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.client.recipes.lock import Lease, prefix_of
-from quorate.service.client.rpc.dispatcher import Requests
+from quorate.service.client.rpc.dispatcher import Dispatcher
 
 AGAIN_S = 1.0
 
@@ -21,7 +21,7 @@ GROUPS = "quorate/groups/"
 
 
 @contextlib.asynccontextmanager
-async def present(client: Requests, group: str, info: Any, ttl: float) -> AsyncIterator[None]:
+async def join_group(client: Dispatcher, group: str, info: Any, ttl: float) -> AsyncIterator[None]:
     """Be a member of a group; join again whenever the lease runs out."""
     value = msgspec.json.encode(info)
     lease = await _join(client, group, value, ttl)
@@ -47,7 +47,7 @@ async def present(client: Requests, group: str, info: Any, ttl: float) -> AsyncI
             await lease.end()
 
 
-async def _join(client: Requests, group: str, value: bytes, ttl: float) -> Lease:
+async def _join(client: Dispatcher, group: str, value: bytes, ttl: float) -> Lease:
     lease = Lease(client, ttl)
     try:
         await lease.begin()

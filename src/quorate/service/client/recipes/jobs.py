@@ -32,7 +32,7 @@ from quorate.service.client.recipes.singleton import (
     log,
 )
 from quorate.service.client.rpc.admin import reports_of
-from quorate.service.client.rpc.dispatcher import Requests
+from quorate.service.client.rpc.dispatcher import Dispatcher
 
 PREFIX = "quorate/cron/"
 SLEEP_MAX_S = 30.0
@@ -45,7 +45,7 @@ LEAP_S = 60.0
 """The same limit if the job has skipped the times before it."""
 
 
-class Run(msgspec.Struct, frozen=True):
+class JobRun(msgspec.Struct, frozen=True):
     """One run of a job.
 
     `scheduled` is its time, in the job's time zone, and `attempt` how often it has been started for
@@ -105,7 +105,7 @@ class Clock:
         """Whether this host's clock was set since it was last compared."""
         return abs(time.time() - time.monotonic() - self._set) > CLOCKS_DIFFER_S
 
-    async def compare(self, client: Requests) -> None:
+    async def compare(self, client: Dispatcher) -> None:
         """Compare this host's clock with the replicas'. Concurrent calls share one request, because
         each takes a connection."""
         loop, asked = asyncio.get_running_loop(), self._comparing
@@ -113,7 +113,7 @@ class Clock:
             asked = self._comparing = loop.create_task(self._compare(client))
         await asyncio.shield(asked)
 
-    async def _compare(self, client: Requests) -> None:
+    async def _compare(self, client: Dispatcher) -> None:
         places = [f"{host}:{port}" if port else host for host, port in client._endpoints]
         shown = [report.clock for report in await reports_of(places, CLOCK_ANSWER_S)]
         if not shown:
@@ -123,7 +123,7 @@ class Clock:
         self._ahead_s = ahead_s if abs(ahead_s) > CLOCKS_DIFFER_S else 0.0
         self._set = here - time.monotonic()
 
-    async def wait_until(self, moment: float, client: Requests) -> None:
+    async def wait_until(self, moment: float, client: Dispatcher) -> None:
         """Return at `moment`, or when this host's clock was set."""
         while (left_s := moment - self.now()) > 0:
             await asyncio.sleep(min(left_s, SLEEP_MAX_S))
@@ -138,7 +138,7 @@ class Job:
         self,
         name: str,
         schedule: Schedule,
-        function: Callable[[Run], Awaitable[None]],
+        function: Callable[[JobRun], Awaitable[None]],
         attempts: int,
         catch_up: int,
         clock: Clock | None = None,
@@ -149,7 +149,7 @@ class Job:
         self._attempts, self._catch_up = attempts, catch_up
         self._clock = clock or Clock()
 
-    async def run(self, client: Requests, new_lock: Callable[[], Lock]) -> None:
+    async def run(self, client: Dispatcher, new_lock: Callable[[], Lock]) -> None:
         """Take part in running the job, until cancelled."""
         record = Record(client, f"{PREFIX}{self.name}".encode())
 
@@ -216,7 +216,7 @@ class Job:
         scheduled = datetime.fromtimestamp(progress.slot, self._schedule.tz)
         returned = True
         try:
-            run = Run(self.name, scheduled, progress.attempt, lock)
+            run = JobRun(self.name, scheduled, progress.attempt, lock)
             await asyncio.ensure_future(self._function(run))  # see `check_cancelled`
         except Exception:
             log.exception("cron job %r: attempt %d failed", self.name, progress.attempt)
@@ -228,7 +228,7 @@ class Job:
 class Record:
     """The key that keeps the progress of a job."""
 
-    def __init__(self, client: Requests, key: bytes) -> None:
+    def __init__(self, client: Dispatcher, key: bytes) -> None:
         self._client, self._key = client, key
         self._held: bytes | None = None
 

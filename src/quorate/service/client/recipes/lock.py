@@ -28,9 +28,10 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import LockLost, OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.values import after, seconds
-from quorate.service.client.rpc.dispatcher import Requests
-from quorate.service.client.rpc.watch import Item, Watch
+from quorate.service.api.items import Item
+from quorate.service.api.values import prefix_end, seconds
+from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.client.rpc.watch import Watch
 
 PREFIX = "quorate/locks/"
 SAFE = 0.9
@@ -62,15 +63,15 @@ def prefix_of(place: str, name: str) -> str:
 
 class Holder(msgspec.Struct, frozen=True):
     """A process that holds a lock or waits for it. `since` is a time on that process's clock, in
-    seconds since 1970. Up to `places` processes hold the lock at once."""
+    seconds since 1970. Up to `permits` processes hold the lock at once."""
 
     host: str
     pid: int
     since: float
-    places: int = 1
+    permits: int = 1
 
 
-class Place(msgspec.Struct, frozen=True):
+class QueueEntry(msgspec.Struct, frozen=True):
     """A place in the queue for a lock: the first one holds it, or the first few of a semaphore."""
 
     lock: str
@@ -96,7 +97,7 @@ def go_by_now(loop: asyncio.AbstractEventLoop) -> None:
 class Lease:
     """A lease that renews itself. `until` is when it may end, on the clock of `now`."""
 
-    def __init__(self, client: Requests, ttl_s: float) -> None:
+    def __init__(self, client: Dispatcher, ttl_s: float) -> None:
         self._client, self._ttl_s = client, seconds(ttl_s)
         self.number, self.pid = 0, os.getpid()
         self.until = 0.0
@@ -181,16 +182,16 @@ class Lock:
     """
 
     def __init__(
-        self, client: Requests, name: str, ttl: float, wait: float | None, places: int = 1
+        self, client: Dispatcher, name: str, ttl: float, wait: float | None, permits: int = 1
     ) -> None:
         wait = None if wait is None else max(seconds(wait), 0)
         if seconds(ttl) < 0.001:
             raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
         if ttl > (longest := wire.LEASE_MS_MAX // 1000):  # otherwise a singleton would never run
             raise UsageError(f"a lease lasts at most {longest} s, not {ttl} s, but is renewed")
-        if index(places) < 1:
-            raise ValueError(f"a semaphore has at least 1 place, not {places}")
-        self._places, self._prefix = places, prefix_of(PREFIX, name)
+        if index(permits) < 1:
+            raise ValueError(f"a semaphore has at least 1 place, not {permits}")
+        self._permits, self._prefix = permits, prefix_of(PREFIX, name)
         self.name, self.token = name, 0
         self._client, self._ttl_s, self._wait_s = client, ttl, wait
         self._lease: Lease | None = None
@@ -203,10 +204,10 @@ class Lock:
     def held(self) -> bool:
         """Whether the lock can be relied upon now. This compares times, without any I/O. A forked
         child holds nothing."""
-        return self.left_s > 0
+        return self.expires_in > 0
 
     @property
-    def left_s(self) -> float:
+    def expires_in(self) -> float:
         """How many seconds the lock can be relied upon if its lease is not renewed."""
         lease = self._lease
         mine = self.token > 0 and lease is not None and lease.pid == os.getpid()
@@ -250,32 +251,36 @@ class Lock:
         """Join the queue, and wait until it is this one's turn; False if it lost its place."""
         lease = self._lease = Lease(self._client, self._ttl_s)
         await lease.begin()
-        holder = Holder(socket.gethostname(), os.getpid(), time.time(), self._places)
+        holder = Holder(socket.gethostname(), os.getpid(), time.time(), self._permits)
         mine = f"{self._prefix}{lease.number:016x}".encode()
         token = await lease.ask(wire.PutLeased(mine, msgspec.json.encode(holder), lease.number))
         if not token:
             return False
         start = self._prefix.encode()
-        end = after(start)
+        end = prefix_end(start)
         with contextlib.suppress(LockLost):
             while True:
                 with self._watched(start, end) as watch:
                     items = (await watch.next()).items or ()
                 if all(item.key != mine for item in items):
                     return False
-                ahead = sorted((item.created, item.key) for item in items if item.created < token)
-                if len(ahead) < self._places:
+                ahead = sorted(
+                    (item.create_revision, item.key)
+                    for item in items
+                    if item.create_revision < token
+                )
+                if len(ahead) < self._permits:
                     self.token = token_of(watch.store, token)
                     return self.held
                 self._taken = True
                 if self._wait_s == 0:
                     raise self._busy()
                 own = _bodies.get(self._present_body())
-                if own is not None and own.held and self._wait_s is None and self._places == 1:
+                if own is not None and own.held and self._wait_s is None and self._permits == 1:
                     await asyncio.sleep(self._client._timeout)  # a timeout of the caller may end it
                     if own.held:
                         raise UsageError(f"this task has lock {self.name!r}, and waits for itself")
-                await self._enough_leave({key for _, key in ahead[1 - 2 * self._places :]})
+                await self._enough_leave({key for _, key in ahead[1 - 2 * self._permits :]})
                 keys = [mine, *(key for _, key in ahead)]  # nobody else can get ahead of this one
                 start, end = min(keys), max(keys) + b"\0"
         return False
@@ -302,7 +307,7 @@ class Lock:
         only the nearest ones, so that the release of a lock does not wake up everyone who waits for
         it."""
         with self._watched(min(ahead), max(ahead) + b"\0") as watch:
-            while len(ahead) >= self._places:
+            while len(ahead) >= self._permits:
                 change = await watch.next()
                 if change.items is not None:
                     ahead &= {item.key for item in change.items}
@@ -322,7 +327,7 @@ class Lock:
         task = asyncio.current_task()
         assert task is not None
         if self._used:  # tasks may share a lock object, as in asyncio
-            other = type(self)(self._client, self.name, self._ttl_s, self._wait_s, self._places)
+            other = type(self)(self._client, self.name, self._ttl_s, self._wait_s, self._permits)
             await other.__aenter__()
             self._others.append((task, other))
             return other
@@ -375,14 +380,16 @@ def token_of(store: int, revision: int) -> int:
     return ((store >> wire.CHANCE_BITS) << 12) + revision
 
 
-def places_of(store: int, items: Iterable[Item]) -> list[Place]:
+def queue_entries(store: int, items: Iterable[Item]) -> list[QueueEntry]:
     """The places in queues that `items` stand for: by lock, then in the order of the queue."""
     places, ahead = [], Counter[str]()
-    for item in sorted(items, key=lambda item: item.created):
+    for item in sorted(items, key=lambda item: item.create_revision):
         lock = unquote(item.key.decode().removeprefix(PREFIX).rpartition("/")[0])
         holder = msgspec.json.decode(item.value, type=Holder)
         places.append(
-            Place(lock, token_of(store, item.created), holder, ahead[lock] < holder.places)
+            QueueEntry(
+                lock, token_of(store, item.create_revision), holder, ahead[lock] < holder.permits
+            )
         )
         ahead[lock] += 1
     return sorted(places, key=lambda place: place.lock)

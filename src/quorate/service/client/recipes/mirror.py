@@ -10,11 +10,11 @@ from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, 
 from quorate._util.fork import process
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import ServiceError, Unavailable
-from quorate.service.api.values import after, decode
+from quorate.service.api.items import Change
+from quorate.service.api.values import decode, prefix_end
 from quorate.service.client.recipes.lock import now
 from quorate.service.client.recipes.singleton import log
-from quorate.service.client.rpc.dispatcher import Requests
-from quorate.service.client.rpc.watch import Change
+from quorate.service.client.rpc.dispatcher import Dispatcher
 
 T = TypeVar("T")
 CHECK_S, LATE_S = 1.0, 5.0
@@ -28,7 +28,7 @@ class Mirror(Generic[T]):
     """The method with which a blocking client runs a coroutine, even in a forked child. This
     reference keeps that client alive while the mirror is used."""
 
-    def __init__(self, client: Requests, prefix: bytes, kind: type[T]) -> None:
+    def __init__(self, client: Dispatcher, prefix: bytes, kind: type[T]) -> None:
         self._client, self._prefix, self._kind = client, prefix, kind
         mapping = (get_origin(kind) or kind) is dict
         self._hints = _fields(kind) if isinstance(kind, type) and not mapping else {}
@@ -56,7 +56,7 @@ class Mirror(Generic[T]):
 
     def _watch_keys(self) -> None:
         self._loop = asyncio.get_running_loop()
-        self._watch = self._client.begin_watch(self._prefix, after(self._prefix))
+        self._watch = self._client.begin_watch(self._prefix, prefix_end(self._prefix))
 
     def _go_on(self) -> None:
         for work in (self._follow(), self._keep_checking()):

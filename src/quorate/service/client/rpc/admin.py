@@ -1,4 +1,4 @@
-"""Requests outside of sessions: for the status of replicas, and to change the members."""
+"""Dispatcher outside of sessions: for the status of replicas, and to change the members."""
 
 from __future__ import annotations
 

@@ -42,7 +42,7 @@ IDLE = 4.0
 """The factor by which a client that only watches checks less often whether the leader is there."""
 
 
-class Requests:
+class Dispatcher:
     """Sends the requests of one client to the leader, and repeats them until they time out."""
 
     _loop: asyncio.AbstractEventLoop | None = None

@@ -28,7 +28,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.dispatcher import SILENCE_S
 from quorate.service.client.rpc.watch import Watch
-from quorate.service.config import Members, address
+from quorate.service.config import Members, address, cluster_in, located
 
 INTERVAL, WINDOW = 256, 512
 OPERATION_BYTES_SOFT = 1 << 20
@@ -136,7 +136,9 @@ class _QuorumLink:
 class PbftClient(AsyncClient):
     """An AsyncClient for a Byzantine cluster, which no single replica can deceive."""
 
-    def __init__(self, members: Members, timeout: float = 5.0) -> None:
+    def __init__(self, endpoints: Any = None, timeout: float = 5.0) -> None:
+        members = endpoints if isinstance(endpoints, Members) else cluster_in(located(endpoints))
+        assert members is not None
         super().__init__(list(members.clients().values()), timeout)
         # Errors are raised here; otherwise they would end the task that connects.
         refuse_unchecked()

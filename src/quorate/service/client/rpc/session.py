@@ -40,7 +40,7 @@ class Call(msgspec.Struct, eq=False):
     """A command, and the future of its result.
 
     `flights` counts how often it was sent without being refused: at 0, it certainly has not
-    happened. `fate` is the result of a call that was given up. `frame_size` is that of the frame in
+    happened. `outcome` is the result of a call that was given up. `frame_size` is of the frame in
     which it was last sent; sizes are in bytes.
     """
 
@@ -48,7 +48,7 @@ class Call(msgspec.Struct, eq=False):
     future: asyncio.Future[int]
     deadline: float
     flights: int = 0
-    fate: asyncio.Future[int | None] | None = None
+    outcome: asyncio.Future[int | None] | None = None
     size: int = 0
     frame_size: int = 0
 
@@ -57,9 +57,9 @@ class Call(msgspec.Struct, eq=False):
 
     def settle(self, result: int) -> None:
         """Take the result."""
-        if self.fate is not None:
-            if not self.fate.done():
-                self.fate.set_result(result if result >= 0 else None)
+        if self.outcome is not None:
+            if not self.outcome.done():
+                self.outcome.set_result(result if result >= 0 else None)
         elif not self.future.done():
             if result >= 0:
                 self.future.set_result(result)
@@ -70,9 +70,9 @@ class Call(msgspec.Struct, eq=False):
 
     def give_up(self, why: str) -> None:
         """End a call that timed out or was cancelled: its command must not take effect later."""
-        if self.fate is None:
+        if self.outcome is None:
             self.command = wire.Nothing()
-            self.fate = self.future.get_loop().create_future()
+            self.outcome = self.future.get_loop().create_future()
             if not self.future.done():
                 uncertain = self.flights > 0
                 error = OutcomeUnknown(why, self.resolve) if uncertain else Unavailable(why)
@@ -80,24 +80,24 @@ class Call(msgspec.Struct, eq=False):
 
     def fail(self, error: ServiceError) -> None:
         """End the call for good: no result will come."""
-        if self.fate is not None and not self.fate.done():
-            self.fate.cancel()
+        if self.outcome is not None and not self.outcome.done():
+            self.outcome.cancel()
         if not self.future.done():
             self.future.set_exception(error)
 
     async def resolve(self, timeout: float | None) -> int | None:
-        """Wait for the fate of a call that was given up."""
-        assert self.fate is not None
-        if not self.fate.done() and self.fate.get_loop() is not asyncio.get_running_loop():
+        """Wait for the outcome of a call that was given up."""
+        assert self.outcome is not None
+        if not self.outcome.done() and self.outcome.get_loop() is not asyncio.get_running_loop():
             raise OutcomeUnknown("only the event loop that wrote it can find out", self.resolve)
         why = f"it is still unknown after {timeout} s"
         try:
             async with asyncio.timeout(timeout):
-                return await asyncio.shield(self.fate)
+                return await asyncio.shield(self.outcome)
         except TimeoutError:
             pass
         except asyncio.CancelledError:
-            if not self.fate.cancelled():
+            if not self.outcome.cancelled():
                 raise
             why = "its client was closed, or the service no longer knows what became of it"
         raise OutcomeUnknown(why, self.resolve) from None
@@ -148,8 +148,8 @@ class Session:
 
     @property
     def has_given_up(self) -> bool:
-        """Whether a call was given up whose fate is still unknown."""
-        return any(call.fate is not None for call in self._sent.values())
+        """Whether a call was given up whose outcome is still unknown."""
+        return any(call.outcome is not None for call in self._sent.values())
 
     @property
     def is_open(self) -> bool:
@@ -258,7 +258,7 @@ class Session:
         """End calls whose commands the leader will never accept. `Nothing` takes their place."""
         for call in self.refused(message):
             if call.flights <= 0 and type(call.command) is not wire.OpenSession:
-                if call.fate is None:
+                if call.outcome is None:
                     call.fail(Unavailable(message.reason))
                 else:
                     call.settle(wire.VOID)
@@ -272,7 +272,7 @@ class Session:
         for call in self._sent.values():
             if type(call.command) is wire.OpenSession:
                 continue
-            if call.flights <= 0 and call.fate is None and not call.future.done():
+            if call.flights <= 0 and call.outcome is None and not call.future.done():
                 certain.append(call)
             else:
                 call.fail(_lost(call, unknown))
@@ -292,7 +292,7 @@ class Session:
                 self.waiting.append(call)
                 earliest = min(earliest, call.deadline)
         for call in self._sent.values():
-            if call.fate is None and call.deadline:
+            if call.outcome is None and call.deadline:
                 if call.deadline <= now or call.future.done():
                     call.give_up(why)
                 else:
@@ -323,7 +323,7 @@ class Session:
             call.flights += 1
             call.frame_size = size
             commands.append(call.command)
-            if call.fate is None and 0 < call.deadline < earliest:
+            if call.outcome is None and 0 < call.deadline < earliest:
                 earliest = call.deadline
         fresh_s = min(earliest - now, FRESH_S)
         expires_ms = 0 if earliest == math.inf else clock_ms + int(fresh_s * 1000)
@@ -332,10 +332,10 @@ class Session:
 
 def _lost(call: Call, why: str) -> ServiceError:
     """The error for a call whose result will never come."""
-    if call.fate is not None:
+    if call.outcome is not None:
         return OutcomeUnknown(why, call.resolve)
     if call.flights <= 0:
         return Unavailable(why)
-    call.fate = call.future.get_loop().create_future()
-    call.fate.cancel()
+    call.outcome = call.future.get_loop().create_future()
+    call.outcome.cancel()
     return OutcomeUnknown(why, call.resolve)

@@ -7,37 +7,14 @@ import contextlib
 import math
 from collections import deque
 from collections.abc import AsyncGenerator, Callable
-from typing import Any, NamedTuple
+from typing import Any
 
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import Unavailable
+from quorate.service.api.items import Change, Item
 
 WAITING_MAX, WAITING_BYTES_MAX = 100_000, 64 << 20
 """The most unread changes, and bytes in them, before a watch begins again with all items."""
-
-
-class Item(NamedTuple):
-    """A key and its value. `created` and `modified` are the revisions that created the key and last
-    changed it. `version` starts at 1 and rises with each change."""
-
-    key: bytes
-    value: bytes
-    created: int
-    modified: int
-    version: int
-
-
-class Change(NamedTuple):
-    """A change of a key at a revision: `item` is the new item, or None if the key was removed.
-
-    If `items` is not None, this is the first change, or earlier ones were missed. Then `items` are
-    all items at `revision`, and there is no single key.
-    """
-
-    key: bytes
-    item: Item | None
-    revision: int
-    items: tuple[Item, ...] | None = None
 
 
 class Watch:
