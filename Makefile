@@ -17,17 +17,43 @@ run: $(RUN)
 test: $(READY) # three workers for two cores, because some tests wait for processes
 	$(PY) -m pytest -n 3 --dist worksteal
 
-# The test folders of uncommitted changes: for src/quorate/sim, this is tests/sim.
-CHANGED = $(shell git status --porcelain -uall | sed -nE 's!.*(src/quorate|tests)/([a-z]+)/.*!tests/\2!p' | sort -u)
+CODE := src tests scripts examples benchmarks
+# The test folders of uncommitted changes: for src/quorate/workbench/sim, this is tests/workbench/sim.
+CHANGED = $(shell git status --porcelain -uall | sed -nE 's!.*(src/quorate|tests)/(.+)/[^/]+\.py$$!tests/\2!p' | sort -u)
 
 check: $(READY)
-	.venv/bin/ruff format --check src tests scripts examples benchmarks && .venv/bin/ruff check src tests scripts examples benchmarks && .venv/bin/mypy && $(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
+	.venv/bin/ruff format --check $(CODE)
+	.venv/bin/ruff check $(CODE)
+	.venv/bin/mypy
+	$(PY) scripts/lint_docstrings.py
+	$(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
 
-nightly: $(READY)
-	QUORATE_SEEDS=100000 $(PY) -m pytest -n 2 && $(PY) benchmarks/campaigns.py && PYTHONPATH=. $(PY) scripts/docs.py
+# Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
+NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds
+LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
+CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
+SIMULATOR := tests/workbench/sim tests/workbench/adversary
+.PHONY: $(NIGHTLY)
+
+nightly: $(NIGHTLY)
+nightly-checker: $(READY)
+	$(LARGE) $(CHECKER)
+nightly-simulator: $(READY)
+	$(LARGE) $(SIMULATOR)
+nightly-rest: $(READY)
+	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR))
+nightly-campaigns: $(READY)
+	$(PY) benchmarks/campaigns.py seeds traitors ablation coverage
+nightly-seeds: $(READY)
+	$(PY) benchmarks/campaigns.py simulated guards
 
 bench: $(READY)
-	$(PY) -m benchmarks.speed simulate && $(PY) -m benchmarks.speed check --plot benchmarks/results/check.svg && .venv/bin/quorate bench cost --json > benchmarks/results/cost.json && .venv/bin/python benchmarks/viewer.py && $(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json && $(MAKE) bench-service
+	$(PY) -m benchmarks.speed simulate
+	$(PY) -m benchmarks.speed check --plot benchmarks/results/check.svg
+	.venv/bin/quorate bench cost --json > benchmarks/results/cost.json
+	$(PY) benchmarks/viewer.py
+	$(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json
+	$(MAKE) bench-service
 
 # Takes ten minutes on two cores after scripts/peers has built etcd. Run nothing else meanwhile.
 bench-service: $(READY)
@@ -47,7 +73,8 @@ docs: $(READY)
 	PYTHONPATH=. $(PY) scripts/docs.py
 
 fmt: $(READY)
-	.venv/bin/ruff format src tests scripts examples benchmarks && .venv/bin/ruff check --fix src tests scripts examples benchmarks
+	.venv/bin/ruff check --fix $(CODE)
+	.venv/bin/ruff format $(CODE)
 
 LOCK := .venv/bin/uv pip compile -q --universal --generate-hashes --no-emit-index-url --no-header
 

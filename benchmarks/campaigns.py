@@ -20,7 +20,7 @@ from quorate.protocols import build_world, names, worlds_of
 RESULTS = Path(__file__).parent / "results"
 SEEDS = 100_000
 EACH = 10_000
-SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "10000"))
+SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
 LINES_SEEDS = 20
 COVERAGE_SEEDS = (100, 1_000)
@@ -87,7 +87,7 @@ def coverage() -> dict[str, Any]:
 
 
 def simulated() -> dict[str, Any]:
-    """20,000 seeds of the shipped service on simulated hosts, and the lines of it that run."""
+    """Seeds of the shipped service on simulated hosts, and the lines of it that run."""
     rows = []
     for at_once in (1, 2):
         parts = os.cpu_count() or 1

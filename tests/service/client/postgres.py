@@ -17,7 +17,7 @@ def postgres() -> Iterator[str]:
     """Run a server and yield the directory of its socket, for use as `host`. User and database are
     `postgres`."""
     programs = max(Path("/usr/lib/postgresql").glob("*/bin"), default=None)
-    assert programs, "PostgreSQL is missing: run scripts/setup"
+    assert programs, "PostgreSQL is missing: sudo apt-get install postgresql"
     user = "postgres" if os.getuid() == 0 else None  # it refuses to run as root
     directory = Path(tempfile.mkdtemp(prefix="quorate-postgres-"))
     if user:

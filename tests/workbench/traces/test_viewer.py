@@ -28,7 +28,7 @@ Opened = Callable[[SpaceTime], Page]
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
     program = shutil.which("chromium")
-    assert program, "Chromium is missing: scripts/setup installs it as root (apt install chromium)"
+    assert program, "Chromium is missing: sudo apt-get install chromium"
     with sync_playwright() as playwright:
         opened = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
         yield opened
