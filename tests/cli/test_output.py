@@ -18,7 +18,7 @@ from quorate.cli.hang_detector import watch
 from quorate.cli.service.cluster import plain
 from quorate.cli.service.locks import _news
 from quorate.service.api.items import Change, Item
-from quorate.service.config import endpoints_in
+from quorate.service.config import split_endpoints
 from quorate.workbench import display
 
 STREAMS = (("ascii", 20), ("cp1252", 40), ("latin-1", 80), ("utf-8", 200), ("ascii", 80))
@@ -127,7 +127,7 @@ def test_a_table_that_does_not_fit_becomes_a_list(
     ["a:1,b:2", "a:1, b:2", "a:1,b:2,", '"a:1, b:2"', "'a:1','b:2'", " a:1 b:2\n", "a:1;b:2"],
 )
 def test_endpoints_are_read_as_people_type_them(typed: str) -> None:
-    assert endpoints_in(typed) == ["a:1", "b:2"]
+    assert split_endpoints(typed) == ["a:1", "b:2"]
 
 
 def test_a_setting_may_have_spaces_around_its_sign() -> None:
@@ -151,7 +151,7 @@ def loaded_by(*arguments: str) -> tuple[int, str, set[str]]:
     return ran.returncode, ran.stderr, set(ran.stdout.splitlines()[-1].split())
 
 
-HEAVY = {*EXTRAS, "rich", "quorate.kernel", "quorate.protocols", "quorate.service"}
+HEAVY = {*EXTRAS, "rich", "quorate.kernel", "quorate.protocols", "quorate.service.server"}
 
 
 @pytest.mark.parametrize(

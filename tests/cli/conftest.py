@@ -1,0 +1,21 @@
+"""A fixture that runs the command line in this process."""
+
+from __future__ import annotations
+
+import pytest
+
+from cli.runner import Quorate
+from quorate.cli import run
+
+
+@pytest.fixture
+def quorate(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Quorate:
+    """Runs a command line, and returns its exit code and what it wrote to stdout and stderr."""
+    monkeypatch.setenv("COLUMNS", "80")
+
+    def call(*arguments: object) -> tuple[int, str, str]:
+        code = run([str(argument) for argument in arguments])
+        captured = capsys.readouterr()
+        return code, captured.out, captured.err
+
+    return call

@@ -1,0 +1,116 @@
+"""Help, version, and errors in arguments that say what to do."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from cli.runner import Quorate
+from quorate.cli import BAD_ARGUMENTS
+from quorate.kernel import UsageError
+from quorate.workbench import display
+
+
+def test_without_arguments_it_shows_its_help(quorate: Quorate) -> None:
+    code, out, err = quorate()
+    assert (code, err) == (0, "")
+    assert out.startswith("Usage: quorate")
+
+
+def test_the_version_is_that_of_the_package(quorate: Quorate) -> None:
+    code, out, _ = quorate("--version")
+    assert code == 0
+    assert out.strip().count(".") == 2
+
+
+def test_the_path_in_an_option_may_begin_with_a_tilde(
+    quorate: Quorate, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("HOME", "/none")
+    assert "cannot read /none/n1.toml" in quorate("serve", "--config=~/n1.toml")[2]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (("chek",), "No such command 'chek'. Did you mean 'check'?"),
+        (("get", "a", "--endpoints", "http://host1:7001"), "is not an address; write host:port"),
+        (("put", "", "1", "--endpoints", "127.0.0.1:1"), "a key has 1 to 4096 bytes, not 0"),
+        (
+            ("lock", "a", "--ttl", "inf", "--endpoints", "127.0.0.1:1", "--", "true"),
+            "a lease lasts",
+        ),
+        (("status", "--endpoints", ""), "--endpoints is empty"),
+        (("doctor", "--endpoints", " "), "--endpoints is empty"),
+        (("lock", "a", "pg_dump", "-h", "db"), "Put -- before the command"),
+        (("lock", "a", "rsync", "--timeout", "3"), "Put -- before the command"),
+        (("lock", "a", "ls", "-la"), "Put -- before the command"),
+        (("up", "--port", "0", "--dir", "/dev/null"), "cannot write to /dev/null: File exists"),
+        (("check",), "name a protocol; quorate protocols lists them"),
+        (("simulate", "paxos", "--seed", "0", "--seeds", "5"), "for many, not both"),
+        (("simulate",), "name a protocol, or give --all, not both"),
+        (("simulate",), "name a protocol, or give --all"),
+        (("check", "paxo"), "there is no protocol 'paxo'. Did you mean paxos"),
+        (("check", "PBFT"), "there is no protocol 'PBFT'. Did you mean pbft"),
+        (("check", "bank.py", "--mutants"), "a mutant in a file of yours is a world of its own"),
+        (("check", "paxos", "--world", "mian"), "there is no world 'mian'. Did you mean main?"),
+        (("check", "paxos", "--mutant", "x"), "there is no mutant 'x'. There is: forgets_vote"),
+        (
+            ("check", "paxos", "--world", "small", "--mutant", "forgets_vote"),
+            "mutant forgets_vote has a world of its own",
+        ),
+        (("check", "paxos", "--set", "proposer=1"), "Did you mean proposers?"),
+        (("check", "paxos", "--set", "proposers=x"), "setting proposers: 'x' is not of type int"),
+        (("check", "paxos", "--set", "proposers"), "--set takes NAME=VALUE, not 'proposers'"),
+        (("check", "paxos", "--set", "rounds=1", "--set", "rounds=2"), "rounds is given twice"),
+        (("check", "paxos", "--network", "bad"), "'bad' is not one of 'set', 'multiset', 'fifo'"),
+        (
+            ("check", "paxos", "--mutants", "--crashes", "1"),
+            "--mutants checks each mutant in its own world",
+        ),
+        (
+            ("simulate", "paxos", "--seed", "1", "--seeds", "2"),
+            "give --seed or --scenario for one run",
+        ),
+        (("simulate", "paxos", "--set", "lost=1"), "There is: proposers=2, acceptors=3"),
+        (("simulate", "paxos", "--set", "loss=x", "--seeds", "1"), "setting loss: 'x' is not"),
+        (("check", "paxos", "--set", "rounds", "=", "1"), "--set NAME=VALUE, without spaces"),
+        (("check", "paxos", "rounds=1"), "--set NAME=VALUE, without spaces"),
+        (("check", "paxos", "--set", "rounds=1,proposers=1"), "give each setting its own --set"),
+        (("check", "/"), "/ is a folder: name a file in it"),
+        (("check", "no.such.file.py"), "there is no file"),
+        (("simulate", "paxos", "--seeds", "0"), "--seeds"),
+        (("show", "paxos", "--source", "--json"), "--source and --json cannot be combined"),
+        (("replay", "no.such.file"), "cannot read no.such.file: No such file"),
+    ],
+)
+def test_bad_arguments_are_named_with_advice(
+    quorate: Quorate, arguments: tuple[str, ...], message: str
+) -> None:
+    code, out, err = quorate(*arguments)
+    assert (code, out) == (BAD_ARGUMENTS, "")
+    assert message in " ".join(err.split())
+
+
+def test_a_setting_may_contain_an_equals_sign() -> None:
+    assert display.parse_settings(["a=b=c"]) == {"a": "b=c"}
+    with pytest.raises(UsageError):
+        display.parse_settings(["=b"])
+
+
+def test_nan_is_refused_as_a_number(quorate: Quorate) -> None:
+    code, _, err = quorate("get", "a", "--endpoints", "127.0.0.1:1", "--timeout", "nan")
+    assert (code, err) == (254, "quorate: no option accepts nan\n")
+
+
+@pytest.mark.parametrize("module", ["quorate", "quorate.service.server"])
+def test_files_in_the_current_directory_do_not_hide_python_modules(
+    module: str, tmp_path: Path
+) -> None:
+    (tmp_path / "random.py").write_text("raise SystemExit('not this one')")
+    command = [sys.executable, "-m", module, *["serve", "--config"][: 2 * (module == "quorate")]]
+    ran = subprocess.run([*command, "n1.toml"], capture_output=True, text=True, cwd=tmp_path)
+    assert ran.stderr == "quorate: cannot read n1.toml: No such file or directory\n"

@@ -1,0 +1,48 @@
+"""A function in the user's file that never returns is reported."""
+
+from __future__ import annotations
+
+import signal
+from pathlib import Path
+
+import pytest
+
+from cli.runner import Quorate
+from quorate.cli import BAD_ARGUMENTS, hang_detector
+from quorate.workbench.sim import parallel
+
+ENDLESS = """
+from quorate.kernel import Actor, World
+
+class Endless(Actor):
+    def on_start(self, ctx, recovered):
+        while True:
+            try:
+                ctx.send("b", None)
+            except Exception:
+                pass
+
+def world():
+    return World(processes=(Endless("a"),), properties=())
+"""
+
+
+@pytest.mark.parametrize("command", ["check", "simulate"])
+@pytest.mark.parametrize("does", ['ctx.send("b", None)', "__import__('time').sleep(9)"])
+def test_a_handler_that_does_not_end_is_named(
+    quorate: Quorate, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, command: str, does: str
+) -> None:
+    monkeypatch.setattr(hang_detector, "LOOK_S", 0.02)
+    (tmp_path / "endless.py").write_text(ENDLESS.replace('ctx.send("b", None)', does))
+    code, _, err = quorate(command, tmp_path / "endless.py")
+    assert code == BAD_ARGUMENTS
+    assert "a call has not ended after 0.04 s in " in " ".join(err.split())
+    assert err.split()[-1] == "on_start"
+
+
+def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:
+    with parallel.executor_for(2, begin=hang_detector.watch) as pool:
+        assert pool is not None
+        assert (
+            pool.submit(signal.getitimer, signal.ITIMER_VIRTUAL).result()[1] == hang_detector.LOOK_S
+        )

@@ -1,0 +1,70 @@
+"""`quorate protocols` and `quorate show`."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from cli.runner import Quorate
+from quorate.protocols import names
+
+
+def test_the_protocols_are_listed(quorate: Quorate) -> None:
+    code, out, _ = quorate("protocols")
+    assert code == 0
+    entries = [line for line in out.partition("\n\n")[0].splitlines() if line[2] != " "]
+    assert [entry.split()[0] for entry in entries] == list(names())
+    assert max(map(len, out.splitlines())) <= 80
+    listed = msgspec.json.decode(quorate("protocols", "--json")[1])
+    assert [each["name"] for each in listed] == list(names())
+    paxos = next(each for each in listed if each["name"] == "paxos")
+    assert "Paxos: Properties" in paxos["lecture"]
+    assert all(each["model"] and each["quorum"] and each["cost"] for each in listed)
+
+
+@pytest.mark.parametrize("name", names())
+def test_a_protocol_is_shown_in_eighty_columns(quorate: Quorate, name: str) -> None:
+    code, out, err = quorate("show", name)
+    assert (code, err) == (0, "")
+    assert max(map(len, out.splitlines())) <= 80
+    assert "A failure-free run" in out
+    assert "\x1b" not in out
+
+
+def test_the_diagram_shows_every_delivery_up_to_the_last_decision(quorate: Quorate) -> None:
+    out = quorate("show", "paxos")[1].partition("A failure-free run\n")[2]
+    lines = out.partition("\n\n")[0].splitlines()
+    assert lines[0].split() == ["step", "ms", "p1", "a1", "a2", "a3", "l1"]
+    for name in ("Prepare", "Accept"):
+        assert sum(bool(re.search(rf"\b{name}\b", line)) for line in lines) == 3
+    assert lines[-1].endswith("● Decided(v1)")
+
+
+def test_a_shown_run_says_what_it_cost(quorate: Quorate) -> None:
+    said = " ".join(quorate("show", "two_phase_commit")[1].split())
+    assert "costs 8 messages, 4 message delays, 4 forced writes, 3 write delays, as the" in said
+    cost = msgspec.json.decode(quorate("show", "two_phase_commit", "--json")[1])["cost"]
+    assert cost["messages"] == "3·participants - 1 - 2·colocated"
+
+
+@pytest.mark.parametrize(
+    ("name", "files"),
+    [("lease", ["lease.py"]), ("paxos", ["paxos/__init__.py", "paxos/roles.py"])],
+)
+def test_the_source_of_a_protocol_is_printed_unchanged(
+    quorate: Quorate, name: str, files: list[str]
+) -> None:
+    folder = Path(__file__).parents[3] / "src" / "quorate" / "protocols"
+    text = "\n\n".join((folder / file).read_text() for file in files)
+    assert quorate("show", name, "--source")[1] == text
+
+
+def test_show_can_print_json(quorate: Quorate) -> None:
+    data = msgspec.json.decode(quorate("show", "paxos", "--json")[1])
+    assert list(data["roles"]) == ["Proposer", "Acceptor", "Learner", "Latecomer"]
+    assert {"name": "agreement", "kind": "always"} in data["properties"]
+    assert data["worlds"]["main"]["proposers"] == 2
+    assert "forgets_vote" in [mutant["name"] for mutant in data["mutants"]]

@@ -1,0 +1,158 @@
+"""`quorate simulate`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from cli.runner import Quorate
+from quorate.cli import BAD_ARGUMENTS
+from quorate.protocols import names
+from quorate.workbench.sim import parallel
+
+
+def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
+    quorate: Quorate,
+) -> None:
+    results = []
+    for jobs in (1, 2):
+        code, out, err = quorate("simulate", "paxos", "--seeds", 12, "--jobs", jobs, "--json")
+        assert (code, err) == (0, "")
+        data = msgspec.json.decode(out)
+        del data["seconds"], data["cpu_seconds"]
+        results.append(data)
+    assert results[0] == results[1]
+    assert results[0]["seeds"] == 12
+
+
+def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quorate) -> None:
+    code, out, _ = quorate(
+        "simulate", "paxos", "--calm", "--seeds", 2, "--set", "proposers=1",
+        "--set", "loss=1.0", "--set", "delay_us=10,20",
+    )  # fmt: skip
+    assert code == 0
+    assert "2 seeds" in out
+
+
+def test_a_failing_seed_is_reported_with_the_command_that_repeats_it(
+    quorate: Quorate, tmp_path: Path
+) -> None:
+    broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "loss=1.0")
+    first = ("--seeds", 1, "--no-shrink", "--trace", tmp_path / "first.json")
+    code, out, _ = quorate(*broken, *first)
+    assert code == 1
+    command = out.partition("seed 0 violates termination: quorate ")[2].splitlines()[0].split()
+    code, out, _ = quorate(*command, "--trace", tmp_path / "second.json")
+    assert code == 1
+    assert "Seed 0 violates termination" in out
+    assert (tmp_path / "first.json").read_bytes() == (tmp_path / "second.json").read_bytes()
+    assert quorate("replay", tmp_path / "first.json")[0] == 1
+
+
+@pytest.mark.parametrize("command", [("simulate", "--seeds", 1), ("check", "--depth-max", 1)])
+def test_it_is_reported_that_no_trace_is_written(
+    quorate: Quorate, tmp_path: Path, command: tuple[object, ...]
+) -> None:
+    path = tmp_path / "t.html"
+    _, _, err = quorate(*command, "two_generals", "--trace", path)
+    assert not path.exists()
+    assert "is not written, because no" in " ".join(err.split())
+
+
+@pytest.mark.parametrize("seeds", [("--seed", 13, "--shrink"), ("--seeds", 20)])
+def test_the_trace_of_a_failing_seed_is_short(
+    quorate: Quorate, tmp_path: Path, seeds: tuple[object, ...]
+) -> None:
+    path = tmp_path / "small.json"
+    broken = ("simulate", "paxos", "--mutant", "quorum_too_small", *seeds)
+    code, out, _ = quorate(*broken, "--trace", path)
+    assert code == 1
+    steps = int(out.partition("agreement is violated in ")[2].split()[0])
+    assert steps <= 14  # the checker needs 14, including the starts of two nodes that do nothing
+    assert "Faults that matter:" in out or "No fault is needed." in out
+    assert all(len(line) <= 80 for line in out.splitlines() if "quorate" not in line)
+    assert f"quorate replay {path}" in out
+    assert "quorate replay" not in quorate(*broken, "--trace", tmp_path / "small.html")[1]
+    code, out, _ = quorate("replay", path)
+    assert code == 1
+    assert f"All {steps} steps have the recorded results: agreement is violated" in out
+    data = msgspec.json.decode(quorate(*broken, "--json")[1])
+    assert data["shrunk"]["after"] == len(data["shrunk"]["steps"]) == steps
+
+
+def test_a_run_that_cannot_be_shrunk_is_reported_completely(quorate: Quorate) -> None:
+    slow = ("--set", "heal_ms=1", "--set", "unsafe_ms=1", "--set", "delay_us=900000,900000")
+    code, out, err = quorate("simulate", "paxos", "--calm", *slow, "--seed", 0, "--shrink")
+    assert code == 1
+    assert "not shrunk: the trace does not violate termination when it is run again" in err
+    assert "Seed 0 violates termination" in out
+
+
+@pytest.mark.slow
+def test_seeds_are_divided_over_all_protocols(quorate: Quorate) -> None:
+    code, out, err = quorate("simulate", "--all", "--seeds", len(names()) + 1, "--json")
+    assert (code, err) == (2, "")  # so few seeds do not reach every goal
+    data = msgspec.json.decode(out)
+    assert [row["seeds"] for row in data["rows"]] == [2] + [1] * (len(names()) - 1)
+    assert [row["protocol"] for row in data["rows"]] == list(names())
+    assert data["seeds"] == data["asked"] == len(names()) + 1
+    assert data["deliveries"] == sum(row["deliveries"] for row in data["rows"])
+    code, out, _ = quorate("simulate", "--all", "--seeds", 1, "--set", "heal_ms=0")
+    assert "together" in out
+
+
+@pytest.mark.slow
+def test_seeds_can_find_mutants(quorate: Quorate) -> None:
+    code, out, _ = quorate("simulate", "reliable_link", "--mutants", "--seeds", 30)
+    assert code in (0, 2)
+    assert "delivers_again" in out
+    assert "found by seeds." in out
+    assert all(len(line) <= 80 for line in out.splitlines())
+    code, out, _ = quorate(
+        "simulate", "paxos", "--mutants", "--seeds", 1, "--scheduler", "pct", "--json"
+    )
+    assert code == 2
+    rows = msgspec.json.decode(out)
+    assert {row["scheduler"] for row in rows} == {"pct"}
+    assert any(row["seed"] is None and row["command"] is None for row in rows)
+    code, out, _ = quorate("simulate", "paxos", "--mutants", "--seeds", 1)
+    assert code == 2
+    assert "Only the model checker finds: paxos" in out
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        (),
+        ("paxos", "--all"),
+        ("--all", "--world", "small"),
+        ("--all", "--seed", 1),
+        ("--all", "--mutants", "--set", "rounds=1"),
+        ("paxos", "--mutants", "--calm"),
+        ("paxos", "--scheduler", "no"),
+        ("nothing", "--mutants"),
+        ("paxos", "--dask", "tcp://127.0.0.1:9"),
+    ],
+    ids=str,
+)
+def test_options_that_cannot_be_combined_are_refused(
+    quorate: Quorate, arguments: tuple[object, ...], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(parallel, "CONNECT_S", 0.5)
+    assert quorate("simulate", *arguments)[0] == BAD_ARGUMENTS
+
+
+def test_a_goal_that_no_seed_reaches_is_unknown(quorate: Quorate) -> None:
+    code, out, _ = quorate(
+        "simulate", "paxos", "--seeds", 1, "--set", "heal_ms=0", "--set", "unsafe_ms=0"
+    )
+    assert code in (1, 2)
+    assert "no seed reached it" in out
+
+
+def test_a_run_of_one_seed_can_be_printed_as_json(quorate: Quorate) -> None:
+    data = msgspec.json.decode(quorate("simulate", "paxos", "--seed", 7, "--json")[1])
+    assert (data["seed"], data["violated"]) == (7, None)
+    assert data["command"] == "quorate simulate paxos --seed 7"
