@@ -26,10 +26,10 @@ from benchmarks.speed.load import load
 from benchmarks.speed.users import User
 from quorate._util import terminal
 from quorate.runtime.loop import run
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Protocol
-from quorate.service.server.main import LocalCluster
 from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history
 

@@ -29,7 +29,7 @@ from benchmarks.speed.load import load
 from quorate._util import terminal
 from quorate.kernel import UsageError
 from quorate.runtime.loop import run
-from quorate.service.server.main import LocalCluster
+from quorate.service.admin.local_cluster import LocalCluster
 
 CALLERS = [1, 4, 16, 64, 256]
 START_S = 30.0

@@ -20,11 +20,11 @@ import typer
 
 from quorate._util import terminal
 from quorate.runtime.loop import run
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.service.server.main import LocalCluster
 
 FILLERS = 256
 CALLERS = 16

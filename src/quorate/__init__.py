@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from quorate.errors import QuorateError as QuorateError
     from quorate.errors import StorageError as StorageError
     from quorate.errors import UsageError as UsageError
+    from quorate.service.admin.local_cluster import LocalCluster as LocalCluster
     from quorate.service.api.errors import Fenced as Fenced
     from quorate.service.api.errors import LockLost as LockLost
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
@@ -33,7 +34,6 @@ if TYPE_CHECKING:
     from quorate.service.client.recipes.mirror import Mirror as Mirror
     from quorate.service.client.sync_client import Client as Client
     from quorate.service.client.sync_client import HeldLock as HeldLock
-    from quorate.service.server.main import LocalCluster as LocalCluster
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
@@ -53,7 +53,7 @@ _EXPORTS = {
     "quorate.service.client.recipes.mirror": ("Mirror",),
     "quorate.service.api.items": ("Change", "Item"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
-    "quorate.service.server.main": ("LocalCluster",),
+    "quorate.service.admin.local_cluster": ("LocalCluster",),
 }
 
 __all__ = [name for names in _EXPORTS.values() for name in names]

@@ -74,9 +74,6 @@ NOT_CUT_YET = {
 
     "service/server/replica.py",
 
-    "service/server/embedded.py",
-
-    "service/server/main.py",
 }  # fmt: skip
 
 IMPURE = {

@@ -12,9 +12,8 @@ from pathlib import Path
 
 from quorate.cli.service.cluster import as_traitor
 from quorate.kernel import NodeId
-from quorate.service import config as configs
 from quorate.service.admin.bootstrap import prepare
-from quorate.service.config import Members, load_members
+from quorate.service.config import CLUSTER_FILE, Members, load_config, load_members
 from quorate.service.server.replica import Server, as_it_is
 
 # Below the ports that the system assigns, and different for each process that runs tests.
@@ -62,7 +61,7 @@ async def replicas(
     """Run replicas until the context ends."""
     servers = {}
     for path in prepare(directory, nodes, free_port(nodes), "pbft", signed):
-        config, arm = configs.load(path), as_it_is
+        config, arm = load_config(path), as_it_is
         if config.node in (traitors or {}):
             names = tuple(sorted(config.replicas))
             arm = partial(as_traitor, name=(traitors or {})[config.node], replicas=names)
@@ -71,7 +70,7 @@ async def replicas(
     for server in servers.values():
         await server.start()
     try:
-        yield Replicas(load_members(directory / configs.CLUSTER), servers)
+        yield Replicas(load_members(directory / CLUSTER_FILE), servers)
     finally:
         for server in servers.values():
             await server.stop()

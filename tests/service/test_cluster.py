@@ -16,13 +16,13 @@ import pytest
 
 from quorate.cli import run as quorate
 from quorate.kernel import UsageError
-from quorate.service import config as configs
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.sync_client import Client
-from quorate.service.server.main import LocalCluster
+from quorate.service.config import address, save_config
 from service.cluster import free_port
 from workbench.traces.test_export import check_clocks, shiviz_log
 
@@ -168,7 +168,7 @@ def test_garbage_on_either_port_ends_only_its_own_connection(
 ) -> None:
     replica = cluster.configs[0].replicas["n1"]
     for text in (replica.client, replica.peer):
-        with socket.create_connection(configs.address(text), timeout=20) as link:
+        with socket.create_connection(address(text), timeout=20) as link:
             link.sendall(garbage)
             link.shutdown(socket.SHUT_WR)
             while link.recv(4096):
@@ -310,7 +310,7 @@ def test_a_replica_with_another_secret_is_kept_out(tmp_path: Path) -> None:
     with cluster:  # all replicas are needed to start
         pass
     stranger = msgspec.structs.replace(cluster.configs[0], secret="x" * 32, directory="n1")
-    configs.dump(stranger, cluster.paths[0])
+    save_config(stranger, cluster.paths[0])
     with cluster, Client(cluster.endpoints) as client:
         assert client.put("k", "v") == 1
         report = asyncio.run(status(cluster.endpoints[0]))

@@ -21,10 +21,10 @@ from quorate.service.config import (
     Protocol,
     Replica,
     address,
-    dump,
-    endpoints,
-    load,
-    located,
+    load_config,
+    locate,
+    resolve_endpoints,
+    save_config,
 )
 
 REPLICAS = {
@@ -38,8 +38,8 @@ GOOD = Config(
 
 def test_a_written_configuration_can_be_read_again(tmp_path: Path) -> None:
     path = tmp_path / "n1.toml"
-    dump(GOOD, path)
-    read = load(path)
+    save_config(GOOD, path)
+    read = load_config(path)
     assert (read.node, read.secret, read.replicas) == (GOOD.node, GOOD.secret, GOOD.replicas)
     assert read.directory == str(tmp_path / "n1")
     assert path.stat().st_mode & 0o077 == 0
@@ -51,7 +51,7 @@ def test_a_file_is_on_disk_before_it_gets_its_name(
     """Otherwise, it might be empty after a power failure, and the secret of a grown folder lost."""
     path, synced = tmp_path / "n1.toml", []
     monkeypatch.setattr(os, "fsync", lambda fd: synced.append((path.exists(), os.fstat(fd))))
-    dump(GOOD, path)
+    save_config(GOOD, path)
     ((named, file),) = synced
     assert not named
     assert (file.st_ino, file.st_size) == (path.stat().st_ino, path.stat().st_size)
@@ -60,17 +60,17 @@ def test_a_file_is_on_disk_before_it_gets_its_name(
 def test_replicas_may_be_named_after_hosts(tmp_path: Path) -> None:
     replicas = {"db1.example.com": REPLICAS["n1"], "Größe 1": REPLICAS["n2"]}
     config = msgspec.structs.replace(GOOD, node="db1.example.com", replicas=replicas)
-    dump(config, tmp_path / "n1.toml")
-    assert load(tmp_path / "n1.toml").replicas == replicas
+    save_config(config, tmp_path / "n1.toml")
+    assert load_config(tmp_path / "n1.toml").replicas == replicas
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files away")
 def test_a_file_rewritten_by_root_keeps_its_owner(tmp_path: Path) -> None:
     """Otherwise, the replica could no longer read it after `sudo quorate member replace`."""
     path = tmp_path / "n1.toml"
-    dump(GOOD, path)
+    save_config(GOOD, path)
     os.chown(path, 1234, 1234)
-    dump(GOOD, path)
+    save_config(GOOD, path)
     assert path.stat().st_uid == 1234
 
 
@@ -91,28 +91,28 @@ def test_a_mistake_is_reported_with_the_file(
     tmp_path: Path, old: str, new: str, problem: str
 ) -> None:
     path = tmp_path / "n1.toml"
-    dump(GOOD, path)
+    save_config(GOOD, path)
     path.write_text(path.read_text().replace(old, new, 1))
     with pytest.raises(UsageError) as caught:
-        load(path)
+        load_config(path)
     assert str(caught.value).startswith(f"{path}: ")
     assert problem in str(caught.value)
 
 
 def test_a_file_may_have_been_saved_by_a_windows_editor(tmp_path: Path) -> None:
     path = tmp_path / "n1.toml"
-    dump(GOOD, path)
+    save_config(GOOD, path)
     text = path.read_text()
     path.write_text(text, encoding="utf-8-sig")
-    assert load(path).secret == GOOD.secret
+    assert load_config(path).secret == GOOD.secret
     path.write_text(text, encoding="utf-16")
     with pytest.raises(UsageError, match=r"n1.toml: .* can't decode"):
-        load(path)
+        load_config(path)
 
 
 def test_clients_may_use_the_file_of_a_replica(tmp_path: Path) -> None:
-    dump(GOOD, tmp_path / "n1.toml")
-    assert endpoints(tmp_path / "n1.toml") == list(GOOD.clients().values())
+    save_config(GOOD, tmp_path / "n1.toml")
+    assert resolve_endpoints(tmp_path / "n1.toml") == list(GOOD.clients().values())
 
 
 @pytest.mark.parametrize("typed", ["~/store", '"~/store"', "~/store\r"])
@@ -121,18 +121,18 @@ def test_a_path_may_begin_with_a_tilde_and_have_quotes(
 ) -> None:
     monkeypatch.setenv("HOME", "/somewhere")
     monkeypatch.setenv("QUORATE", typed)
-    assert located(None) == "/somewhere/store"
+    assert locate(None) == "/somewhere/store"
 
 
 def test_data_may_be_in_the_home_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOME", "/somewhere")
-    dump(msgspec.structs.replace(GOOD, directory="~/data"), tmp_path / "n1.toml")
-    assert load(tmp_path / "n1.toml").directory == "/somewhere/data"
+    save_config(msgspec.structs.replace(GOOD, directory="~/data"), tmp_path / "n1.toml")
+    assert load_config(tmp_path / "n1.toml").directory == "/somewhere/data"
 
 
 def test_a_missing_file_is_named(tmp_path: Path) -> None:
     with pytest.raises(UsageError, match=r"cannot read .*nothing.toml: No such file"):
-        load(tmp_path / "nothing.toml")
+        load_config(tmp_path / "nothing.toml")
 
 
 def test_an_address_may_be_ipv6() -> None:
@@ -170,10 +170,10 @@ def test_an_invalid_address_is_refused_and_not_taken_for_a_folder(where: str | l
 )
 def test_each_pbft_replica_has_a_key(tmp_path: Path, old: str, new: str, problem: str) -> None:
     path = prepare(tmp_path, 4, 7001, "pbft", signed=False)[0]
-    assert load(path).keys().keys() == {"n1", "n2", "n3", "n4"}
+    assert load_config(path).keys().keys() == {"n1", "n2", "n3", "n4"}
     path.write_text(path.read_text().replace(old, new, 1))
     with pytest.raises(UsageError) as caught:
-        load(path)
+        load_config(path)
     assert problem in str(caught.value)
 
 
@@ -184,7 +184,7 @@ def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
     assert type(AsyncClient(str(tmp_path / "cluster.toml"))) is kind
     public = (tmp_path / "cluster.toml").read_text()
-    assert all(load(path).secret not in public for path in paths)
+    assert all(load_config(path).secret not in public for path in paths)
 
 
 def test_a_damaged_file_stops_only_its_own_replica(
@@ -214,10 +214,10 @@ def test_a_full_disk_leaves_no_half_created_cluster(
     def dump_one(members: Members, path: Path) -> None:
         if path.name == "n2.toml":
             raise OSError(errno.ENOSPC, "No space left on device")
-        dump(members, path)
+        save_config(members, path)
 
     with monkeypatch.context() as full:
-        full.setattr("quorate.service.config.dump", dump_one)
+        full.setattr("quorate.service.config.save_config", dump_one)
         with pytest.raises(UsageError, match="No space left"):
             prepare(tmp_path, 3, 0, None, signed=False)
     assert len(prepare(tmp_path, 3, 0, None, signed=False)) == 3

@@ -12,10 +12,10 @@ import msgspec
 import pytest
 
 from benchmarks.speed.users import User
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.service.server.main import LocalCluster
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port
 

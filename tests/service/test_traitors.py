@@ -14,13 +14,13 @@ from quorate.cli import run as quorate
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import INTERVAL
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members
 from quorate.service.replication.pbft import PbftOrdering
-from quorate.service.server.main import LocalCluster
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report

@@ -38,7 +38,7 @@ PLAIN = dict(
 T = TypeVar("T")
 COLOURS = {"holds": "32", "violated": "1;31", "unknown": "33"}
 
-CONSENT = "--i-know-this-is-a-traitor"
+CONSENT = "--allow-byzantine"
 """The option that is required to make a replica Byzantine."""
 
 

@@ -5,7 +5,7 @@ secret = "…"                       # at least 16 characters, the same on every
 directory = "data/n1"              # relative to the file
 cluster = "orders"
 protocol = "multi_paxos"           # the protocol that orders commands
-begun = true                       # the cluster has data: a replica without any must not begin anew
+bootstrap = false                  # the cluster exists: an empty replica must not create it anew
 
 [replicas.n1]
 peer = "127.0.0.1:7101"            # for the other replicas
@@ -35,8 +35,8 @@ from quorate.errors import UsageError
 
 SECRET_MIN = 16
 KEY_BYTES = 32
-PORT = 7001
-FOLDER, CLUSTER = "./.quorate", "cluster.toml"
+DEFAULT_PORT = 7001
+DEFAULT_FOLDER, CLUSTER_FILE = "./.quorate", "cluster.toml"
 HOST = re.compile(
     r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
 )
@@ -87,7 +87,7 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     node: str
     secret: str
     directory: str
-    begun: bool = False
+    bootstrap: bool = True
 
 
 Kind = TypeVar("Kind", bound=Members)
@@ -101,18 +101,18 @@ def address(text: str) -> Address:
     return host.strip("[]"), int(port)
 
 
-def endpoints_in(text: str) -> list[str]:
+def split_endpoints(text: str) -> list[str]:
     """The addresses in a list that is separated by commas, spaces or quotes."""
     return re.split(r"""[\s,;'"]+""", text.strip(SURROUNDING))
 
 
-def located(where: Where) -> str | list[str]:
+def locate(where: Where) -> str | list[str]:
     """Where a client connects: endpoints, or the path of a folder or of a `cluster.toml`.
 
     None stands for $QUORATE, or for the folder ./.quorate if that is not set.
     """
     if where is None:
-        where = os.environ.get("QUORATE") or FOLDER
+        where = os.environ.get("QUORATE") or DEFAULT_FOLDER
     if isinstance(where, os.PathLike):
         where = os.path.join(".", os.path.expanduser(where))
     if not isinstance(where, str):
@@ -123,7 +123,7 @@ def located(where: Where) -> str | list[str]:
     where = where.strip(SURROUNDING)
     if _is_path(where):  # nothing has expanded ~ after --endpoints= or in an environment file
         return os.path.abspath(os.path.expanduser(where))
-    return endpoints_in(where)
+    return split_endpoints(where)
 
 
 def _is_path(text: str) -> bool:
@@ -132,47 +132,47 @@ def _is_path(text: str) -> bool:
     return "/" in text or text.startswith(".") or text.endswith(".toml")
 
 
-def cluster_in(path: Where) -> Members | None:
+def find_cluster(path: Where) -> Members | None:
     """The cluster that a `cluster.toml` describes, given its path or its directory; None if there
     is no such file, or `path` is a list of endpoints."""
     if not isinstance(path, str):
         return None
     if path.endswith(".toml"):
         return load_members(Path(path))
-    file = os.path.join(path, CLUSTER)
+    file = os.path.join(path, CLUSTER_FILE)
     if not os.path.exists(file):  # or this user has no access to it
         return None
     return load_members(Path(file))
 
 
-def refuse_other(named: Where, cluster: str) -> None:
+def check_same_cluster(named: Where, cluster: str) -> None:
     """Raise UsageError if `cluster` answered a client that had `named` the file or folder of
     another one. Addresses name no cluster."""
     expected = None
     with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
-        expected = cluster_in(named)
+        expected = find_cluster(named)
     if expected is not None and expected.cluster != cluster:
         raise UsageError(f"another cluster answers at the addresses in {named}: {cluster}")
 
 
-def endpoints(where: Where) -> list[str]:
+def resolve_endpoints(where: Where) -> list[str]:
     """The addresses of the replicas; for a folder, its path. Raises UsageError."""
-    found = located(where)
-    if cluster := cluster_in(found):
+    found = locate(where)
+    if cluster := find_cluster(found):
         return list(cluster.clients().values())
     if isinstance(found, str):
         return [found]
     return [endpoint for endpoint in found if endpoint.strip()]
 
 
-def place(endpoint: str) -> Address:
+def client_address(endpoint: str) -> Address:
     """The address of a replica for clients, from host:port, a host, or a folder."""
     if _is_path(endpoint):
         return os.path.abspath(endpoint), 0
-    return address(endpoint if ":" in endpoint else f"{endpoint}:{PORT}")
+    return address(endpoint if ":" in endpoint else f"{endpoint}:{DEFAULT_PORT}")
 
 
-def load(path: Path) -> Config:
+def load_config(path: Path) -> Config:
     """The configuration in a file. Raises UsageError that says what is wrong, and where."""
     config = _read(path, Config)
     if config.node not in config.replicas:
@@ -219,13 +219,13 @@ def _refuse_no_key(path: Path, what: str, text: str) -> None:
         raise UsageError(f"{path}: {what} is not {2 * KEY_BYTES} hexadecimal digits")
 
 
-def dump(members: Members, path: Path) -> None:
+def save_config(members: Members, path: Path) -> None:
     """Write a configuration. Only its owner can read it, because it may contain a secret. The owner
     is that of the former file, or of the directory, even if root writes it."""
     lines = [
-        f"{name} = {msgspec.json.encode(getattr(members, name)).decode()}"
-        for name in members.__struct_fields__
-        if name != "replicas" and getattr(members, name) is not False
+        f"{name} = {msgspec.json.encode(value).decode()}"
+        for name, value in msgspec.structs.asdict(members).items()
+        if name != "replicas" and (name, value) not in (("signed", False), ("bootstrap", True))
     ]
     for node, replica in sorted(members.replicas.items()):
         is_bare = re.fullmatch(r"[\w-]+", node, re.ASCII)

@@ -13,15 +13,14 @@ from typing import Any, TypeVar
 
 import msgspec
 
+from quorate._util.clock import use_boot_clock
+from quorate._util.contexts import needs_with
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.fault_proxy import Link, Switch
-from quorate.service import config as configs
+from quorate.service.admin.local_cluster import READY_S, LocalCluster
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import go_by_now
-from quorate.service.config import address
-from quorate.service.server.lasting import needs_with
-from quorate.service.server.main import READY_S, LocalCluster
+from quorate.service.config import address, save_config
 
 CLIENTS = "clients"
 TCP = Path("/proc/net/tcp")
@@ -135,7 +134,7 @@ class FaultyCluster(LocalCluster):
         pairs = {frozenset(link) for cut in self._cuts for link in cut}
         return [
             place
-            for node, place in self.places.items()
+            for node, place in self.addresses.items()
             if 2 * sum(frozenset((node, other)) in pairs for other in self.names) < len(self.names)
         ]
 
@@ -155,7 +154,7 @@ class FaultyCluster(LocalCluster):
         if self._thread is not None:
             return
         self._loop = asyncio.new_event_loop()
-        go_by_now(self._loop)
+        use_boot_clock(self._loop)
         self._thread = threading.Thread(
             target=self._loop.run_forever, name="links of a cluster", daemon=True
         )
@@ -175,7 +174,7 @@ class FaultyCluster(LocalCluster):
                 for name, replica in config.replicas.items()
             }
             changed = msgspec.structs.replace(config, directory=config.node, replicas=replicas)
-            configs.dump(changed, path)
+            save_config(changed, path)
 
     async def _plug(self) -> None:
         await self._between.start()

@@ -12,10 +12,10 @@ import pytest
 
 from quorate.cli import run
 from quorate.cli.service.doctor import Finding, diagnose
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import OtherVersion, Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import Answer, ask_all, status
-from quorate.service.server.main import LocalCluster
 from service.cluster import free_port
 
 PLACES = {"n1": "a:1", "n2": "b:1", "n3": "c:1"}

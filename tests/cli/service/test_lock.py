@@ -21,8 +21,8 @@ import pytest
 from quorate.cli import run
 from quorate.cli.service import watchdog
 from quorate.cli.service.lock import LOST, NOT_FOUND, TAKEN
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.sync_client import Client
-from quorate.service.server.main import LocalCluster
 from service.cluster import free_port
 
 Begin = Callable[..., subprocess.Popen[str]]

@@ -17,7 +17,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Done, Report
 from quorate.service.client.rpc import admin
-from quorate.service.config import Members, Replica, dump, load, load_members
+from quorate.service.config import Members, Replica, load_config, load_members, save_config
 
 NAMES = ("n1", "n2", "n3")
 
@@ -48,7 +48,7 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
 ) -> None:
     places = dict.fromkeys(NAMES, "127.0.0.1:1")
     config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
-    dump(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
+    save_config(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
     log = tmp_path / "n1/000000000001.wal"
     log.parent.mkdir()
     log.touch()
@@ -72,7 +72,9 @@ def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     place = {"n1": "127.0.0.1:1"}
-    dump(Members(cluster="c", replicas={"n1": Replica(*2 * [place["n1"]])}), tmp_path / "c.toml")
+    save_config(
+        Members(cluster="c", replicas={"n1": Replica(*2 * [place["n1"]])}), tmp_path / "c.toml"
+    )
     leader = Report("n1", "another", "leader", "", "", 1, 1, 1, 1, 0, place)
     monkeypatch.setattr(admin, "status", AsyncMock(return_value=leader))
     monkeypatch.setattr(members, "ask", AsyncMock(side_effect=AssertionError))
@@ -96,7 +98,7 @@ def test_data_are_set_aside_wherever_they_are(
     directory = tmp_path / "etc"
     directory.mkdir()
     mine = msgspec.structs.replace(config.of("n1", "a secret of all replicas"), directory=data)
-    dump(mine, directory / file)
+    save_config(mine, directory / file)
     volume = directory / data
     volume.mkdir(exist_ok=True)
     (volume / "000000000001.wal").touch()
@@ -120,7 +122,7 @@ def test_what_prevents_a_new_file_or_a_copy_is_reported(
 ) -> None:
     places = dict.fromkeys(NAMES, "127.0.0.1:1")
     config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
-    dump(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
+    save_config(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
     (tmp_path / "n1").mkdir()
     (tmp_path / "n1/000000000001.wal").write_bytes(bytes(200))
     report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, places, members=places)
@@ -151,16 +153,18 @@ def test_new_members_are_added_to_the_files_of_existing_ones(
     """Otherwise, the first members would found another cluster after losing their disks, and
     programs would know only them."""
     first, second = prepare(tmp_path, 2, 0, None, signed=False)
-    dump(msgspec.structs.replace(load(first), directory="/a/volume"), first)
+    save_config(msgspec.structs.replace(load_config(first), directory="/a/volume"), first)
     (tmp_path / "pyproject.toml").write_text("[project]")
-    before = load(first)
+    before = load_config(first)
     monkeypatch.setattr(members, "_change", lambda *_: 0)
     new = ["--peer", "host3:7101", "--client", "host3:7001", "--like", str(second)]
     assert run(["member", "add", "n3", *new, "--endpoints", "127.0.0.1:1"]) == 0
     replicas = {**before.replicas, "n3": Replica("host3:7101", "host3:7001")}
-    assert load(first) == msgspec.structs.replace(before, replicas=replicas)
+    assert load_config(first) == msgspec.structs.replace(before, replicas=replicas)
     assert 'directory = "/a/volume"' in first.read_text()  # so it may be copied elsewhere
-    assert load(second).replicas == load_members(tmp_path / "cluster.toml").replicas == replicas
+    assert (
+        load_config(second).replicas == load_members(tmp_path / "cluster.toml").replicas == replicas
+    )
     for node in ("n1", "n2"):
         (tmp_path / node).mkdir()  # both have run
     (tmp_path / "n3.toml").unlink()  # as after n3 was removed again

@@ -72,7 +72,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
 
     with LocalCluster(tmp_path / "data", 3, 0) as cluster:
         leader = cluster.leader()
-        last, other = sorted({*cluster.places} - {leader})
+        last, other = sorted({*cluster.addresses} - {leader})
         writers = [threading.Thread(target=write, args=(number,)) for number in range(4)]
         for writer in writers:
             writer.start()

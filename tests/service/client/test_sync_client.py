@@ -18,12 +18,12 @@ from unittest import mock
 
 import pytest
 
-from quorate.service import config as configs
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.fencing.database import fence_headers
 from quorate.service.client.sync_client import Client
+from quorate.service.config import load_config
 from quorate.service.server.replica import Server
 from service.cluster import free_port
 
@@ -369,7 +369,7 @@ def test_a_cluster_that_replaces_the_named_one_is_not_used(tmp_path: Path) -> No
     async def body() -> None:
         port = free_port(1)
         (path,), _ = (prepare(tmp_path / name, 1, port, None, signed=False) for name in "ab")
-        server = Server(configs.load(path), lambda _: None)
+        server = Server(load_config(path), lambda _: None)
         await server.start()
         try:
             async with AsyncClient(tmp_path / "a") as client:
@@ -389,7 +389,7 @@ def test_a_cluster_that_replaces_the_named_one_is_not_used(tmp_path: Path) -> No
 def test_threads_and_forks_share_state(tmp_path: Path, work: Callable[[str], None]) -> None:
     async def serve() -> None:
         (path,) = prepare(tmp_path, 1, free_port(1), "multi_paxos", signed=False)
-        config = configs.load(path)
+        config = load_config(path)
         server = Server(config, lambda _: None)
         await server.start()
         try:

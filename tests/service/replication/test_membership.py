@@ -14,12 +14,12 @@ from benchmarks.speed.users import User
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.cluster import UNAVAILABLE
-from quorate.service import config as configs
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.service.server.main import LocalCluster
+from quorate.service.config import Replica, load_config
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port
 
@@ -37,7 +37,7 @@ async def until(cluster: LocalCluster, node: str, holds: Callable[[Report], bool
             await asyncio.sleep(0.05)
 
 
-def place(cluster: LocalCluster, node: str) -> configs.Replica:
+def place(cluster: LocalCluster, node: str) -> Replica:
     return next(each.replicas[node] for each in cluster.configs if each.node == node)
 
 
@@ -59,7 +59,7 @@ async def replace_everybody(cluster: LocalCluster, port: int) -> None:
             f"127.0.0.1:{port + number}",
         )
         await member(cluster, "add", node, *there, "--like", str(cluster.directory / "n3.toml"))
-        cluster.configs.append(configs.load(cluster.directory / f"{node}.toml"))
+        cluster.configs.append(load_config(cluster.directory / f"{node}.toml"))
         assert cluster.configs[-1].replicas.keys() == {"n1", "n2", "n3", "n4", node}
         await asyncio.to_thread(cluster.spawn)
         await until(cluster, node, lambda it, node=node: it.members.get(node) == "voter")  # type: ignore[misc]
@@ -121,9 +121,9 @@ def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> 
         new = ("--peer", f"127.0.0.1:{port + 103}", "--client", f"127.0.0.1:{port + 3}")
         assert quorate(["member", "remove", "n2", *there]) == 0
         assert quorate(["member", "add", "n2", *new, "--like", str(cluster.paths[0]), *there]) == 0
-        cluster.configs[1] = configs.load(cluster.paths[1])
+        cluster.configs[1] = load_config(cluster.paths[1])
         cluster.start()
-        assert cluster.places["n2"] == new[-1]
+        assert cluster.addresses["n2"] == new[-1]
         asyncio.run(until(cluster, "n2", lambda it: it.role == "follower"))
         assert quorate(["member", "lead", "n2", *there]) == 0
         assert quorate(["put", "colour", "green", *there]) == 0  # through replicas that remember n2
@@ -153,7 +153,7 @@ def test_impossible_changes_of_members_are_refused(
         assert "n1 is a member already" in refused("add", "n1", *free, *there)
         assert "a name has letters" in refused("add", "../x", *free, *there)
         assert "'x' is not an address" in refused("add", "n4", "--peer", "x", *free[2:], *there)
-        taken = cluster.places["n2"]
+        taken = cluster.addresses["n2"]
         assert f"{taken} is the address of n2" in refused("add", "n4", *free[:3], taken, *there)
         for action in ("remove", "lead"):
             assert "no member 'n9'; there is: n1, n2, n3" in refused(action, "n9", *there)

@@ -21,7 +21,7 @@ from quorate.protocols import multi_paxos
 from quorate.protocols import reconfigurable_paxos as protocol
 from quorate.protocols.reconfigurable_paxos import Member, value_of
 from quorate.service.api import messages as wire
-from quorate.service.config import Members, Replica, dump
+from quorate.service.config import Members, Replica, save_config
 from quorate.service.replication import paxos
 from quorate.service.replication.flow_control import each
 from quorate.service.replication.membership import Membership
@@ -150,7 +150,7 @@ def test_a_replica_whose_snapshot_is_gone_does_not_start(tmp_path: Path) -> None
 
 def test_a_replica_that_must_be_replaced_names_the_command(tmp_path: Path) -> None:
     members = Members(cluster="c", replicas={"n1": Replica("127.0.0.1:1", "127.0.0.1:2")})
-    dump(members.of("n1", "secret" * 4), tmp_path / "n1.toml")
+    save_config(members.of("n1", "secret" * 4), tmp_path / "n1.toml")
     (tmp_path / "n1.used").touch()
     with pytest.raises(DataLost, match=f"`quorate member replace n1 --dir {tmp_path}`"):
         run_replica(tmp_path / "n1.toml")

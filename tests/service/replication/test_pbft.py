@@ -17,14 +17,14 @@ from quorate.protocols.pbft.messages import Group
 from quorate.protocols.pbft.state import LATEST_BYTES_MAX, Operation
 from quorate.runtime import Limits, run
 from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import PbftClient
-from quorate.service.config import Config, Members, load, load_members
+from quorate.service.config import Config, Members, load_config, load_members
 from quorate.service.replication.pbft import PbftOrdering, group_of
 from quorate.service.server import replica as server
-from quorate.service.server.main import LocalCluster
 from quorate.workbench.sim.replay import load as recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
@@ -32,7 +32,7 @@ from service.cluster import Replicas, replicas
 
 def described(directory: Path) -> Config:
     """The configuration of a replica."""
-    return load(prepare(directory, 4, 7001, "pbft", signed=False)[0])
+    return load_config(prepare(directory, 4, 7001, "pbft", signed=False)[0])
 
 
 def patient(cluster: Replicas) -> AsyncClient:
@@ -294,7 +294,7 @@ def test_clients_leave_a_replica_the_files_that_it_needs(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(server, "raise_file_limit", lambda: 1024)
-    replica = server.Server(load(prepare(tmp_path, 4, 7001, "pbft", signed=False)[0]), print)
+    replica = server.Server(load_config(prepare(tmp_path, 4, 7001, "pbft", signed=False)[0]), print)
     clients = replica._clients_max + replica.node.transport.limits.guests
     assert clients == 1024 - server.RESERVED_FILES
 

@@ -30,7 +30,7 @@ from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc import embedded
 from quorate.service.client.rpc.admin import status
-from quorate.service.config import Config, load
+from quorate.service.config import Config, load_config
 from quorate.service.server import embedded as serving
 from quorate.service.server.embedded import configuration
 from quorate.service.server.replica import initial_state
@@ -276,7 +276,7 @@ def test_replicas_without_the_data_of_a_folder_do_not_found_a_cluster(
         assert client.put("colour", "green") if has_data else client.get("colour") is None
     assert quorate(["grow", str(folder), "host1", "host2", "host3"]) == 0
     for path in folder.glob("n*.toml"):
-        replica: Any = initial_state(load(path))
+        replica: Any = initial_state(load_config(path))
         assert replica.founds is not has_data
 
 
@@ -304,7 +304,7 @@ def test_a_folder_that_was_grown_for_the_wrong_hosts_can_be_grown_again(
         for file in folder.glob("*.toml"):
             file.unlink()
         assert quorate(["grow", str(folder), "host1", "host2"]) == 0
-        assert load(folder / "n1.toml").clients() == {"n1": "host1:7001", "n2": "host2:7001"}
+        assert load_config(folder / "n1.toml").clients() == {"n1": "host1:7001", "n2": "host2:7001"}
 
 
 def test_a_folder_can_be_grown_elsewhere_after_the_disk_was_full(

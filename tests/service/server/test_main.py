@@ -23,11 +23,11 @@ import pytest
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.runtime.disk import Disk, open_directory
 from quorate.service.admin.bootstrap import prepare
-from quorate.service.config import Config, Members, Replica, dump, load, located
+from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.config import Config, Members, Replica, load_config, locate, save_config
 from quorate.service.replication.snapshots import FETCHED
-from quorate.service.server import main as serve
 from quorate.service.server.embedded import configuration
-from quorate.service.server.main import LocalCluster, run_replica
+from quorate.service.server.main import run_replica
 from quorate.service.server.replica import Server, hidden
 from quorate.testing.cluster import FaultyCluster
 
@@ -142,7 +142,7 @@ def test_a_cluster_in_the_home_directory_is_where_clients_look(
     monkeypatch.setenv("HOME", str(tmp_path / "home"))
     monkeypatch.chdir(tmp_path)
     cluster = LocalCluster(kind("~/data"), 1, 0)
-    assert located(kind("~/data")) == str(cluster.directory) == str(tmp_path / "home/data")
+    assert locate(kind("~/data")) == str(cluster.directory) == str(tmp_path / "home/data")
 
 
 def test_a_replica_killed_from_outside_is_restarted_with_the_others(tmp_path: Path) -> None:
@@ -194,18 +194,18 @@ def test_a_log_that_cannot_be_written_is_named(tmp_path: Path) -> None:
 
 def test_a_member_that_was_added_belongs_to_the_local_cluster(tmp_path: Path) -> None:
     file = prepare(tmp_path, 1, 0, None, signed=False)[0]
-    first = load(file)
+    first = load_config(file)
     replicas = {**first.replicas, "n2": Replica("127.0.0.1:7102", "127.0.0.1:7002")}
-    dump(msgspec.structs.replace(first, node="n2", replicas=replicas), tmp_path / "n2.toml")
+    save_config(msgspec.structs.replace(first, node="n2", replicas=replicas), tmp_path / "n2.toml")
     cluster = LocalCluster(tmp_path)
-    assert cluster.places == {"n1": cluster.endpoints[0], "n2": "127.0.0.1:7002"}
+    assert cluster.addresses == {"n1": cluster.endpoints[0], "n2": "127.0.0.1:7002"}
 
 
 def test_a_paused_replica_ends_with_the_program_that_started_it(tmp_path: Path) -> None:
     replica = "import sys; held = open(sys.argv[3][:-7] + 'alive', 'w'); sys.stdin.read()"
     program = f"""
 import os, signal
-from quorate.service.server.main import LocalCluster
+from quorate.service.admin.local_cluster import LocalCluster
 cluster = LocalCluster({str(tmp_path)!r}, 1, 0)
 cluster.program = ("-c", {replica!r})
 cluster.spawn()
@@ -231,7 +231,7 @@ def test_replicas_end_with_the_program_that_started_them_although_its_fork_runs_
     replica = "import sys; held = open(sys.argv[3][:-7] + 'alive', 'w'); sys.stdin.read()"
     program = f"""
 import os, sys
-from quorate.service.server.main import LocalCluster
+from quorate.service.admin.local_cluster import LocalCluster
 cluster = LocalCluster({str(tmp_path)!r}, 1, 0)
 cluster.program = ("-c", {replica!r})
 cluster.spawn()
@@ -276,7 +276,7 @@ def test_stopping_a_cluster_does_not_wait_for_its_leader(tmp_path: Path) -> None
 def test_asking_a_stopped_cluster_for_its_leader_does_not_wait(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(serve, "READY_S", float("inf"))
+    monkeypatch.setattr("quorate.service.admin.local_cluster.READY_S", float("inf"))
     with pytest.raises(UsageError, match="is not running: start it"):
         LocalCluster(tmp_path, 1, 0).leader()
 
@@ -294,7 +294,7 @@ def test_a_replica_serves_although_the_disk_of_its_output_is_full(
 
     served: list[bool] = []
     (file,) = prepare(tmp_path, 1, 0, None, signed=False)
-    monkeypatch.setattr(serve, "serve", serve_at_once)
+    monkeypatch.setattr("quorate.service.server.main.serve", serve_at_once)
     monkeypatch.setattr("sys.stdout", Full())
     run_replica(file)
     assert served

@@ -18,7 +18,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.api.messages import LEASED
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.config import endpoints_in
+from quorate.service.config import split_endpoints
 
 AT_ONCE = 500
 LOOK_S = 1.0
@@ -52,7 +52,7 @@ def grow_command(
 def _grow(folder: Path, hosts: list[str]) -> None:
     from quorate.service.admin.grow import grow
 
-    members = asyncio.run(grow(folder, endpoints_in(" ".join(hosts) or LOCAL)))
+    members = asyncio.run(grow(folder, split_endpoints(" ".join(hosts) or LOCAL)))
     if not hosts:
         return print(f"Start it: quorate up --dir {shlex.quote(str(folder))}")
     print("Start the replicas, in any order. n1 has the data, and must run on this machine:")

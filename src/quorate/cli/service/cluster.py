@@ -22,18 +22,24 @@ import typer
 from quorate._util import terminal
 from quorate._util.terminal import CONSENT
 from quorate.errors import UsageError
-from quorate.service import config as configs
 from quorate.service.api.errors import OtherVersion, OutcomeUnknown, ServiceError
 from quorate.service.api.items import Item
 from quorate.service.client.rpc.admin import ask_all
 from quorate.service.client.rpc.dispatcher import LATE
 from quorate.service.client.sync_client import Client
-from quorate.service.config import Protocol
+from quorate.service.config import (
+    CLUSTER_FILE,
+    DEFAULT_FOLDER,
+    Protocol,
+    load_config,
+    locate,
+    resolve_endpoints,
+)
 from quorate.workbench import display
 
 if TYPE_CHECKING:  # only commands that serve import these at run time: clients start faster
     from quorate.kernel import Actor, NodeId
-    from quorate.service.server.main import LocalCluster
+    from quorate.service.admin.local_cluster import LocalCluster
 
 NOT_FOUND, UNKNOWN, UNAVAILABLE = 1, 2, 3
 """Exit codes of client commands: there is no such key; the write may have happened; no answer."""
@@ -52,7 +58,7 @@ FirstPort = typer.Option(
     min=0, max=65_000, help="The first client port; 0: any free ports.", show_default="7001"
 )
 LOCAL = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003"
-DEFAULT = configs.FOLDER  # as for Client()
+DEFAULT = DEFAULT_FOLDER  # as for Client()
 NEW = {".gitignore", "lock", "alive", "log", "socket", "lost+found"}  # as a store begins
 
 
@@ -84,7 +90,7 @@ def up_command(
     consent: Consent = False,
 ) -> int:
     """Run a cluster on this machine, as real processes, until Ctrl-C. Run it again to resume."""
-    from quorate.service.server.main import LocalCluster
+    from quorate.service.admin.local_cluster import LocalCluster
 
     asked = _asked_to_end()
     options = {
@@ -127,7 +133,7 @@ def _announce(cluster: LocalCluster) -> None:
     print(f"{count} replicas are up; their data and logs are in {dir}/")
     for node, process in cluster.processes.items():
         traitor = "  a traitor" if node in cluster.options else ""
-        print(f"  {node}  {cluster.places[node]}  pid {process.pid}{traitor}")
+        print(f"  {node}  {cluster.addresses[node]}  pid {process.pid}{traitor}")
     print("Try, in another terminal:")
     print(f"  export QUORATE={shlex.quote(endpoints)}")
     for words in ("put colour green", "get colour", "status"):
@@ -154,7 +160,7 @@ def serve_command(
     from quorate.service.server.replica import as_it_is
 
     arm = as_it_is
-    loaded = configs.load(config)
+    loaded = load_config(config)
     for node, name in _traitors([f"{loaded.node}={adversary}"] if adversary else [], consent):
         print(f"{node} is a traitor: {name}", file=sys.stderr)
         arm = partial(as_traitor, name=name, replicas=tuple(sorted(loaded.replicas)))
@@ -267,7 +273,7 @@ def range_command(
 
 def status_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
-    answers = asyncio.run(ask_all(places(endpoints), configs.located(endpoints)))
+    answers = asyncio.run(ask_all(places(endpoints), locate(endpoints)))
     wrong = {str(it.why) for it in answers if isinstance(it.why, UsageError | OtherVersion)}
     for why in sorted(wrong):
         terminal.warn(f"quorate: {why}")
@@ -290,13 +296,13 @@ def status_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) 
 
 def places(endpoints: str) -> list[str]:
     """The addresses in the value of --endpoints."""
-    return configs.endpoints(there(endpoints))
+    return resolve_endpoints(there(endpoints))
 
 
 def there(endpoints: str, new: bool = False) -> str:
     """The same endpoints, if they may have a store. Raises UsageError for a folder without one,
     instead of creating a store there; an empty or missing folder is accepted if it may be `new`."""
-    where = configs.located(endpoints)
+    where = locate(endpoints)
     if not any(where):  # such as from a variable that is not set
         raise UsageError("--endpoints is empty: name a folder, or a replica such as host1:7001")
     if isinstance(where, str) and not _has_store(where, new):
@@ -317,7 +323,7 @@ def _has_store(path: str, new: bool) -> bool:
         return True
     if new and NEW.issuperset(names):
         return True
-    return any(name == configs.CLUSTER or name.startswith("folder-") for name in names)
+    return any(name == CLUSTER_FILE or name.startswith("folder-") for name in names)
 
 
 def use_client(endpoints: str, timeout_s: float, use: Callable[[Client], int | None]) -> int:

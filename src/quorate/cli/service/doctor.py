@@ -14,7 +14,7 @@ from quorate.cli.service.cluster import DEFAULT, Endpoints, places
 from quorate.service.api.errors import OtherVersion
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import Answer, ask_all
-from quorate.service.config import located
+from quorate.service.config import locate
 
 CLOCKS_S = 1.0
 """The greatest harmless difference between clocks: schedules and logs compare times of hosts."""
@@ -42,7 +42,7 @@ def doctor_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) 
     versions, full disks, clocks that disagree, and a limit on open files that is too low.
     """
     for pause_s in (REDIAL_S, 0.0):
-        answers = asyncio.run(ask_all(places(endpoints), located(endpoints)))
+        answers = asyncio.run(ask_all(places(endpoints), locate(endpoints)))
         findings = list(diagnose(answers))
         if not any(CUT in finding.problem for finding in findings):
             break

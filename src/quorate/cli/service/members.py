@@ -21,11 +21,22 @@ from quorate._util import terminal
 from quorate.cli.service.cluster import DEFAULT, UNAVAILABLE, UNKNOWN, Endpoints, places
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk, open_directory, used_mark
-from quorate.service import config as configs
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Done, Reconfigure, Refused, Report
 from quorate.service.client.rpc.admin import Answer, ask, ask_all
-from quorate.service.config import Replica
+from quorate.service.config import (
+    CLUSTER_FILE,
+    Config,
+    Members,
+    Replica,
+    check_same_cluster,
+    client_address,
+    load_config,
+    load_members,
+    locate,
+    save_config,
+    split_endpoints,
+)
 
 CHANGE_S = 30.0
 LEADER_S = 10.0
@@ -67,7 +78,7 @@ def _waiting(reports: Mapping[str, Report], node: str) -> Report | None:
 def _change(endpoints: str, request: Reconfigure) -> int:
     """Ask for a change, and return the exit code. Raises UsageError if the leader refuses."""
     where = places(endpoints)
-    if not all(port for _, port in map(configs.place, where)):
+    if not all(port for _, port in map(client_address, where)):
         raise UsageError(
             f"{endpoints} is a folder, which has no members: `quorate grow "
             f"{shlex.quote(where[0])}` turns it into a cluster"
@@ -90,7 +101,7 @@ async def _ask_leaders(endpoints: str, request: Reconfigure) -> bool | None:
     while answers := [it for it in await ask_all(places(endpoints)) if it.report]:
         if there := _leading(answers):
             way, leader = there
-            configs.refuse_other(configs.located(endpoints), leader.cluster)
+            check_same_cluster(locate(endpoints), leader.cluster)
             if begun and _made(request, leader):
                 return None
             begun = True
@@ -142,7 +153,7 @@ def list_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) ->
     if leader is None:
         terminal.warn(f"quorate: there is no leader at {endpoints}")
         return UNAVAILABLE
-    configs.refuse_other(configs.located(endpoints), leader.cluster)
+    check_same_cluster(locate(endpoints), leader.cluster)
     rows = [
         {
             "node": node,
@@ -174,7 +185,7 @@ def add_command(
     endpoints: Endpoints = DEFAULT,
 ) -> int:
     """Add a node. It can be started before or after this, and votes once it has caught up."""
-    other = None if like is None else configs.load(like)
+    other = None if like is None else load_config(like)
     code = _change(endpoints, Reconfigure("add", node, peer, client))
     if not code and like is not None and other is not None:
         reports = asyncio.run(_reports(places(endpoints))).values()  # `other` may be out of date
@@ -214,9 +225,9 @@ def replace_command(
     votes once they have let it in.
     """
     file = _file_of(node, dir)
-    config = configs.load(file)
+    config = load_config(file)
     others = [place for name, place in config.clients().items() if name != node]
-    others += configs.endpoints_in(endpoints) if endpoints else []
+    others += split_endpoints(endpoints) if endpoints else []
     found = asyncio.run(_reports(others)).items()  # another cluster may use their addresses now
     reports = {n: each for n, each in found if each.cluster == config.cluster}
     own = reports.pop(node, None)
@@ -249,21 +260,21 @@ def _tell_members(cluster: str, replicas: dict[str, Replica], file: Path) -> Non
     """Add missing members to a file of this cluster. A node without data knows only the members in
     its file, and must find those who can let it in."""
     try:
-        known = configs.load_members(file) if file.name == configs.CLUSTER else configs.load(file)
+        known = load_members(file) if file.name == CLUSTER_FILE else load_config(file)
     except UsageError:  # the file is something else
         return
     if known.cluster == cluster and replicas.keys() - known.replicas.keys():
         changed = msgspec.structs.replace(known, replicas=replicas | known.replicas)
-        if isinstance(changed, configs.Config):
+        if isinstance(changed, Config):
             written = tomllib.loads(file.read_text(encoding="utf-8-sig"))
             changed = msgspec.structs.replace(changed, directory=written["directory"])
         _write(changed, file)
 
 
-def _write(config: configs.Members, file: Path) -> None:
+def _write(config: Members, file: Path) -> None:
     """Write the configuration of a replica, or of clients. Raises UsageError."""
     try:
-        configs.dump(config, file)
+        save_config(config, file)
     except OSError as error:
         raise UsageError(
             f"cannot write {file}: {error.strerror}; fix this, and run the command again"
@@ -275,7 +286,7 @@ def _file_of(node: str, directory: Path) -> Path:
     named = directory / f"{node}.toml"
     for file in () if named.exists() else sorted(directory.glob("*.toml")):
         with contextlib.suppress(UsageError):
-            if configs.load(file).node == node:
+            if load_config(file).node == node:
                 return file
     return named
 

@@ -14,12 +14,22 @@ from pathlib import Path
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service import config as configs
 from quorate.service.api.errors import Unavailable
+from quorate.service.api.paths import data_directories, lock_directory
 from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.embedded import end_turn, take_turn
-from quorate.service.config import KEY_BYTES, Config, Members, Protocol, Replica
-from quorate.service.server.embedded import DATA
+from quorate.service.config import (
+    CLUSTER_FILE,
+    DEFAULT_PORT,
+    KEY_BYTES,
+    Config,
+    Members,
+    Protocol,
+    Replica,
+    address,
+    client_address,
+    load_config,
+    save_config,
+)
 from quorate.service.server.replica import initial_state
 
 log = logging.getLogger(__name__)
@@ -39,13 +49,11 @@ def prepare(
     """
     try:
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
-        turn, _ = take_turn(directory)  # or the files exist: another process runs the cluster
+        lock = lock_directory(directory)  # or the files exist: another process runs the cluster
     except OSError as error:
         raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
-    try:
+    with lock:
         return _prepare(directory, nodes, port, protocol, signed)
-    finally:
-        end_turn(turn)
 
 
 def _prepare(
@@ -54,14 +62,14 @@ def _prepare(
     files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
     if files:
         present = [path for path in files if _is_whole(path)]
-        there = configs.load((present or files)[0])
+        there = load_config((present or files)[0])
         sizes = len(files), len(there.replicas)  # a file may be missing or outdated
         size = nodes if nodes in sizes else max(sizes)
         for asked, name, found in (
             (nodes, "nodes", size),
             (protocol, "protocol", there.protocol),
             (signed, "signed", there.signed),
-            (port, "port", configs.place(next(iter(there.clients().values())))[1]),
+            (port, "port", client_address(next(iter(there.clients().values())))[1]),
         ):
             if asked and asked != found:
                 if _never_ran(files, there):
@@ -77,7 +85,7 @@ def _prepare(
         protocol, signed = protocol or there.protocol, signed or there.signed
         for file in files:
             file.unlink()
-    if any(directory.glob(DATA + 8 * "[0-9a-f]")):
+    if data_directories(directory):
         raise UsageError(
             f"programs use {directory} without a cluster: `quorate grow "
             f"{shlex.quote(str(directory))}` turns it into a cluster, and keeps its data"
@@ -85,14 +93,14 @@ def _prepare(
     if signed and protocol != "pbft":
         raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
     members, private = _plan(
-        nodes, configs.PORT if port is None else port, protocol or "multi_paxos", signed
+        nodes, DEFAULT_PORT if port is None else port, protocol or "multi_paxos", signed
     )
     initial_state(members.of("n1", private["n1"]))  # raises an error if the cluster is impossible
     paths = [directory / f"{name}.toml" for name in private]
     try:
-        configs.dump(members, directory / configs.CLUSTER)
+        save_config(members, directory / CLUSTER_FILE)
         for path, (name, secret) in zip(paths, private.items(), strict=True):
-            configs.dump(members.of(name, secret), path)
+            save_config(members.of(name, secret), path)
     except OSError as error:
         for path in paths:  # some alone would look like a whole cluster
             path.unlink(missing_ok=True)
@@ -100,7 +108,7 @@ def _prepare(
     return paths
 
 
-def _never_ran(files: list[Path], config: configs.Config) -> bool:
+def _never_ran(files: list[Path], config: Config) -> bool:
     """Whether the files were created here, but no replica ever ran, for example because another
     cluster used their ports."""
     traces = (file.with_suffix(end) for file in files for end in ("", ".used", ".log"))
@@ -110,7 +118,7 @@ def _never_ran(files: list[Path], config: configs.Config) -> bool:
 def _is_whole(file: Path) -> bool:
     """Whether a replica can start from this file. Otherwise logs a warning: others may suffice."""
     try:
-        configs.load(file)
+        load_config(file)
     except UsageError as error:
         log.warning("%s; its replica is not started", error)
         return False
@@ -167,7 +175,7 @@ def runs_apart(config: Config) -> bool:
     """Whether a replica is already running. Raises UsageError if another program uses its ports."""
     replica = config.replicas[config.node]
     for text in (replica.peer, replica.client):
-        host, port = configs.address(text)
+        host, port = address(text)
         with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as probe:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             try:

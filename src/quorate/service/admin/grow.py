@@ -13,10 +13,17 @@ from pathlib import Path
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.service import config as configs
 from quorate.service.api.messages import Reconfigure, Refused
 from quorate.service.client.rpc.admin import ask, status
-from quorate.service.config import KEY_BYTES, Members, Replica, address, place
+from quorate.service.config import (
+    CLUSTER_FILE,
+    KEY_BYTES,
+    Members,
+    Replica,
+    address,
+    client_address,
+    save_config,
+)
 from quorate.service.server.embedded import configuration, holder
 
 PEERS = 100
@@ -32,9 +39,9 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
     call this again. Raises UsageError and Unavailable.
     """
     folder = folder.absolute()
-    if (folder / configs.CLUSTER).exists():
+    if (folder / CLUSTER_FILE).exists():
         raise UsageError(
-            f"{folder} is a cluster already: see {folder / configs.CLUSTER}. If its hosts are "
+            f"{folder} is a cluster already: see {folder / CLUSTER_FILE}. If its hosts are "
             "wrong and no replica has run yet, move the TOML files away and run this again"
         )
     there = {path.name for path in folder.iterdir()} if folder.exists() else set()
@@ -59,7 +66,7 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
             raise UsageError(f"{change.action} {change.node}: {answer.reason}")
     members = Members(cluster=configuration(folder).cluster, replicas=replicas)
     try:
-        _write(members, folder, begun=report.revision > 0)
+        _write(members, folder, bootstrap=report.revision == 0)
     except OSError as error:
         raise UsageError(
             f"cannot write to {folder}: {error.strerror}; when this is fixed, run this again"
@@ -74,7 +81,7 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
 def _replicas(hosts: Sequence[str]) -> dict[str, Replica]:
     replicas = {
         f"n{number}": Replica(f"{host}:{port + PEERS}", f"{host}:{port}")
-        for number, (host, port) in enumerate(map(place, hosts), 1)
+        for number, (host, port) in enumerate(map(client_address, hosts), 1)
     }
     taken = [
         address(each) for replica in replicas.values() for each in (replica.peer, replica.client)
@@ -84,13 +91,13 @@ def _replicas(hosts: Sequence[str]) -> dict[str, Replica]:
     return replicas
 
 
-def _write(members: Members, folder: Path, begun: bool) -> None:
+def _write(members: Members, folder: Path, bootstrap: bool) -> None:
     """Write the files of all replicas, then that of the cluster. After that, no new process serves
     the folder."""
     secret = secrets.token_hex(KEY_BYTES)
     for name in members.replicas:
-        config = msgspec.structs.replace(members.of(name, secret), begun=begun)
+        config = msgspec.structs.replace(members.of(name, secret), bootstrap=bootstrap)
         if name == "n1":
             config = msgspec.structs.replace(config, directory=members.cluster)
-        configs.dump(config, folder / f"{name}.toml")
-    configs.dump(members, folder / configs.CLUSTER)
+        save_config(config, folder / f"{name}.toml")
+    save_config(members, folder / CLUSTER_FILE)

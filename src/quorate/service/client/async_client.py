@@ -24,7 +24,7 @@ from quorate.service.client.recipes.mirror import Mirror
 from quorate.service.client.recipes.singleton import lead, log
 from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.client.rpc.watch import Changes, Watch
-from quorate.service.config import Members, Where, cluster_in, located
+from quorate.service.config import Members, Where, find_cluster, locate
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -48,7 +48,7 @@ class AsyncClient(Dispatcher):
     """
 
     def __new__(cls, endpoints: Where | Members = None, *_: Any, **__: Any) -> Any:
-        cluster = endpoints if isinstance(endpoints, Members) else cluster_in(located(endpoints))
+        cluster = endpoints if isinstance(endpoints, Members) else find_cluster(locate(endpoints))
         if cluster is None or cluster.protocol != "pbft":
             return super().__new__(cls)
         from quorate.service.client.rpc.pbft import PbftClient  # slow to import

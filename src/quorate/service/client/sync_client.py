@@ -11,6 +11,7 @@ from concurrent.futures import CancelledError
 from typing import Any, Self, TypeVar
 from weakref import WeakKeyDictionary
 
+from quorate._util.clock import use_boot_clock
 from quorate._util.fork import present_process
 from quorate._util.threads import Threads
 from quorate.errors import UsageError
@@ -18,7 +19,7 @@ from quorate.service.api.errors import LockLost, OutcomeUnknown, Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.values import changed
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import Lease, Lock, QueueEntry, go_by_now
+from quorate.service.client.recipes.lock import Lease, Lock, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror
 from quorate.service.config import Where
 
@@ -205,7 +206,7 @@ class Client:
                 return
             self._former = dict(vars(self))  # after a fork, keep the parent's objects as they are
             self._loop = asyncio.new_event_loop()
-            go_by_now(self._loop)
+            use_boot_clock(self._loop)
             self._loop.set_default_executor(Threads())
             self._thread = threading.Thread(
                 target=_serve, args=(self._loop, self._client), name="quorate client", daemon=True

@@ -81,7 +81,7 @@ class PaxosOrdering(Ordering):
             Flexible(quorum, quorum),
             place=f"{me.peer} {me.client}",
             listed=frozenset(config.replicas),
-            founds=not config.begun,
+            founds=config.bootstrap,
             served=True,
         )
 

@@ -1,4 +1,4 @@
-"""`python -m quorate.service FILE` runs `quorate serve --config FILE` for LocalCluster.
+"""`python -m quorate.service.server FILE` runs `quorate serve --config FILE` for LocalCluster.
 
 It starts in half the time, because it does not load the command line. It ends when its stdin is
 closed.

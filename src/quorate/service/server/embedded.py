@@ -153,7 +153,7 @@ async def serve(folder: Path, lock: int) -> None:
     """Serve until there have been no clients for a while, or the folder or its socket is gone."""
     import asyncio
 
-    from quorate.service.client.rpc.embedded import SOCKET
+    from quorate.service.api.paths import SOCKET
     from quorate.service.server.replica import Server
 
     ended: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()

@@ -20,8 +20,8 @@ from quorate.runtime.disk import Disk, free_bytes, open_directory
 from quorate.runtime.loop import listen
 from quorate.runtime.node import Node
 from quorate.service.api import messages as wire
-from quorate.service.client.rpc.embedded import SOCKET
-from quorate.service.config import Address, Config, address, place
+from quorate.service.api.paths import SOCKET
+from quorate.service.config import Address, Config, address, client_address
 from quorate.service.replication.backend import Ordering, now_ms
 from quorate.service.replication.paxos import PaxosOrdering
 from quorate.service.server.relay import relay
@@ -155,7 +155,7 @@ class Server:
         room = files - min(RESERVED_FILES, files // 2)
         guests = min(limits.guests, room // 2)  # guests need files, too
         self._clients_max = room - guests
-        self._place = place(config.replicas[config.node].client)
+        self._place = client_address(config.replicas[config.node].client)
         self.node = self.ordering.node = Node(
             arm(self.ordering.initial_state(config)),
             directory=Path(config.directory),
@@ -280,7 +280,7 @@ class Server:
             connection.close()
         elif isinstance(message, wire.Hello) and message.relay:
             if leader := self.hello().leader:
-                self._run(connection.relay(place(leader)))
+                self._run(connection.relay(client_address(leader)))
                 self._make_room()
             else:
                 connection.close()  # the client will ask again

@@ -25,6 +25,7 @@ from weakref import WeakValueDictionary
 
 import msgspec
 
+from quorate._util.clock import now
 from quorate.errors import UsageError
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import LockLost, OutcomeUnknown, ServiceError, Unavailable
@@ -78,20 +79,6 @@ class QueueEntry(msgspec.Struct, frozen=True):
     token: int
     holder: Holder
     holds: bool
-
-
-_CLOCK = getattr(time, "CLOCK_BOOTTIME", getattr(time, "CLOCK_MONOTONIC", None))
-
-
-def now() -> float:
-    """The time in seconds, on a clock that keeps running while this machine sleeps, as the store's
-    does. The clocks of event loops stop then."""
-    return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
-
-
-def go_by_now(loop: asyncio.AbstractEventLoop) -> None:
-    """Make `now` the clock of an event loop: tests may freeze Python's clock."""
-    loop.time = now  # type: ignore[method-assign]
 
 
 class Lease:

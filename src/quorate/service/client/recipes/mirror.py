@@ -7,12 +7,12 @@ import contextlib
 from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
+from quorate._util.clock import now
 from quorate._util.fork import process
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
-from quorate.service.client.recipes.lock import now
 from quorate.service.client.recipes.singleton import log
 from quorate.service.client.rpc.dispatcher import Dispatcher
 

@@ -15,7 +15,7 @@ from quorate.errors import QuorateError, UsageError
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.connection import Link, connect, other_version
-from quorate.service.config import Address, Where, place, refuse_other
+from quorate.service.config import Address, Where, check_same_cluster, client_address
 
 
 class Answer(msgspec.Struct, frozen=True):
@@ -58,7 +58,7 @@ async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]
     todo = list(endpoints)
     while todo:
         answers = await asyncio.gather(*(_answer(endpoint, named) for endpoint in todo))
-        found |= {place(answer.endpoint): answer for answer in answers}
+        found |= {client_address(answer.endpoint): answer for answer in answers}
         reports = [answer.report for answer in found.values() if answer.report]
         # Do not ask a replica again under another address: containers have their own.
         there = {(report.cluster, report.node) for report in reports}
@@ -68,12 +68,12 @@ async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]
             for node, at in report.endpoints.items()
             if (report.cluster, node) not in there
         }
-        todo = sorted(at for at in known if place(at) not in found)
+        todo = sorted(at for at in known if client_address(at) not in found)
     if not any(report.leads for report in reports):
         leader = await _leader_through([it.endpoint for it in found.values() if it.report])
         if leader is not None:
-            former = found.get(place(leader.endpoint), leader)
-            found[place(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
+            former = found.get(client_address(leader.endpoint), leader)
+            found[client_address(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
     return list(found.values())
 
 
@@ -81,7 +81,7 @@ async def _answer(endpoint: str, named: Where) -> Answer:
     before, asked = time.time(), time.monotonic()
     try:
         report = await status(endpoint)
-        refuse_other(named, report.cluster)
+        check_same_cluster(named, report.cluster)
     except (Unavailable, UsageError) as error:
         return Answer(endpoint, why=error)
     half_s = (time.monotonic() - asked) / 2
@@ -115,13 +115,13 @@ async def ask(
             answer.set_result(message)
 
     try:
-        link = await connect(received, place(endpoint), timeout_s)
+        link = await connect(received, client_address(endpoint), timeout_s)
     except (OSError, UnicodeError, RuntimeError) as error:  # see quorate._util.net.join
         raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
     try:
         if onward and not await link.relayed(timeout_s):
             raise Unavailable(f"{endpoint} cannot reach the leader")
-        if (other := other_version(link.hello, place(endpoint))) is not None:
+        if (other := other_version(link.hello, client_address(endpoint))) is not None:
             raise other
         link.write(message)
         lost = loop.create_task(link.lost.wait())

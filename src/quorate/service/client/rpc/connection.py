@@ -17,7 +17,7 @@ from quorate.errors import BadMessage
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import OtherVersion
 from quorate.service.client.rpc import embedded as folder
-from quorate.service.config import Address, endpoints, place, refuse_other
+from quorate.service.config import Address, check_same_cluster, client_address, resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
 answers = msgspec.msgpack.Decoder(wire.FromServer)
@@ -129,7 +129,9 @@ async def connect(
     """
     host, port = where
     if not port:
-        host, port = place(random.choice(endpoints(host)))  # it may have grown into a cluster
+        host, port = client_address(
+            random.choice(resolve_endpoints(host))
+        )  # it may have grown into a cluster
         if not port:
             await folder.served(host, hangs)
     link = Connection(received)
@@ -142,7 +144,7 @@ async def connect(
                 await loop.create_unix_connection(lambda: link, sock=folder.connected(host))
             if not await link.greeted:
                 raise ConnectionResetError("the program that listens there is not a replica")
-            refuse_other(named, link.hello.cluster)
+            check_same_cluster(named, link.hello.cluster)
     except BaseException:
         link.abort()
         raise

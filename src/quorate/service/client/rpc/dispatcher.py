@@ -26,7 +26,7 @@ from quorate.service.client.rpc.linking import begin_linking, stay
 from quorate.service.client.rpc.reading import READS_PER_FRAME_MAX, Read
 from quorate.service.client.rpc.session import Session
 from quorate.service.client.rpc.watch import Watch
-from quorate.service.config import Where, place
+from quorate.service.config import Where, client_address
 
 RETRY_MAX_S = 0.5
 """The longest pause between attempts to find a leader: replicas without one are busy."""
@@ -57,8 +57,10 @@ class Dispatcher:
 
     def _locate(self, endpoints: Where) -> None:
         """Find the addresses of the replicas. Raises UsageError."""
-        self._named = config.located(endpoints)
-        self._endpoints = [place(endpoint) for endpoint in config.endpoints(self._named)]
+        self._named = config.locate(endpoints)
+        self._endpoints = [
+            client_address(endpoint) for endpoint in config.resolve_endpoints(self._named)
+        ]
         if not self._endpoints:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
 
@@ -248,7 +250,7 @@ class Dispatcher:
         if reason in ("not leader", "unknown"):
             if writes and reason == "not leader":
                 self._session.refused(refusal)
-            self._search.hint = place(refusal.leader) if refusal.leader else None
+            self._search.hint = client_address(refusal.leader) if refusal.leader else None
             link.close()
         elif reason == "session" and not self._session.begins:
             self._session.refused(refusal)

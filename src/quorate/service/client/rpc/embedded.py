@@ -14,13 +14,12 @@ import os
 import socket
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
 from quorate._util.threads import THREADS
+from quorate.service.api.paths import SOCKET, lock_directory
 
-SOCKET = "socket"
 NAME_BYTES_MAX = 96
 """The longest path of a folder. With SOCKET, the address of a Unix socket has at most 103 bytes on
 macOS."""
@@ -28,9 +27,7 @@ OPEN = "/proc/self/fd"
 """The directory in which Linux lists the open files of this process."""
 TRIES = 3
 """How often a client tries to connect: a killed process may be replaced within moments."""
-TURNS, TURN_S = 100, 0.02
-"""How often, and at what interval, clients check whether another one has started the process."""
-
+RETRY_S = 0.02
 LOOK_S = 3.0
 """The interval at which a client that has started a process checks whether it serves the folder."""
 
@@ -48,7 +45,7 @@ async def served(folder: str, hangs: bool = False) -> None:
                 raise OSError(
                     "a folder needs Unix sockets, which this system does not have"
                 ) from error
-        await asyncio.sleep(TURN_S)
+        await asyncio.sleep(RETRY_S)
     if problem := await asyncio.get_running_loop().run_in_executor(THREADS, _serve, folder):
         raise OSError(problem)
 
@@ -95,35 +92,12 @@ def _serve(folder: str) -> str:
         with contextlib.suppress(FileExistsError):
             os.mkdir(folder, 0o700)
             Path(folder, ".gitignore").write_text("*\n")
-        turn, waited = take_turn(folder)
+        lock = lock_directory(folder)
     except OSError as error:
         return f"cannot use the folder {folder}: {error.strerror}"
-    try:
-        return "" if 0 < waited < TURNS else _start(folder)  # after TURNS, the other client hangs
-    finally:
-        end_turn(turn)
-
-
-def take_turn(directory: str | os.PathLike[str]) -> tuple[int, int]:
-    """Lock a directory for this process until `end_turn`. Returns its descriptor, and how many
-    attempts found it locked by another process; TURNS if it still is."""
-    import fcntl  # clients of clusters run on Windows, too
-
-    turn = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-    for waited in range(TURNS):
-        with contextlib.suppress(BlockingIOError):
-            fcntl.flock(turn, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            return turn, waited
-        time.sleep(TURN_S)
-    return turn, TURNS
-
-
-def end_turn(turn: int) -> None:
-    """Unlock the directory."""
-    import fcntl
-
-    fcntl.flock(turn, fcntl.LOCK_UN)  # closing is not enough if a fork has the descriptor, too
-    os.close(turn)
+    with lock:
+        # A client that held the lock has started the process, unless that client hangs.
+        return "" if lock.contended and lock.acquired else _start(folder)
 
 
 def _start(folder: str) -> str:

@@ -9,7 +9,7 @@ from typing import Any
 from quorate.errors import UsageError
 from quorate.service.client.rpc.connection import Connection, connect, other_version, problem_of
 from quorate.service.client.rpc.linking import receiver
-from quorate.service.config import Address, place
+from quorate.service.config import Address, client_address
 
 CONNECT_S = 0.5, 1.5
 """The first and the longest timeout for connecting. It doubles after each timeout; otherwise, none
@@ -65,7 +65,7 @@ class LeaderSearch:
             self._unreached[where] = clock() + (REFUSED_S if hint else 0.0)
             self.problem = problem_of(error, where) or self.problem
             return None
-        leader = place(link.hello.leader) if link.hello.leader else where
+        leader = client_address(link.hello.leader) if link.hello.leader else where
         unreached = self._unreached.get(leader, 0.0) > now
         leads = link.hello.leads or (unreached and await link.relayed(self._connect_s))
         other = other_version(link.hello, where) if leads or unreached else None

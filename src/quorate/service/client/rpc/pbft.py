@@ -28,7 +28,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.dispatcher import SILENCE_S
 from quorate.service.client.rpc.watch import Watch
-from quorate.service.config import Members, address, cluster_in, located
+from quorate.service.config import Members, address, find_cluster, locate
 
 INTERVAL, WINDOW = 256, 512
 OPERATION_BYTES_SOFT = 1 << 20
@@ -137,7 +137,7 @@ class PbftClient(AsyncClient):
     """An AsyncClient for a Byzantine cluster, which no single replica can deceive."""
 
     def __init__(self, endpoints: Any = None, timeout: float = 5.0) -> None:
-        members = endpoints if isinstance(endpoints, Members) else cluster_in(located(endpoints))
+        members = endpoints if isinstance(endpoints, Members) else find_cluster(locate(endpoints))
         assert members is not None
         super().__init__(list(members.clients().values()), timeout)
         # Errors are raised here; otherwise they would end the task that connects.

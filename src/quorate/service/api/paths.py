@@ -1,0 +1,77 @@
+"""The files in a folder, on which its clients and its server agree, and a lock on directories."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import time
+from pathlib import Path
+from typing import Self
+
+SOCKET = "socket"
+"""The Unix socket on which the server of a folder accepts clients."""
+HEALTH_SOCKET = "alive"
+"""The Unix socket on which the server answers health checks, however busy it is."""
+LOCK_FILE = "lock"
+"""The file that the server keeps locked, so that there is only one."""
+LOG_FILE = "log"
+"""The file that receives the server's output."""
+DATA_PREFIX = "folder-"
+"""The start of the data directory's name, which is also the name of the cluster."""
+
+LOCK_ATTEMPTS = 100
+LOCK_RETRY_S = 0.02
+
+
+def data_directories(folder: Path) -> list[Path]:
+    """Return the stores in a folder. A folder that is in use has exactly one."""
+    return sorted(path for path in folder.glob(DATA_PREFIX + 8 * "[0-9a-f]") if path.is_dir())
+
+
+class DirectoryLock:
+    """The result of `lock_directory`. Release it even if it was not acquired.
+
+    Attributes:
+        acquired: False if another process held the lock throughout.
+        contended: True if another process held the lock at the first attempt.
+    """
+
+    def __init__(self, descriptor: int, *, acquired: bool, contended: bool) -> None:
+        self._descriptor = descriptor
+        self.acquired = acquired
+        self.contended = contended
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
+    def release(self) -> None:
+        """Unlock the directory."""
+        import fcntl
+
+        # Closing is not enough if a forked child has the descriptor, too.
+        fcntl.flock(self._descriptor, fcntl.LOCK_UN)
+        os.close(self._descriptor)
+
+    def detach(self) -> None:
+        """In a forked child, close the descriptor and leave the lock to the parent."""
+        os.close(self._descriptor)
+
+
+def lock_directory(directory: str | os.PathLike[str]) -> DirectoryLock:
+    """Try for about two seconds to lock a directory against other processes.
+
+    Raises:
+        OSError: If the directory cannot be opened.
+    """
+    import fcntl  # not at the top: clients of a cluster also run on Windows
+
+    descriptor = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+    for attempt in range(LOCK_ATTEMPTS):
+        with contextlib.suppress(BlockingIOError):
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            return DirectoryLock(descriptor, acquired=True, contended=attempt > 0)
+        time.sleep(LOCK_RETRY_S)
+    return DirectoryLock(descriptor, acquired=False, contended=True)
