@@ -16,6 +16,7 @@ from itertools import combinations, product
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -25,7 +26,6 @@ from quorate.kernel import (
     Message,
     NodeId,
     Signed,
-    UsageError,
     World,
     sometimes,
 )

@@ -25,7 +25,7 @@ import typer
 from benchmarks.speed.load import load
 from benchmarks.speed.users import User
 from quorate._util import terminal
-from quorate.runtime.loop import run
+from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status

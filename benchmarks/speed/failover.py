@@ -20,7 +20,7 @@ import typer
 
 from benchmarks.speed.faults import FAULTS, FailingCluster
 from quorate._util import terminal
-from quorate.runtime.loop import run
+from quorate.runtime.event_loop import run
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
 

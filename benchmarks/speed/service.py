@@ -27,8 +27,8 @@ import typer
 
 from benchmarks.speed.load import load
 from quorate._util import terminal
-from quorate.kernel import UsageError
-from quorate.runtime.loop import run
+from quorate.errors import UsageError
+from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
 
 CALLERS = [1, 4, 16, 64, 256]

@@ -20,7 +20,7 @@ import msgspec
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.protocols import build_world
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.run import simulate

@@ -19,7 +19,7 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
-from quorate.runtime.loop import run
+from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report

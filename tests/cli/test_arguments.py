@@ -10,7 +10,7 @@ import pytest
 
 from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench import display
 
 

@@ -9,6 +9,7 @@ from typing import Any, Generic, NewType, TypeVar
 import msgspec
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -34,7 +35,6 @@ from quorate.kernel import (
     Start,
     Timed,
     Timeout,
-    UsageError,
     hints_of,
     messages_of,
     plan_of,

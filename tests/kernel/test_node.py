@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     By,
@@ -24,7 +25,6 @@ from quorate.kernel import (
     SetTimer,
     Stable,
     Timeout,
-    UsageError,
     by_role,
     forces,
     until_send,

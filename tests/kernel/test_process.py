@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -18,14 +19,12 @@ from quorate.kernel import (
     Output,
     Persist,
     Process,
-    ProtocolBug,
     Receive,
     Send,
     Stable,
     Start,
     Timed,
     Timeout,
-    UsageError,
     address,
     instance,
     messages_of,

@@ -8,16 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kernel import (
-    Byzantine,
-    Grid,
-    Majority,
-    QuorumSystem,
-    Threshold,
-    UsageError,
-    VoteStatus,
-    Weighted,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Byzantine, Grid, Majority, QuorumSystem, Threshold, VoteStatus, Weighted
 
 
 def named(count: int) -> tuple[str, ...]:

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -34,7 +35,6 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    UsageError,
     brief,
     digest,
 )

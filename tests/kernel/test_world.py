@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Authenticated,
@@ -16,7 +17,6 @@ from quorate.kernel import (
     Output,
     Process,
     Signed,
-    UsageError,
     View,
     World,
     always,

@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kernel import Output, UsageError, View
+from quorate.errors import UsageError
+from quorate.kernel import Output, View
 from quorate.workbench.history import (
     UNKNOWN,
     Called,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from protocols.cast import Cast
 from quorate.kernel import World
 from quorate.protocols import build_world
-from quorate.protocols.multi_paxos import Standing
+from quorate.protocols.multi_paxos import ReplicaState
 
 
 def world(name: str = "main", **settings: object) -> World:
@@ -20,9 +20,9 @@ def led(nodes: int = 3) -> Cast:
     cast.ring("n1", "election")
     for follower in [name for name in cast.actors if name != "n1"]:
         cast.actors[follower].leader = ""
-    cast.ring("n1", "election") if cast.actors["n1"].standing is Standing.FOLLOWER else None
+    cast.ring("n1", "election") if cast.actors["n1"].state is ReplicaState.FOLLOWER else None
     cast.run()
-    assert cast.actors["n1"].standing is Standing.LEADER
+    assert cast.actors["n1"].state is ReplicaState.LEADER
     return cast
 
 

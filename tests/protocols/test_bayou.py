@@ -6,7 +6,8 @@ import msgspec
 import pytest
 
 from pins import pin
-from quorate.kernel import Emit, Ignore, Persist, Receive, Send, Start, Timeout, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Ignore, Persist, Receive, Send, Start, Timeout, World
 from quorate.properties.convergence import Dot, Held
 from quorate.properties.linearizable import Called
 from quorate.properties.sessions import Read, Wrote

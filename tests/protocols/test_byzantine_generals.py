@@ -12,19 +12,8 @@ import pytest
 from pins import pin
 from protocols.generals import RETREAT as NO
 from protocols.generals import Lie, decisions, slots
-from quorate.kernel import (
-    Emit,
-    Ignore,
-    Map,
-    Receive,
-    Send,
-    SetTimer,
-    Start,
-    Timeout,
-    UsageError,
-    View,
-    at_rest,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Ignore, Map, Receive, Send, SetTimer, Start, Timeout, View, at_rest
 from quorate.properties.consensus import Commanded, Decided
 from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import (

@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import World
 from quorate.protocols import all_protocols, configured, find, names, settings_of, worlds_of
 from quorate.workbench.mutants import build_world, find_mutants, world_maker
 

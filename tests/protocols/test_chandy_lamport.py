@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
+from quorate.errors import UsageError
 from quorate.kernel import (
     Effect,
     Emit,
@@ -18,7 +19,6 @@ from quorate.kernel import (
     Send,
     Start,
     Timeout,
-    UsageError,
 )
 from quorate.properties.link import Delivered
 from quorate.properties.snapshot import Arrived, Channel, Moved, Opened, Recorded

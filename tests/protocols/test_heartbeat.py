@@ -6,6 +6,7 @@ import msgspec
 import pytest
 
 from pins import pin
+from quorate.errors import UsageError
 from quorate.kernel import (
     Emit,
     Ignore,
@@ -17,7 +18,6 @@ from quorate.kernel import (
     Start,
     Threshold,
     Timeout,
-    UsageError,
     World,
 )
 from quorate.properties.detection import (

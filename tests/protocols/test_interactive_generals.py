@@ -8,7 +8,8 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.kernel import Message, Network, NodeId, Process, UsageError, runner_of
+from quorate.errors import UsageError
+from quorate.kernel import Message, Network, NodeId, Process, runner_of
 from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Says
 from quorate.protocols.interactive_consistency import Collector

@@ -7,7 +7,8 @@ from itertools import combinations
 import pytest
 
 from pins import pin
-from quorate.kernel import Emit, Event, Header, Network, Receive, Send, Timeout, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Event, Header, Network, Receive, Send, Timeout
 from quorate.properties.causality import Happened, Past, Step, less
 from quorate.protocols import build_world
 from quorate.protocols.logical_clocks import Node, Word

@@ -38,9 +38,9 @@ from quorate.protocols.multi_paxos import (
     Prepare,
     Promise,
     Propose,
-    Read,
-    Readable,
-    Standing,
+    ReadIndex,
+    ReadIndexReady,
+    ReplicaState,
     Vote,
 )
 from quorate.workbench.modelcheck import check
@@ -63,7 +63,7 @@ def replica(**fields: Any) -> Replica:
 
 
 def leader(**fields: Any) -> Replica:
-    state = {"promised": OWN, "standing": Standing.LEADER, "leader": "n1", "votes": HELD}
+    state = {"promised": OWN, "state": ReplicaState.LEADER, "leader": "n1", "votes": HELD}
     return replica(**state, decided=2, **fields)
 
 
@@ -102,7 +102,7 @@ def test_a_replica_does_not_stand_for_election_during_the_term() -> None:
     assert after == granted
     assert Ignore("granted to another") in effects
     assert isinstance(effects[0], SetTimer)
-    assert granted.step(at(500, Timeout("election")))[0].standing is Standing.CANDIDATE
+    assert granted.step(at(500, Timeout("election")))[0].state is ReplicaState.CANDIDATE
 
 
 def test_a_restarted_replica_waits_for_a_term() -> None:
@@ -137,8 +137,8 @@ def test_a_read_during_the_lease_needs_no_messages() -> None:
     master = leader(until_ms=900)
     after, effects = master.step(at(300, Receive("c1", Get(5))))
     assert (after, effects) == (master, (Emit(Used(OWN)), Send("c1", Got(5, b"c1.1"))))
-    host = master.step(at(899, Receive("n1", Read(7))))
-    assert host == (master, (Emit(Readable(7, 2)),))
+    host = master.step(at(899, Receive("n1", ReadIndex(7))))
+    assert host == (master, (Emit(ReadIndexReady(7, 2)),))
 
 
 def test_a_read_after_the_lease_waits_for_the_next_one() -> None:
@@ -165,8 +165,8 @@ def test_a_follower_is_no_master() -> None:
 
 def test_an_isolated_master_stays_until_its_lease_ends() -> None:
     alone = leader(until_ms=900)
-    assert alone.step(at(899, Timeout("election")))[0].standing is Standing.LEADER
-    assert alone.step(at(900, Timeout("election")))[0].standing is Standing.FOLLOWER
+    assert alone.step(at(899, Timeout("election")))[0].state is ReplicaState.LEADER
+    assert alone.step(at(900, Timeout("election")))[0].state is ReplicaState.FOLLOWER
 
 
 def test_a_repeated_value_changes_nothing() -> None:

@@ -18,8 +18,8 @@ from quorate.protocols.multi_paxos import (
     Promise,
     Propose,
     Replica,
+    ReplicaState,
 )
-from quorate.protocols.multi_paxos import Standing as Is
 from quorate.workbench.modelcheck import check
 
 NAMES = ("n1", "n2", "n3")
@@ -40,9 +40,9 @@ def sends(effects: tuple[object, ...]) -> list[Send]:
 
 def test_a_candidate_promises_nothing_before_it_has_a_quorum() -> None:
     alone = candidate()
-    assert (alone.standing, alone.ballot, alone.promised) == (Is.CANDIDATE, MINE, FIRST)
+    assert (alone.state, alone.ballot, alone.promised) == (ReplicaState.CANDIDATE, MINE, FIRST)
     leader, effects = alone.step(Receive("n3", Promise(MINE, ())))
-    assert (leader.standing, leader.promised) == (Is.LEADER, MINE)
+    assert (leader.state, leader.promised) == (ReplicaState.LEADER, MINE)
     assert isinstance(effects[0], Persist)
     assert Send("n3", Accept(MINE, 1, b"a", 0)) in effects  # its own vote counts, too
 
@@ -55,7 +55,7 @@ def test_an_accepted_value_is_decided_once_earlier_ones_are_learned() -> None:
         leader = leader.step(Receive(node, Accepted(MINE, 2)))[0]
     assert leader.decided == 0
     leader = leader.step(Receive("n1", Learn(FIRST, ((1, b"a"),), 1)))[0]
-    assert (leader.decided, leader.open) == (2, ())
+    assert (leader.decided, leader.in_flight) == (2, ())
 
 
 def test_a_node_that_learned_a_decision_accepts_nothing_from_earlier_leaders() -> None:
@@ -71,10 +71,10 @@ def test_a_node_that_learned_a_decision_accepts_nothing_from_earlier_leaders() -
 
 def test_a_node_that_was_cut_off_follows_its_leader_again() -> None:
     back, effects = candidate().step(Receive("n1", Heartbeat(FIRST, 0, 0)))
-    assert (back.standing, back.leader) == (Is.FOLLOWER, "n1")
+    assert (back.state, back.leader) == (ReplicaState.FOLLOWER, "n1")
     assert not [each for each in sends(effects) if isinstance(each.msg, Nack)]
     late, _ = back.step(Receive("n3", Promise(MINE, ())))
-    assert late.standing is Is.FOLLOWER
+    assert late.state is ReplicaState.FOLLOWER
 
 
 def test_each_attempt_is_at_a_higher_ballot() -> None:
@@ -84,11 +84,11 @@ def test_each_attempt_is_at_a_higher_ballot() -> None:
 
 
 def test_of_two_candidates_the_lower_ballot_gives_way() -> None:
-    standing = candidate()
-    kept, effects = standing.step(Receive("n1", Prepare(Ballot(2, "n1"), 0)))
-    assert (kept, effects) == (standing, (Send("n1", Nack(Ballot(2, "n1"), MINE)),))
-    given, _ = standing.step(Receive("n3", Prepare(Ballot(2, "n3"), 0)))
-    assert (given.standing, given.promised) == (Is.FOLLOWER, Ballot(2, "n3"))
+    rival = candidate()
+    kept, effects = rival.step(Receive("n1", Prepare(Ballot(2, "n1"), 0)))
+    assert (kept, effects) == (rival, (Send("n1", Nack(Ballot(2, "n1"), MINE)),))
+    given, _ = rival.step(Receive("n3", Prepare(Ballot(2, "n3"), 0)))
+    assert (given.state, given.promised) == (ReplicaState.FOLLOWER, Ballot(2, "n3"))
 
 
 @pytest.mark.parametrize(

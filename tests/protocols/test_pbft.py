@@ -9,7 +9,8 @@ import pytest
 
 from pins import pin
 from protocols.cast import Cast
-from quorate.kernel import Authenticated, Effect, Emit, Ignore, NodeId, Send, Signed, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Authenticated, Effect, Emit, Ignore, NodeId, Send, Signed
 from quorate.properties.replication import Accepted, Committed, Performed
 from quorate.protocols import build_world, find
 from quorate.protocols.pbft import Client, Replica

@@ -9,7 +9,8 @@ import pytest
 from scipy.stats import norm
 
 from pins import pin
-from quorate.kernel import At, Emit, Event, Map, Receive, Threshold, Timeout, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import At, Emit, Event, Map, Receive, Threshold, Timeout
 from quorate.properties.detection import Suspected, Trusted
 from quorate.protocols import build_world
 from quorate.protocols.failure_detector import Back, Patience, Watch

@@ -5,17 +5,8 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.kernel import (
-    Change,
-    Emit,
-    Ignore,
-    Persist,
-    Receive,
-    Send,
-    Start,
-    Timeout,
-    UsageError,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Change, Emit, Ignore, Persist, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Forgotten, Outcome, Released
 from quorate.protocols import build_world, find
 from quorate.protocols.presumed_abort import (

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.kernel import Change, Emit, Persist, Receive, Send, Start, Timeout, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Change, Emit, Persist, Receive, Send, Start, Timeout
 from quorate.properties.commit import Decided, Forgotten, Outcome
 from quorate.protocols import build_world, find
 from quorate.protocols.presumed_abort import Ack

@@ -5,16 +5,8 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.kernel import (
-    Emit,
-    Ignore,
-    Persist,
-    Receive,
-    Send,
-    Threshold,
-    Timeout,
-    UsageError,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Ignore, Persist, Receive, Send, Threshold, Timeout
 from quorate.properties.linearizable import Called, Returned
 from quorate.protocols import build_world
 from quorate.protocols.quorum_register import (

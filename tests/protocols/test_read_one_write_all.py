@@ -5,17 +5,8 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.kernel import (
-    Emit,
-    Ignore,
-    Network,
-    Persist,
-    Receive,
-    Send,
-    Threshold,
-    Timeout,
-    UsageError,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Ignore, Network, Persist, Receive, Send, Threshold, Timeout
 from quorate.properties.linearizable import History, Returned
 from quorate.properties.register import Conflict
 from quorate.protocols import build_world

@@ -23,33 +23,34 @@ from quorate.protocols.multi_paxos import (
     Accept,
     CatchUp,
     Heartbeat,
-    Install,
+    InstallSnapshot,
     Learn,
     Prepare,
     Propose,
-    Read,
+    ReadIndex,
+    ReplicaState,
     Snapshot,
-    Standing,
     Truncate,
     Vote,
 )
 from quorate.protocols.reconfigurable_paxos import (
+    AddLearner,
     Begin,
-    Canvass,
-    Change,
-    Changed,
+    CheckProgress,
     Greet,
-    HandOver,
-    Lacking,
     Member,
     Members,
-    Missed,
+    MembersChanged,
     Outdated,
-    Reach,
-    Reached,
+    PreVote,
+    PreVoteGranted,
+    ProgressAck,
+    RemoveMember,
     Replica,
-    Restored,
-    Succeed,
+    SnapshotNeeded,
+    SnapshotRestored,
+    TimeoutNow,
+    TransferLeadership,
     Welcome,
     members_in,
     replicas,
@@ -64,7 +65,7 @@ def versions(cast: Cast) -> list[int]:
 
 
 def test_a_cluster_is_created_once_all_nodes_have_met() -> None:
-    cast = Cast(world("founding"))
+    cast = Cast(world("bootstrap"))
     cast.actors = {name: actor for name, actor in cast.actors.items() if name[0] == "n"}
     cast.run(lost=lambda src, to, _: "n3" in (src, to))
     assert versions(cast) == [0, 0, 0]
@@ -72,16 +73,16 @@ def test_a_cluster_is_created_once_all_nodes_have_met() -> None:
     cast.run()
     assert versions(cast) == [1, 1, 1]
     assert all(actor.ready for actor in cast.actors.values())
-    seats = cast.actors["n2"].members.seats
+    seats = cast.actors["n2"].members.all
     assert [seat.disk for seat in seats] == ["disk of n1", "disk of n2", "disk of n3"]
 
 
 def test_an_existing_cluster_is_not_created_again() -> None:
     """All nodes that have met so far are blank, and another one has the data."""
-    founding = world("founding")
-    nodes = [actor for actor in founding.processes if isinstance(actor, Replica)]
-    blank = tuple(msgspec.structs.replace(node, founds=False) for node in nodes)
-    cast = Cast(msgspec.structs.replace(founding, processes=blank))
+    new_cluster = world("bootstrap")
+    nodes = [actor for actor in new_cluster.processes if isinstance(actor, Replica)]
+    blank = tuple(msgspec.structs.replace(node, may_bootstrap=False) for node in nodes)
+    cast = Cast(msgspec.structs.replace(new_cluster, processes=blank))
     cast.run()
     for name in cast.actors:
         cast.ring(name, "greet")
@@ -90,7 +91,7 @@ def test_an_existing_cluster_is_not_created_again() -> None:
 
 
 def test_a_founder_that_lost_its_disk_asks_the_others_again() -> None:
-    founder = world("founding").processes[0]
+    founder = world("bootstrap").processes[0]
     assert isinstance(founder, Replica)
     founder, _ = founder.step(Receive("n1", Begin("first disk")))
     late = Greet("disk of n2", (), "s", "", 0, "an earlier disk")
@@ -100,7 +101,7 @@ def test_a_founder_that_lost_its_disk_asks_the_others_again() -> None:
 
 
 def test_a_node_that_has_not_started_ignores_greetings() -> None:
-    node = msgspec.structs.replace(world("founding").processes[1], fresh="")
+    node = msgspec.structs.replace(world("bootstrap").processes[1], fixed_incarnation="")
     greet = Greet("d", (), "s", "", 0, "")
     assert node.step(Receive("n1", greet))[1] == (Ignore("has not begun"),)
 
@@ -121,7 +122,7 @@ def test_a_node_with_an_empty_disk_votes_again_once_it_has_caught_up() -> None:
     cast.say("c1", "n1", Propose(b"kept"))
     cast.run()
     cast.actors["n3"] = msgspec.structs.replace(
-        cast.initials["n3"], snapshot=Snapshot(), fresh="a new disk"
+        cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk"
     )
     cast.take("n3", Start())
     for _ in range(16):  # it greets until it may vote
@@ -132,9 +133,11 @@ def test_a_node_with_an_empty_disk_votes_again_once_it_has_caught_up() -> None:
             cast.ring("n3", "greet")
     assert cast.actors["n3"].ready
     assert cast.actors["n3"].decided >= 1
-    seat = cast.actors["n1"].members.seat("n3")
+    seat = cast.actors["n1"].members.get("n3")
     assert seat == Member("n3", "a new disk", True, "")
-    changes = [members_in(output.members) for node, output in cast.outputs(Changed) if node == "n1"]
+    changes = [
+        members_in(output.members) for node, output in cast.outputs(MembersChanged) if node == "n1"
+    ]
     votes = [len(members.voters) for members in changes if members]
     assert all(abs(a - b) <= 1 for a, b in pairwise(votes))  # one vote at a time
     # A node that lags behind does not know this yet, and must not take the new disk for a copy.
@@ -148,7 +151,7 @@ def test_a_node_that_cannot_vote_yet_catches_up_from_others() -> None:
     """Members may have changed since, and the node that knows may need this vote to be elected."""
     node = led().actors["n3"]
     node = msgspec.structs.replace(node, ready=False, confirmed=frozenset(), leader="")
-    welcome = Receive("n1", Welcome(node.start, b""))
+    welcome = Receive("n1", Welcome(node.incarnation, b""))
     ready, effects = node.step(welcome)
     assert ready.ready
     assert Send("n1", CatchUp(node.decided)) not in effects
@@ -161,12 +164,12 @@ def test_a_node_that_cannot_vote_yet_catches_up_from_others() -> None:
 def test_a_restored_disk_is_distinguished_from_its_original() -> None:
     cast = led()
     copy = Greet("disk of n3", ("an old start",), "a new start", "", 1, "")
-    cast.actors["n1"].starts = Map({"n3": ("disk of n3", "a later start")})
+    cast.actors["n1"].peer_incarnations = Map({"n3": ("disk of n3", "a later start")})
     assert Send("n3", Outdated("a new start")) in cast.say("n3", "n1", copy)
-    node = msgspec.structs.replace(cast.actors["n3"], start="a new start")
-    outdated, _ = node.step(Receive("n1", Outdated(node.start)))
+    node = msgspec.structs.replace(cast.actors["n3"], incarnation="a new start")
+    outdated, _ = node.step(Receive("n1", Outdated(node.incarnation)))
     assert (outdated.ready, outdated.confirmed) == (False, frozenset())
-    assert outdated.step(Receive("n1", Outdated(node.start)))[1] == (Ignore("already known"),)
+    assert outdated.step(Receive("n1", Outdated(node.incarnation)))[1] == (Ignore("already known"),)
     assert node.step(Receive("n1", Welcome("another start", b"")))[1] == (
         Ignore("meant for an earlier start"),
     )
@@ -174,7 +177,7 @@ def test_a_restored_disk_is_distinguished_from_its_original() -> None:
 
 def started(cast: Cast, node: str, start: str, storage: str) -> None:
     """Restart a node after a crash."""
-    cast.initials[node] = msgspec.structs.replace(cast.initials[node], fresh="")
+    cast.initials[node] = msgspec.structs.replace(cast.initials[node], fixed_incarnation="")
     cast.restart(node)
     cast.say(node, node, Begin(start, storage))
 
@@ -243,7 +246,12 @@ def copied(version: int, listed: frozenset[str], *learners: str) -> Replica:
     (node,) = replicas(("n1",), (Member("n1", "disk of n1"),))
     snapshot = Snapshot(1, value_of(Members(version, seats)))
     node = msgspec.structs.replace(
-        node, fresh="", disk="disk of n1", storage="here", snapshot=snapshot, listed=listed
+        node,
+        fixed_incarnation="",
+        disk="disk of n1",
+        storage="here",
+        snapshot=snapshot,
+        configured=listed,
     )
     return node.step(Start(True))[0].step(Receive("n1", Begin("a copy", "elsewhere")))[0]
 
@@ -255,7 +263,7 @@ def test_a_copy_from_before_others_joined_does_not_lead_alone() -> None:
     blank = Greet("disk of n2", (), "disk of n2", "", 0, "")
     assert node.step(Receive("n2", blank))[0].ready  # n2 has not been in use
     seats = (Member("n1", "disk of n1"), Member("n2", votes=False))
-    later, _ = node.step(Receive("n1", Restored(2, value_of(Members(2, seats)))))
+    later, _ = node.step(Receive("n1", SnapshotRestored(2, value_of(Members(2, seats)))))
     assert (later.ready, later.disk) == (False, "a copy")  # its former promises are unknown
 
 
@@ -276,10 +284,10 @@ def test_a_copy_does_not_wait_for_former_members() -> None:
 
 def test_a_leader_that_others_can_hear_is_not_replaced() -> None:
     cast = led()
-    assert cast.say("n2", "n3", Canvass(FIRST, 0)) == (Ignore("still hears from the leader"),)
+    assert cast.say("n2", "n3", PreVote(FIRST, 0)) == (Ignore("still hears from the leader"),)
     cast.actors["n3"].leader = ""
-    assert cast.say("n2", "n3", Canvass(FIRST, 0)) == (Send("n2", Missed(FIRST)),)
-    assert cast.say("n3", "n2", Missed(FIRST)) == (Ignore("an earlier canvass"),)
+    assert cast.say("n2", "n3", PreVote(FIRST, 0)) == (Send("n2", PreVoteGranted(FIRST)),)
+    assert cast.say("n3", "n2", PreVoteGranted(FIRST)) == (Ignore("an earlier canvass"),)
 
 
 def test_a_node_without_a_link_to_the_leader_learns_from_others() -> None:
@@ -288,46 +296,48 @@ def test_a_node_without_a_link_to_the_leader_learns_from_others() -> None:
     cast.run()
     cast.ring("n1", "heartbeat")
     cast.run()
-    (answer,) = cast.say("n2", "n3", Canvass(FIRST, 0))
+    (answer,) = cast.say("n2", "n3", PreVote(FIRST, 0))
     assert isinstance(answer, Send)
     assert answer.msg.values == ((1, b"v"),)  # type: ignore[attr-defined]
 
 
 def test_leadership_is_handed_over() -> None:
     cast = led()
-    assert cast.say("n1", "n1", HandOver("n9")) == (Ignore("not the leader, or not a voter"),)
-    assert cast.say("n2", "n3", Succeed(FIRST)) == (Ignore("not from the leader"),)
-    cast.say("n1", "n1", HandOver("n2"))
+    assert cast.say("n1", "n1", TransferLeadership("n9")) == (
+        Ignore("not the leader, or not a voter"),
+    )
+    assert cast.say("n2", "n3", TimeoutNow(FIRST)) == (Ignore("not from the leader"),)
+    cast.say("n1", "n1", TransferLeadership("n2"))
     cast.run()
-    assert cast.actors["n2"].standing is Standing.LEADER
-    assert cast.actors["n1"].standing is Standing.FOLLOWER
+    assert cast.actors["n2"].state is ReplicaState.LEADER
+    assert cast.actors["n1"].state is ReplicaState.FOLLOWER
 
 
 def test_members_are_added_and_removed_by_the_log() -> None:
     cast = led()
-    cast.say("n1", "n1", Change("n4", "place", True))
+    cast.say("n1", "n1", AddLearner("n4", "place"))
     settle(cast)
     assert cast.actors["n1"].members.names == ("n1", "n2", "n3", "n4")
     assert cast.actors["n1"].members.voters == ("n1", "n2", "n3")
-    cast.say("n1", "n1", Change("n2", "", False))
-    cast.say("n1", "n1", Change("n1", "", False))  # in place of the other change
+    cast.say("n1", "n1", RemoveMember("n2"))
+    cast.say("n1", "n1", RemoveMember("n1"))  # in place of the other change
     settle(cast)
     assert cast.actors["n2"].members.voters == ("n2", "n3")
-    assert cast.actors["n1"].standing is Standing.FOLLOWER  # it has removed itself
+    assert cast.actors["n1"].state is ReplicaState.FOLLOWER  # it has removed itself
     assert cast.say("n1", "n2", Greet("d", (), "s", "", 1, "")) == (Ignore("has no seat"),)
 
 
 def test_a_change_waits_until_a_majority_of_the_new_voters_has_the_log() -> None:
     cast = led()
-    cast.say("n1", "n1", Change("n3", "", False))
+    cast.say("n1", "n1", RemoveMember("n3"))
     cast.post = []
-    assert cast.say("n2", "n1", Reached(99)) == (Ignore("no change is under way"),)
-    assert cast.actors["n1"].wanted is not None
-    assert cast.say("n1", "n2", Reach(7)) == (Ignore("lags behind"),)
-    cast.say("n1", "n1", Reached(0))
-    assert cast.actors["n1"].wanted is not None
-    cast.say("n2", "n1", Reached(0))
-    assert cast.say("n1", "n1", Change("n2", "", False)) == (
+    assert cast.say("n2", "n1", ProgressAck(99)) == (Ignore("no change is under way"),)
+    assert cast.actors["n1"].pending_members is not None
+    assert cast.say("n1", "n2", CheckProgress(7)) == (Ignore("lags behind"),)
+    cast.say("n1", "n1", ProgressAck(0))
+    assert cast.actors["n1"].pending_members is not None
+    cast.say("n2", "n1", ProgressAck(0))
+    assert cast.say("n1", "n1", RemoveMember("n2")) == (
         Ignore("not the leader, or changing members already"),
     )
     cast.run()
@@ -342,13 +352,13 @@ def test_a_new_leader_completes_an_open_change_of_members() -> None:
     n2 = cast.actors["n2"]
     n2.votes, n2.leader = n2.votes.put(1, change).put(2, beyond), ""
     cast.actors["n1"].leader = cast.actors["n3"].leader = ""
-    cast.actors["n1"].standing = Standing.FOLLOWER
+    cast.actors["n1"].state = ReplicaState.FOLLOWER
     cast.ring("n2", "election")
     cast.run(lost=lambda src, to, msg: isinstance(msg, Accept))
-    assert n2.until == 0
+    assert n2.inherited_change == 0
     leader = cast.actors["n2"]
-    assert (leader.until, len(leader.open)) == (1, 1)
-    for message in (Propose(b"x"), Read(1)):
+    assert (leader.inherited_change, len(leader.in_flight)) == (1, 1)
+    for message in (Propose(b"x"), ReadIndex(1)):
         assert cast.say("n2", "n2", message) == (Ignore("a change of members comes first"),)
     ballot = leader.promised
     cast.ring("n2", "heartbeat")
@@ -361,27 +371,31 @@ def test_a_new_leader_completes_an_open_change_of_members() -> None:
 @pytest.mark.parametrize("served", [False, True])
 def test_the_host_fetches_a_state_that_replaces_the_log(served: bool) -> None:
     lagging = msgspec.structs.replace(led().actors["n3"], served=served)
-    state = value_of(Members(2, lagging.members.seats))
-    after, effects = lagging.step(Receive("n1", Install(9, state)))
+    state = value_of(Members(2, lagging.members.all))
+    after, effects = lagging.step(Receive("n1", InstallSnapshot(9, state)))
     if not served:
         assert (after.decided, after.members.version) == (9, 2)
         return
     assert (after.decided, after.fetching) == (0, True)
-    assert Lacking(9, "n1") in [getattr(effect, "output", None) for effect in effects]
+    assert SnapshotNeeded(9, "n1") in [getattr(effect, "output", None) for effect in effects]
     late = after.step(Receive("n1", Heartbeat(after.promised, 12, 0)))[1]
     assert Ignore("its host is fetching a state") in late
-    welcome = Welcome(after.start, b"")  # otherwise, others would send it much of the log in vain
+    welcome = Welcome(
+        after.incarnation, b""
+    )  # otherwise, others would send it much of the log in vain
     joining = msgspec.structs.replace(after, ready=False, disk="a new disk")
     assert CatchUp(0) not in [
         getattr(e, "msg", None) for e in joining.step(Receive("n2", welcome))[1]
     ]
     # Otherwise, it would ask and get the same answer as fast as the link allows.
     assert after.step(Receive("n1", Learn(after.promised, ((10, b"x"),), 12)))[1] == ()
-    done, _ = after.step(Receive("n3", Restored(9, state)))
+    done, _ = after.step(Receive("n3", SnapshotRestored(9, state)))
     assert (done.decided, done.fetching, done.snapshot) == (9, False, Snapshot(9, state))
-    assert done.step(Receive("n1", Install(9, state)))[1] == (Ignore("nothing new in this state"),)
+    assert done.step(Receive("n1", InstallSnapshot(9, state)))[1] == (
+        Ignore("nothing new in this state"),
+    )
 
 
 def test_without_a_host_the_log_keeps_the_latest_change_of_members() -> None:
-    node = msgspec.structs.replace(led().actors["n1"], changed=5, decided=6)
+    node = msgspec.structs.replace(led().actors["n1"], last_change=5, decided=6)
     assert node.step(Receive("n1", Truncate(4, b"")))[1] == (Ignore("members have changed since"),)

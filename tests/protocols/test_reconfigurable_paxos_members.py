@@ -16,28 +16,29 @@ from quorate.protocols.multi_paxos import (
     Accepted,
     CatchUp,
     Heartbeat,
-    Install,
+    InstallSnapshot,
     Learn,
     Nack,
     Prepare,
     Propose,
-    Read,
-    Readable,
+    ReadIndex,
+    ReadIndexReady,
+    ReplicaState,
     Snapshot,
-    Standing,
     Truncate,
 )
 from quorate.protocols.reconfigurable_paxos import (
+    AddLearner,
     Begin,
-    Change,
+    CheckProgress,
     Greet,
-    HandOver,
-    Lacking,
     Member,
     Members,
-    Reach,
-    Reached,
-    Restored,
+    ProgressAck,
+    RemoveMember,
+    SnapshotNeeded,
+    SnapshotRestored,
+    TransferLeadership,
     value_of,
 )
 from quorate.runtime.wal import Wal
@@ -53,12 +54,14 @@ def greet(cast: Cast, name: str) -> None:
 
 def test_a_node_with_an_empty_disk_recovers_despite_a_dead_new_member() -> None:
     cast = led()
-    cast.say("n1", "n1", Change("n4", "place", True))
+    cast.say("n1", "n1", AddLearner("n4", "place"))
     settle(cast)
     for version in (0, 3):  # it joins, asks for its vote, and dies before it has the log
         cast.say("n4", "n1", Greet("disk", (), "disk", "", version, ""))
         settle(cast)
-    blank = msgspec.structs.replace(cast.initials["n3"], snapshot=Snapshot(), fresh="a new disk")
+    blank = msgspec.structs.replace(
+        cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk"
+    )
     cast.actors["n3"] = blank
     cast.take("n3", Start())
     greet(cast, "n3")
@@ -68,10 +71,10 @@ def test_a_node_with_an_empty_disk_recovers_despite_a_dead_new_member() -> None:
 def test_a_node_with_an_empty_disk_learns_new_members_from_any_other() -> None:
     """A new member may be the leader, and only a leader readmits the node."""
     cast = led()
-    cast.say("n1", "n1", Change("n4", "place", True))
+    cast.say("n1", "n1", AddLearner("n4", "place"))
     settle(cast)
     cast.actors["n3"] = msgspec.structs.replace(
-        cast.initials["n3"], snapshot=Snapshot(), fresh="a new disk"
+        cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk"
     )
     cast.take("n3", Start())
     cast.ring("n3", "election")
@@ -84,17 +87,20 @@ def test_a_node_with_an_empty_disk_learns_new_members_from_any_other() -> None:
 def test_a_leader_readmits_a_copy_although_it_was_a_copy_itself() -> None:
     """Otherwise, members that joined later would never confirm it."""
     cast = led()
-    cast.actors["n1"].starts = Map({"n3": ("disk of n3", "a copy")})
+    cast.actors["n1"].peer_incarnations = Map({"n3": ("disk of n3", "a copy")})
     cast.say("n3", "n1", Greet("disk of n3", ("disk of n3",), "a copy", "", 1, "", True))
     cast.run(lost=lambda src, to, _: to == "n3")
-    assert cast.actors["n1"].members.seat("n3") == Member("n3", "a copy", votes=False)
+    assert cast.actors["n1"].members.get("n3") == Member("n3", "a copy", votes=False)
 
 
 def test_no_log_is_requested_while_the_host_fetches_a_state() -> None:
     cast = led()
     for fetching in (False, True):
         cast.actors["n3"] = msgspec.structs.replace(
-            cast.initials["n3"], snapshot=Snapshot(), fresh="a new disk", fetching=fetching
+            cast.initials["n3"],
+            snapshot=Snapshot(),
+            fixed_incarnation="a new disk",
+            fetching=fetching,
         )
         cast.take("n3", Start())
         step = cast.ring("n3", "election")
@@ -107,9 +113,9 @@ def test_a_member_that_is_removed_and_added_at_once_votes_again() -> None:
     cast = led()
     for name in ("n1", "n2", "n3"):
         cast.ring(name, "greet")
-    cast.say("n1", "n1", Change("n3", "", False))
+    cast.say("n1", "n1", RemoveMember("n3"))
     cast.run()
-    cast.say("n1", "n1", Change("n3", "place", True))
+    cast.say("n1", "n1", AddLearner("n3", "place"))
     greet(cast, "n3")
     assert cast.actors["n3"].ready
     assert cast.actors["n1"].members.voters == ("n1", "n2", "n3")
@@ -118,14 +124,14 @@ def test_a_member_that_is_removed_and_added_at_once_votes_again() -> None:
 def test_a_read_does_not_wait_for_a_member_that_was_removed() -> None:
     """Otherwise, the only remaining member would never answer a read again."""
     cast = led(2)
-    cast.say("n1", "n1", Change("n2", "", False))
+    cast.say("n1", "n1", RemoveMember("n2"))
     cast.run(lost=lambda src, to, msg: isinstance(msg, Accepted) and src == "n2")
-    cast.say("n1", "n1", Read(7))
+    cast.say("n1", "n1", ReadIndex(7))
     cast.post.clear()  # n2 does not get the question
     cast.say("n2", "n1", Accepted(cast.actors["n1"].promised, 1))
     assert cast.actors["n1"].members.voters == ("n1",)
     cast.ring("n1", "heartbeat")
-    assert cast.outputs(Readable) == [("n1", Readable(7, 1))]
+    assert cast.outputs(ReadIndexReady) == [("n1", ReadIndexReady(7, 1))]
 
 
 def test_the_last_member_remembers_that_it_is_alone(tmp_path: Path) -> None:
@@ -141,7 +147,7 @@ def test_the_last_member_remembers_that_it_is_alone(tmp_path: Path) -> None:
         return effects
 
     with mock.patch.object(cast, "take", noted):
-        cast.say("n1", "n1", Change("n2", "", False))
+        cast.say("n1", "n1", RemoveMember("n2"))
         settle(cast)
     wal.close()  # as if it was killed
     again = Wal(tmp_path, cluster="c", initial=cast.initials["n1"])
@@ -149,21 +155,21 @@ def test_the_last_member_remembers_that_it_is_alone(tmp_path: Path) -> None:
     cast.take("n1", Start(recovered=True))
     again.close()
     cast.run()
-    assert cast.actors["n1"].standing is Standing.LEADER
+    assert cast.actors["n1"].state is ReplicaState.LEADER
 
 
 def test_the_last_member_learns_this_from_the_removed_leader() -> None:
     """Until the other knows this, it cannot lead without the vote of the former leader."""
     cast = led(2)
-    cast.say("n1", "n1", Change("n1", "", False))
+    cast.say("n1", "n1", RemoveMember("n1"))
     cast.run(lost=lambda src, to, msg: isinstance(msg, Heartbeat))  # it was killed, say
     cast.restart("n1")
     assert not cast.actors["n1"].ready
     for _ in range(9):
         cast.run()
-        if cast.actors["n2"].standing is not Standing.LEADER:
+        if cast.actors["n2"].state is not ReplicaState.LEADER:
             cast.ring("n2", "election")
-    assert cast.actors["n2"].standing is Standing.LEADER
+    assert cast.actors["n2"].state is ReplicaState.LEADER
 
 
 def test_the_members_in_a_snapshot_decide_later_slots() -> None:
@@ -174,7 +180,7 @@ def test_the_members_in_a_snapshot_decide_later_slots() -> None:
     for node in ("n1", "n2"):
         cast.say(node, "n1", Accepted(leader.promised, 2))
     seats = tuple(Member(f"n{i}", f"disk of n{i}") for i in range(1, 6))
-    cast.say("n2", "n1", Install(1, value_of(Members(3, seats))))
+    cast.say("n2", "n1", InstallSnapshot(1, value_of(Members(3, seats))))
     assert cast.actors["n1"].decided == 1  # two of five are no majority
     cast.say("n3", "n1", Accepted(leader.promised, 2))
     assert cast.actors["n1"].decided == 2
@@ -184,15 +190,15 @@ def test_a_new_disk_does_not_vote_for_earlier_leaders() -> None:
     """The old disk may have promised this. With a snapshot, the log may not show who leads."""
     cast = led()
     cast.actors["n3"] = msgspec.structs.replace(
-        cast.initials["n3"], snapshot=Snapshot(), fresh="a new disk", served=True
+        cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk", served=True
     )
     cast.take("n3", Start())
     for _ in range(3):
         cast.run(lost=lambda src, to, msg: to == "n3" and isinstance(msg, Learn | Accept))
         cast.ring("n1", "heartbeat")
         cast.ring("n3", "greet")
-    members = cast.actors["n1"].members.with_seat(Member("n3", "a new disk"))
-    cast.say("n3", "n3", Restored(9, value_of(members)))
+    members = cast.actors["n1"].members.with_member(Member("n3", "a new disk"))
+    cast.say("n3", "n3", SnapshotRestored(9, value_of(members)))
     assert cast.actors["n3"].ready
     earlier, ballot = Ballot(0, "n2"), cast.actors["n1"].promised
     effects = cast.say("n2", "n3", Accept(earlier, 10, b"a", 0))
@@ -207,15 +213,19 @@ def test_after_fetching_a_state_a_node_takes_the_log_from_the_leader() -> None:
     settle(cast)
     cast.say("n2", "n2", Truncate(9, b""))
     cast.actors["n3"] = msgspec.structs.replace(
-        cast.initials["n3"], snapshot=Snapshot(), fresh="a new disk", served=True, fetching=True
+        cast.initials["n3"],
+        snapshot=Snapshot(),
+        fixed_incarnation="a new disk",
+        served=True,
+        fetching=True,
     )
     cast.take("n3", Start())
     settle(cast)
-    cast.say("n3", "n3", Restored(1, value_of(cast.actors["n1"].members)))
+    cast.say("n3", "n3", SnapshotRestored(1, value_of(cast.actors["n1"].members)))
     for timer in (("n1", "heartbeat"), ("n3", "greet")) * 3:
         cast.ring(*timer)
         cast.run(lost=lambda src, to, msg: src == "n1" and isinstance(msg, Learn))  # a slow link
-    assert cast.outputs(Lacking) == []
+    assert cast.outputs(SnapshotNeeded) == []
     greet(cast, "n3")
     assert cast.actors["n3"].ready
 
@@ -225,7 +235,7 @@ def test_a_returning_node_recognizes_others_that_restarted_often() -> None:
     cast = led()
 
     def start(name: str, number: int) -> None:
-        cast.initials[name] = msgspec.structs.replace(cast.initials[name], fresh="")
+        cast.initials[name] = msgspec.structs.replace(cast.initials[name], fixed_incarnation="")
         cast.restart(name)
         cast.say(name, name, Begin(f"start {number} of {name}"))
 
@@ -245,16 +255,18 @@ def test_two_new_voters_are_admitted_at_once_over_slow_links() -> None:
     """Each asks again before the leader knows that the other has the log."""
     cast = led()
     for name in ("n4", "n5"):
-        cast.say("n1", "n1", Change(name, "place", True))
+        cast.say("n1", "n1", AddLearner(name, "place"))
         settle(cast)
         cast.say(name, "n1", Greet(name, (), name, "", 0, ""))
         settle(cast)
-    under_way: list[tuple[str, Reached]] = []
+    under_way: list[tuple[str, ProgressAck]] = []
     for name in ("n4", "n5") * 4:
         cast.say(name, "n1", Greet(name, (), name, "", 5, ""))
         for src, answer in under_way:
             cast.say(src, "n1", answer)
-        under_way = [(to, Reached(m.slot)) for _, to, m in cast.post if isinstance(m, Reach)]
+        under_way = [
+            (to, ProgressAck(m.slot)) for _, to, m in cast.post if isinstance(m, CheckProgress)
+        ]
         cast.say("n1", "n1", Propose(b"meanwhile"))
         settle(cast)
     assert cast.actors["n1"].members.voters == ("n1", "n2", "n3", "n4", "n5")
@@ -263,7 +275,7 @@ def test_two_new_voters_are_admitted_at_once_over_slow_links() -> None:
 def joined_by_one() -> Cast:
     """n1 leads alone, and n2 will vote, too, once it has the log."""
     cast = led(1)
-    cast.say("n1", "n1", Change("n2", "place", True))
+    cast.say("n1", "n1", AddLearner("n2", "place"))
     settle(cast)
     for version in (0, 3):
         cast.say("n2", "n1", Greet("disk", (), "disk", "", version, ""))
@@ -274,14 +286,14 @@ def joined_by_one() -> Cast:
 def test_no_request_waits_for_a_new_voter_that_is_catching_up() -> None:
     """If one replica was running, or two of three, every later decision needs the new voter."""
     cast = joined_by_one()
-    first = cast.actors["n1"].reach
+    first = cast.actors["n1"].target_slot
     for _ in range(9):  # while n2 copies the store
         cast.say("n1", "n1", Propose(b"meanwhile"))
         settle(cast)
-    cast.say("n2", "n1", Reached(first))
+    cast.say("n2", "n1", ProgressAck(first))
     settle(cast)
     assert cast.actors["n1"].members.voters == ("n1",)
-    cast.say("n2", "n1", Reached(cast.actors["n1"].decided))
+    cast.say("n2", "n1", ProgressAck(cast.actors["n1"].decided))
     settle(cast)
     assert cast.actors["n1"].members.voters == ("n1", "n2")
 
@@ -289,11 +301,11 @@ def test_no_request_waits_for_a_new_voter_that_is_catching_up() -> None:
 def test_a_new_voter_that_was_cut_off_catches_up_again() -> None:
     cast = joined_by_one()
     for missed in (2, 50):
-        reach = cast.actors["n1"].reach
+        reach = cast.actors["n1"].target_slot
         for _ in range(missed):
             cast.say("n1", "n1", Propose(b"meanwhile"))
             settle(cast)
-        cast.say("n2", "n1", Reached(reach))
+        cast.say("n2", "n1", ProgressAck(reach))
         settle(cast)
         assert cast.actors["n1"].members.voters == ("n1",)
 
@@ -308,11 +320,11 @@ def test_a_node_that_lacks_much_of_the_log_does_not_take_over() -> None:
     cast.run(lost=lambda src, to, _: to == "n2")
     asked = Prepare(Ballot(9, "n2"), 0)
     assert cast.say("n2", "n3", asked) == (Ignore("another should lead"),)
-    cast.say("n1", "n1", HandOver("n2"))
+    cast.say("n1", "n1", TransferLeadership("n2"))
     cast.run()
-    assert cast.actors["n1"].standing is Standing.LEADER
+    assert cast.actors["n1"].state is ReplicaState.LEADER
     settle(cast)
     settle(cast)
-    cast.say("n1", "n1", HandOver("n2"))
+    cast.say("n1", "n1", TransferLeadership("n2"))
     cast.run()
-    assert cast.actors["n2"].standing is Standing.LEADER
+    assert cast.actors["n2"].state is ReplicaState.LEADER

@@ -8,6 +8,7 @@ import msgspec
 import pytest
 
 from pins import pin
+from quorate.errors import UsageError
 from quorate.kernel import (
     Byzantine,
     Change,
@@ -21,7 +22,6 @@ from quorate.kernel import (
     Send,
     SetTimer,
     Start,
-    UsageError,
     World,
 )
 from quorate.properties.reliable_broadcast import Broadcast, Delivered

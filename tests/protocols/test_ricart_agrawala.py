@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from pins import pin
-from quorate.kernel import Emit, Ignore, Receive, Send, SetTimer, Timeout, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Ignore, Receive, Send, SetTimer, Timeout
 from quorate.properties.exclusion import Asked, Entered, Left
 from quorate.protocols import build_world
 from quorate.protocols.ricart_agrawala import Node, Reply, Request

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 from pins import pin
-from quorate.kernel import Emit, Ignore, Receive, Send, Signed, Start, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Emit, Ignore, Receive, Send, Signed, Start
 from quorate.properties.consensus import Commanded, Decided
 from quorate.protocols import build_world
 from quorate.protocols.signed_generals import (

@@ -8,6 +8,7 @@ import msgspec
 import pytest
 
 from pins import pin
+from quorate.errors import UsageError
 from quorate.kernel import (
     CancelTimer,
     Choice,
@@ -21,7 +22,6 @@ from quorate.kernel import (
     Start,
     Threshold,
     Timeout,
-    UsageError,
 )
 from quorate.properties.detection import Suspected, Trusted, honesty, noticed
 from quorate.protocols import build_world

@@ -8,7 +8,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.kernel import BadMessage, NodeId, UsageError
+from quorate.errors import BadMessage, UsageError
+from quorate.kernel import NodeId
 from quorate.runtime.handshake import VERSION, Cluster, Link
 from runtime.parts import CLUSTER
 

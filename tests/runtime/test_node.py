@@ -11,21 +11,10 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import (
-    Actor,
-    Context,
-    Message,
-    NodeId,
-    Output,
-    ProtocolBug,
-    Stable,
-    StorageError,
-    Timed,
-    Timer,
-    UsageError,
-)
+from quorate.errors import ProtocolBug, StorageError, UsageError
+from quorate.kernel import Actor, Context, Message, NodeId, Output, Stable, Timed, Timer
 from quorate.runtime import Address, Node, Transport, Wal, run
-from quorate.runtime.node import OWN_MAX, SHARE
+from quorate.runtime.node import FULL_DISK_SHARE, OWN_MAX
 from quorate.runtime.wal import SPARE_BYTES
 from quorate.workbench.sim.replay import load
 from quorate.workbench.traces.merge import merge
@@ -367,7 +356,7 @@ def test_a_node_whose_disk_is_full_accepts_only_small_messages(tmp_path: Path) -
             "a", CLUSTER, peers, peers["a"], messages=(Stored,), receive=lambda peer, items: None
         )
         await a.start()
-        a.send("b", "a", "b", Put(1, bytes(b.room_bytes // SHARE)))
+        a.send("b", "a", "b", Put(1, bytes(b.room_bytes // FULL_DISK_SHARE)))
         a.send("b", "a", "b", Put(2, b"small"))
         a.flush()
         await watch.until(lambda: len(watch.outputs) == 2)

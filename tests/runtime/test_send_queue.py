@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.kernel import BadMessage
+from quorate.errors import BadMessage
 from quorate.runtime.send_queue import PART_BYTES, Parts, Queue
 
 LIMIT = 1 << 20

@@ -11,16 +11,15 @@ import msgspec
 import pytest
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 
+from quorate.errors import BadMessage, UsageError
 from quorate.kernel import (
     Actor,
     Authenticated,
-    BadMessage,
     Context,
     Message,
     NodeId,
     Receive,
     Signed,
-    UsageError,
     messages_of,
 )
 from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, run

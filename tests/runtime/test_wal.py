@@ -15,23 +15,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.kernel import (
-    Actor,
-    Context,
-    Map,
-    Message,
-    Persist,
-    Receive,
-    Stable,
-    StorageError,
-    Timeout,
-    UsageError,
-)
+from quorate.errors import StorageError, UsageError
+from quorate.kernel import Actor, Context, Map, Message, Persist, Receive, Stable, Timeout
 from quorate.runtime import Wal
 from quorate.runtime.disk import Disk
-from quorate.runtime.durable import Image, encode_step
-from quorate.runtime.segment import SECTOR_BYTES
+from quorate.runtime.state_codec import Image, encode_step
 from quorate.runtime.wal import ALLOCATE_BYTES, SPARE_BYTES
+from quorate.runtime.wal_segment import SECTOR_BYTES
 from runtime.parts import Box, Drop, FakeDisk, Glance, Put, after
 
 
@@ -486,7 +476,7 @@ def test_a_force_that_began_before_a_rewrite_undoes_nothing(tmp_path: Path) -> N
     states."""
     wal = open_wal(tmp_path)
     box = noted(wal, wal.actor, Put(1, b"being forced"))
-    force = wal.force()
+    force = wal.prepare_sync()
     box = noted(wal, box, Put(2, b"noted"))
     write, change_over = wal.rewrite(box)
     force()
@@ -532,7 +522,7 @@ def test_a_log_of_another_version_is_not_reported_as_damaged(
     with pytest.raises(UsageError, match=r"Nothing is lost: start that version again \(a has no"):
         Wal(tmp_path, cluster="c", initial=Stocked("a"), disk=FakeDisk())
     with monkeypatch.context() as older:
-        older.setattr("quorate.runtime.segment.FORMAT", 0)
+        older.setattr("quorate.runtime.wal_segment.FORMAT", 0)
         with pytest.raises(UsageError, match="Nothing is lost: start that version again"):
             open_wal(tmp_path)
     assert open_wal(tmp_path).actor == states[-1]

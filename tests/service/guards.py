@@ -184,7 +184,7 @@ GUARDS = {
         (disk.Disk, "sync", nothing), OUTAGES
     ),
     "a replica whose disk was emptied does not vote": Guard(
-        (seating.Seated, "take_seat", always_ready), {"kinds": ("emptied",), "at_once": 2}
+        (seating.Seated, "update_ready", always_ready), {"kinds": ("emptied",), "at_once": 2}
     ),
     "a new segment of the log takes over what was forced while it was written": Guard(
         (wal.Wal, "_change_over", forgets_what_came_meanwhile), OUTAGES, seed=3

@@ -15,7 +15,7 @@ import msgspec
 import pytest
 
 from quorate.cli import run as quorate
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable

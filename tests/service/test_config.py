@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient

@@ -8,7 +8,6 @@ from quorate.errors import (
     UsageError,
 )
 from quorate.kernel.actor import Actor, Context, Timed, hints_of, plan_of
-from quorate.kernel.authentic import Authenticated, Signed
 from quorate.kernel.effects import (
     By,
     CancelTimer,
@@ -70,6 +69,7 @@ from quorate.kernel.quorum import (
     VoteStatus,
     Weighted,
 )
+from quorate.kernel.signatures import Authenticated, Signed
 from quorate.kernel.trace import (
     Header,
     Note,

@@ -15,7 +15,6 @@ from typing import Any, Self
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel.authentic import Authenticated, C, Signed
 from quorate.kernel.effects import (
     CancelTimer,
     Change,
@@ -29,6 +28,7 @@ from quorate.kernel.effects import (
 )
 from quorate.kernel.events import At, Choice, Event, InstanceOutput, Receive, Start, Timeout
 from quorate.kernel.handler_coverage import Arrived, noted
+from quorate.kernel.signatures import Authenticated, C, Signed
 from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mutable
 
 

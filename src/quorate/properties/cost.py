@@ -25,7 +25,8 @@ from collections.abc import Callable, Mapping
 
 import msgspec
 
-from quorate.kernel import Message, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Message
 
 QUANTITIES = {
     "messages": "messages",

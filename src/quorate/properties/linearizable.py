@@ -15,17 +15,8 @@ from typing import Literal, Self
 
 import msgspec
 
-from quorate.kernel import (
-    NodeId,
-    Observer,
-    Output,
-    Property,
-    Request,
-    UsageError,
-    View,
-    always,
-    eventually,
-)
+from quorate.errors import UsageError
+from quorate.kernel import NodeId, Observer, Output, Property, Request, View, always, eventually
 from quorate.properties.history.models import (
     UNKNOWN,
     Counter,

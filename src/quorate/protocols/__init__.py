@@ -22,7 +22,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Actor, Message, Property, UsageError, World, WorldMaker, plan_of
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Message, Property, World, WorldMaker, plan_of
 from quorate.kernel.parameters import typed
 from quorate.properties.cost import Pricing
 

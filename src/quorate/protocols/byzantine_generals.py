@@ -14,7 +14,8 @@ from __future__ import annotations
 from itertools import permutations
 from math import perm
 
-from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, World
 from quorate.properties.consensus import (
     Commanded,
     Decided,

@@ -16,7 +16,8 @@ import enum
 
 import msgspec
 
-from quorate.kernel import Context, Map, Message, NodeId, Stable, Threshold, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Context, Map, Message, NodeId, Stable, Threshold, World
 from quorate.properties.cost import Cost
 from quorate.properties.detection import (
     ACCURATE,

@@ -13,7 +13,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from quorate.kernel import Network, NodeId, Process, UsageError, World, instance
+from quorate.errors import UsageError
+from quorate.kernel import Network, NodeId, Process, World, instance
 from quorate.properties.consensus import agreement, completeness, decision, full_termination
 from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, byzantine_generals

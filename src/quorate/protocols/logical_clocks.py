@@ -12,7 +12,8 @@ properties do. Lamport's event is called a step here.
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, Network, NodeId, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Context, Message, Network, NodeId, World
 from quorate.properties.causality import (
     Happened,
     Past,

@@ -17,7 +17,8 @@ from functools import cache
 
 import msgspec
 
-from quorate.kernel import Clocks, Context, Map, NodeId, Threshold, Timed, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Clocks, Context, Map, NodeId, Threshold, Timed, World
 from quorate.properties.cost import Cost
 from quorate.properties.detection import LIVE, PROMISES
 from quorate.protocols import Protocol, heartbeat

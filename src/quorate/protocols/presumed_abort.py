@@ -13,7 +13,8 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from quorate.kernel import Context, Lazy, Message, NodeId, Stable, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Context, Lazy, Message, NodeId, Stable, World
 from quorate.properties.commit import Began, Decided, Forgotten, Outcome, Released, forgetting
 from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, two_phase_commit

@@ -14,7 +14,8 @@ from __future__ import annotations
 
 from typing import ClassVar
 
-from quorate.kernel import Context, NodeId, Stable, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Context, NodeId, Stable, World
 from quorate.properties.commit import Outcome
 from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, presumed_abort

@@ -16,17 +16,8 @@ from __future__ import annotations
 
 import enum
 
-from quorate.kernel import (
-    Actor,
-    Context,
-    Message,
-    NodeId,
-    QuorumSystem,
-    Stable,
-    UsageError,
-    Weighted,
-    World,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Context, Message, NodeId, QuorumSystem, Stable, Weighted, World
 from quorate.properties.cost import Cost
 from quorate.properties.linearizable import Called, History, Returned
 from quorate.properties.register import atomic, finished, seen

@@ -12,7 +12,8 @@ the request that it answers, since it may be duplicated or late.
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, NodeId, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Context, Message, NodeId, World
 from quorate.properties.cost import Cost
 from quorate.properties.exclusion import (
     Asked,

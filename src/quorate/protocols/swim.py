@@ -17,7 +17,8 @@ import enum
 
 import msgspec
 
-from quorate.kernel import Context, Map, Message, NodeId, Threshold, Timer, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Context, Map, Message, NodeId, Threshold, Timer, World
 from quorate.properties.cost import Cost
 from quorate.properties.detection import PROMISES
 from quorate.protocols import Protocol

@@ -1,9 +1,9 @@
 """Runs the actor of one node in real time, on sockets and a disk."""
 
 from quorate.runtime.disk import Disk
+from quorate.runtime.event_loop import run
 from quorate.runtime.handshake import Cluster
 from quorate.runtime.keys import Keys
-from quorate.runtime.loop import run
 from quorate.runtime.node import Node
 from quorate.runtime.signing import Authenticator
 from quorate.runtime.transport import Address, Limits, Transport

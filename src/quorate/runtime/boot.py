@@ -13,7 +13,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Map, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Map
 
 SCALARS = (str, int, float, type(None))  # a bool is an int
 COLLECTIONS: dict[str, Callable[[Any], Any]] = {

@@ -13,7 +13,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from quorate.kernel import StorageError
+from quorate.errors import StorageError
 
 with contextlib.suppress(ImportError):  # Windows cannot run nodes, but simulations
     import fcntl

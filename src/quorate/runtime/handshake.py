@@ -22,7 +22,8 @@ from collections.abc import Iterator
 
 import msgspec
 
-from quorate.kernel import BadMessage, NodeId, UsageError
+from quorate.errors import BadMessage, UsageError
+from quorate.kernel import NodeId
 from quorate.runtime.keys import Keys, key_in
 
 VERSION = 1

@@ -15,7 +15,8 @@ import functools
 import hashlib
 from collections.abc import Mapping
 
-from quorate.kernel import NodeId, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import NodeId
 
 KEY_BYTES = 32
 KNOWN_MAX = 4096

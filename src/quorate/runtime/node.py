@@ -18,6 +18,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
+from quorate.errors import ProtocolBug, StorageError, UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -30,24 +31,21 @@ from quorate.kernel import (
     Message,
     NodeId,
     Output,
-    ProtocolBug,
     Receive,
     Send,
     SetTimer,
     Start,
-    StorageError,
     Timed,
     Timeout,
     Timer,
-    UsageError,
     address,
     by_role,
     messages_of,
     roles_of,
 )
 from quorate.runtime.disk import Disk
+from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.handshake import Cluster
-from quorate.runtime.loop import refuse_unchecked
 from quorate.runtime.recording import TraceWriter
 from quorate.runtime.signing import Authenticator
 from quorate.runtime.timers import Timers
@@ -58,8 +56,9 @@ _log = logging.getLogger(__name__)
 
 SLOW_S = 0.002
 """If a sync takes longer than this, it runs in another thread, which costs about 0.1 ms."""
-SHARE = 8
-"""On a full disk, a message may use at most one part in SHARE of the log's remaining space."""
+FULL_DISK_SHARE = 8
+"""On a full disk, a message may use at most one part in FULL_DISK_SHARE of the log's remaining
+space."""
 OWN_MAX = 1_000
 """How many messages to itself a node handles before it handles others."""
 HOST: NodeId = ""
@@ -113,12 +112,12 @@ class Node:
         self._local: deque[Event] = deque()  # messages to itself, and choices
         self._inbox: deque[Event] = deque()
         # Effects that wait for the sync that is running, and for the next one.
-        self._forcing: list[tuple[NodeId, Send | Emit]] | None = None
+        self._syncing: list[tuple[NodeId, Send | Emit]] | None = None
         self._held: list[tuple[NodeId, Send | Emit]] = []
-        self._unforced = False  # whether stable fields changed since the last sync began
+        self._unsynced = False  # whether stable fields changed since the last sync began
         self._busy = False
         self._ending_tick = self._pausing = False
-        self._force_s = 0.0  # how long recent syncs took, on average
+        self._sync_s = 0.0  # how long recent syncs took, on average
         self._rewriting: asyncio.Task[None] | None = None
         self._running = False
         self._error: BaseException | None = None
@@ -136,7 +135,7 @@ class Node:
     async def start(self) -> None:
         """Recover, take the first step, listen, and dial the peers. If that fails, close everything
         and raise UsageError or StorageError."""
-        refuse_unchecked()
+        require_assertions()
         if self._wal is not None:
             raise UsageError(f"node {self.actor.me} was started before; create a new Node")
         self._loop, cluster = asyncio.get_running_loop(), self._cluster.id
@@ -168,10 +167,10 @@ class Node:
         try:
             if self._rewriting is not None:  # its thread is still writing
                 await asyncio.gather(self._rewriting, return_exceptions=True)
-            await self._pause_forces()
+            await self._pause_syncs()
             if not self._running:
                 return  # it failed meanwhile, and has called `on_stop`
-            self._log_of_steps.force()()
+            self._log_of_steps.prepare_sync()()
         except StorageError as error:
             return self._fail(error)
         self._running = False
@@ -199,22 +198,22 @@ class Node:
         try:
             write, change_over = self._log_of_steps.rewrite(self.actor)
             await asyncio.to_thread(write)
-            await self._pause_forces()  # until the new segment is in use
+            await self._pause_syncs()  # until the new segment is in use
             try:
                 await asyncio.to_thread(change_over)
             finally:
-                self._forced()
+                self._synced()
         except StorageError as error:
             self._fail(error)
         finally:
             self._rewriting = None
 
-    async def _pause_forces(self) -> None:
-        """Wait for the running sync. The next one begins only after `_forced`."""
+    async def _pause_syncs(self) -> None:
+        """Wait for the running sync. The next one begins only after `_synced`."""
         self._pausing = True  # otherwise a slow disk might always have another one
-        while self._forcing is not None and self._running:
+        while self._syncing is not None and self._running:
             await asyncio.sleep(0.001)
-        self._forcing, self._pausing = [], False
+        self._syncing, self._pausing = [], False
 
     @property
     def storage(self) -> str:
@@ -231,9 +230,9 @@ class Node:
         """How many more bytes fit into the log on a full disk."""
         return self._log_of_steps.room_bytes
 
-    def look_for_room(self) -> None:
+    def recheck_free_space(self) -> None:
         """Let the log check whether a full disk has room again."""
-        self._unforced = True
+        self._unsynced = True
         self._flush_soon()
 
     def tell(self, peer: NodeId, message: Message) -> None:
@@ -260,9 +259,9 @@ class Node:
                 self.transport.reject("a message from a role that lives elsewhere")
             elif to not in self._roles:
                 self.transport.reject("a message to a role that lives elsewhere")
-            elif self.disk_is_full and size_of(msg) > self.room_bytes // SHARE:
+            elif self.disk_is_full and size_of(msg) > self.room_bytes // FULL_DISK_SHARE:
                 self.transport.reject("a message for which the disk has no room")
-                self.look_for_room()
+                self.recheck_free_space()
             else:
                 self._inbox.append(address(self.actor, to, Receive(src, msg)))
         self._drain()
@@ -295,7 +294,7 @@ class Node:
             self._fail(error)
         finally:
             self._busy = False
-        if self._unforced or self.transport.pending or self._local:
+        if self._unsynced or self.transport.pending or self._local:
             self._flush_soon()
 
     def _flush_soon(self) -> None:
@@ -313,13 +312,13 @@ class Node:
         if self._recorder is not None:
             self._recorder.write(event, effects)
         if self._log_of_steps.append(effects):
-            self._unforced = True
+            self._unsynced = True
         for role, each in by_role(self.actor.me, effects):
             self._perform(role, each)
 
     def _perform(self, role: NodeId, effect: Effect) -> None:
         if type(effect) is Send or type(effect) is Emit:
-            if self._unforced or self._forcing is not None:
+            if self._unsynced or self._syncing is not None:
                 self._held.append((role, effect))
             else:
                 self._release(role, effect)
@@ -348,35 +347,35 @@ class Node:
         if not self._running:
             return
         self.transport.flush()
-        if self._unforced and self._forcing is None and not self._pausing:
-            self._force()
+        if self._unsynced and self._syncing is None and not self._pausing:
+            self._sync()
         if self._local:
             self._drain()
 
-    def _force(self) -> None:
+    def _sync(self) -> None:
         """Sync the log, then release the effects that waited for it."""
-        self._forcing, self._held, self._unforced = self._held, [], False
+        self._syncing, self._held, self._unsynced = self._held, [], False
         began = time.perf_counter()
         try:
-            work = self._log_of_steps.force()
-            if self._force_s > SLOW_S:
+            work = self._log_of_steps.prepare_sync()
+            if self._sync_s > SLOW_S:
                 ended = self._loop.run_in_executor(None, work)
-                return ended.add_done_callback(lambda _: self._forced(began, ended.exception()))
+                return ended.add_done_callback(lambda _: self._synced(began, ended.exception()))
             work()
         except Exception as error:
-            return self._forced(began, error)
-        self._forced(began)
+            return self._synced(began, error)
+        self._synced(began)
 
-    def _forced(self, began: float | None = None, error: BaseException | None = None) -> None:
+    def _synced(self, began: float | None = None, error: BaseException | None = None) -> None:
         """Handle the end of a sync."""
         if began is not None:
-            self._force_s += (time.perf_counter() - began - self._force_s) / 8
+            self._sync_s += (time.perf_counter() - began - self._sync_s) / 8
         if error is not None:
             return self._fail(error)
         if not self._running:
             return
-        released, self._forcing = self._forcing or [], None
-        if not self._unforced:  # later steps changed nothing durable
+        released, self._syncing = self._syncing or [], None
+        if not self._unsynced:  # later steps changed nothing durable
             released, self._held = released + self._held, []
         self._drain(released)
 

@@ -15,20 +15,11 @@ from pathlib import Path
 
 import msgspec
 
-from quorate.kernel import (
-    Actor,
-    Effect,
-    Event,
-    Header,
-    Record,
-    UsageError,
-    digest,
-    encode_hook,
-    roles_of,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Effect, Event, Header, Record, digest, encode_hook, roles_of
 from quorate.kernel.jsonl import lines
 from quorate.runtime.boot import place_of, written
-from quorate.runtime.durable import encode_image
+from quorate.runtime.state_codec import encode_image
 
 _log = logging.getLogger(__name__)
 

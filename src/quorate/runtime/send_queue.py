@@ -5,7 +5,7 @@ from __future__ import annotations
 import struct
 from collections import deque
 
-from quorate.kernel import BadMessage
+from quorate.errors import BadMessage
 
 PART_BYTES = 32 << 10
 PART = 0xC1  # begins a part; msgpack never uses this byte

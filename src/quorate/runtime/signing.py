@@ -24,16 +24,8 @@ from typing import Annotated, Any, TypeVar
 
 import msgspec
 
-from quorate.kernel import (
-    Authenticated,
-    BadMessage,
-    Map,
-    Message,
-    NodeId,
-    Signed,
-    encode_hook,
-    hints_of,
-)
+from quorate.errors import BadMessage
+from quorate.kernel import Authenticated, Map, Message, NodeId, Signed, encode_hook, hints_of
 from quorate.runtime.keys import Keys
 
 TAG_BYTES = 16

@@ -19,12 +19,13 @@ from typing import Any, cast
 import msgspec
 
 from quorate._util.net import Address, join
-from quorate.kernel import BadMessage, Message, NodeId, UsageError, decode_hook, encode_hook
+from quorate.errors import BadMessage, UsageError
+from quorate.kernel import Message, NodeId, decode_hook, encode_hook
+from quorate.runtime.event_loop import listen as listen_on
+from quorate.runtime.event_loop import set_keepalive
 from quorate.runtime.handshake import MAC_BYTES, Cluster, Link
 from quorate.runtime.keys import key_in
 from quorate.runtime.limits import Limits
-from quorate.runtime.loop import listen as listen_on
-from quorate.runtime.loop import look_after
 from quorate.runtime.send_queue import HEAD_BYTES, ONE, Parts, Queue
 from quorate.runtime.signing import Authenticator, carries_proofs
 
@@ -334,7 +335,7 @@ class _Wire(asyncio.Protocol):
             self._owner.limits.handshake_s, self._refuse, "a connection not authenticated in time"
         )
         self._owner.joined(self)
-        look_after(self._socket.get_extra_info("socket"), self._owner.limits.silence_ms)
+        set_keepalive(self._socket.get_extra_info("socket"), self._owner.limits.silence_ms)
         self._socket.write(self._link.take_reply())
 
     def data_received(self, data: bytes) -> None:

@@ -1,14 +1,15 @@
 """The write-ahead log of one node: the durable changes of its steps, in order.
 
-A data directory holds `lock`, a segment `<number>.wal` (segment.py), and `end-…`, which says how
-far the segment was synced. A shorter log was cut off, for example by an incomplete copy, and the
-node must not restart as if it had promised less. The same mark is kept next to the directory, and
-`end-…` is renamed at each start and stop, so that older files that replace the current ones are
+A data directory holds `lock`, a segment `<number>.wal` (wal_segment.py), and `end-…`, which says
+how far the segment was synced. A shorter log was cut off, for example by an incomplete copy, and
+the node must not restart as if it had promised less. The same mark is kept next to the directory,
+and `end-…` is renamed at each start and stop, so that older files that replace the current ones are
 recognized as a copy. A rewrite writes a new segment under another name, syncs it, renames it and
 removes the old one: the highest number counts. Its first record holds every durable field.
 
-The functions that `force` and `rewrite` return do the writing. They may run in another thread while
-steps are appended, but only one at a time, and `force` not during the end of `rewrite`.
+The functions that `prepare_sync` and `rewrite` return do the writing. They may run in another
+thread while steps are appended, but only one at a time, and `prepare_sync` not during the end of
+`rewrite`.
 
 A failed write or sync is final: the kernel may have dropped the pages, and report the next sync as
 successful (Rebello et al., Can Applications Recover from fsync Failures?, ATC 2020). The log then
@@ -31,20 +32,20 @@ from typing import NamedTuple
 
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Actor, Effect, forces, roles_of
-from quorate.runtime import segment
+from quorate.runtime import wal_segment
 from quorate.runtime.disk import Disk, identity, open_directory, read_all, used_mark, write_all
-from quorate.runtime.durable import Image, encode_image, encode_step
+from quorate.runtime.state_codec import Image, encode_image, encode_step
 
 ALLOCATE_BYTES = 1 << 20
 SPARE_BYTES = 4 << 20
 """Space always reserved for the next record, so that a full disk is noticed before it is needed."""
-UNFORCED_BYTES_MAX = 1 << 20
+UNSYNCED_BYTES_MAX = 1 << 20
 NO_ROOM = errno.ENOSPC, errno.EDQUOT
 """The disk is full, or the user's quota is."""
 
 _STEPS = struct.Struct(">BI")  # the head of a msgpack array of steps
 _ARRAY_32 = 0xDD
-_STEPS_AT = segment.BODY_AT + _STEPS.size
+_STEPS_AT = wal_segment.BODY_AT + _STEPS.size
 _SUFFIX = ".wal"
 _END = struct.Struct(">QQ")  # number of the segment, how far it is synced
 Work = Callable[[], None]
@@ -67,7 +68,7 @@ class NoWal:
         """Do nothing: there are no durable changes."""
         return False
 
-    def force(self) -> Work:
+    def prepare_sync(self) -> Work:
         """Do nothing: there is nothing to sync."""
         return _nothing
 
@@ -176,9 +177,9 @@ class Wal:
         if not encode_step(self._node, effects, self._buffer):
             return False
         self._steps += 1
-        return forces(effects) or len(self._buffer) > UNFORCED_BYTES_MAX
+        return forces(effects) or len(self._buffer) > UNSYNCED_BYTES_MAX
 
-    def force(self) -> Work:
+    def prepare_sync(self) -> Work:
         """Return a function that syncs all changes so far, and checks whether a full disk has room
         again. If that raises StorageError, so does every later call."""
         if self._failed is not None:
@@ -193,7 +194,7 @@ class Wal:
 
     def sync(self) -> None:
         """Sync all changes so far."""
-        self.force()()
+        self.prepare_sync()()
 
     def rewrite(self, actor: Actor) -> tuple[Work, Work]:
         """Return two functions that start a new segment from `actor`, which includes every step
@@ -227,7 +228,7 @@ class Wal:
         self._guarded(attempt)
 
     def close(self) -> None:
-        """Close the directory. Changes since the last `force` are lost."""
+        """Close the directory. Changes since the last `prepare_sync` are lost."""
         self._failed = self._failed or StorageError(f"the log in {self._directory} is closed")
         with contextlib.suppress(OSError):  # copies made so far have the old name
             os.rename(self._end_path, self._end_path.with_name(f"end-{secrets.token_hex(4)}"))
@@ -258,10 +259,10 @@ class Wal:
     def _write(self, record: bytearray, steps: int, since: list[bytes] | None) -> None:
         if not os.fstat(self._fd).st_nlink:  # the data would vanish with this process
             raise OSError(errno.ENOENT, "its file was removed")
-        _STEPS.pack_into(record, segment.BODY_AT, _ARRAY_32, steps)
+        _STEPS.pack_into(record, wal_segment.BODY_AT, _ARRAY_32, steps)
         if since is not None:
-            since.append(bytes(record[segment.BODY_AT :]))
-        segment.seal(self._salt, self._end, record)
+            since.append(bytes(record[wal_segment.BODY_AT :]))
+        wal_segment.seal(self._salt, self._end, record)
         end = self._end + len(record)
         self._spare = max(self._spare, len(record))
         self._reserve(end)
@@ -297,11 +298,11 @@ class Wal:
     def _write_new(self, number: int, image: bytes) -> _New:
         """Write a segment under a temporary name, with `image` as its first record, if any."""
         salt = secrets.token_bytes(16)
-        header = segment.Header(segment.FORMAT, self._cluster, self._node, number, salt)
-        data = bytearray(segment.pack_header(header))
+        header = wal_segment.Header(wal_segment.FORMAT, self._cluster, self._node, number, salt)
+        data = bytearray(wal_segment.pack_header(header))
         if image:
-            record = bytearray(segment.BODY_AT) + image
-            segment.seal(salt, len(data), record)
+            record = bytearray(wal_segment.BODY_AT) + image
+            wal_segment.seal(salt, len(data), record)
             data += record
         new = _New(self._disk.create(self._directory / "new"), salt, len(data))
         try:
@@ -323,8 +324,8 @@ class Wal:
         end, allocated = new.end, os.fstat(new.fd).st_size
         try:
             for body in since:
-                record = bytearray(segment.BODY_AT) + body
-                segment.seal(new.salt, end, record)
+                record = bytearray(wal_segment.BODY_AT) + body
+                wal_segment.seal(new.salt, end, record)
                 write_all(self._disk, new.fd, record, end)
                 end += len(record)
             self._disk.sync(new.fd)
@@ -357,12 +358,12 @@ class Wal:
             if not os.fstat(self._fd).st_size:
                 raise StorageError("offset 0: the file is empty")
             with mmap.mmap(self._fd, 0, access=mmap.ACCESS_READ) as data:
-                header, self._end = segment.read_header(data)
+                header, self._end = wal_segment.read_header(data)
                 self._refuse_foreign(header)
-                for body, end in segment.records(data, header.salt, self._end):
+                for body, end in wal_segment.records(data, header.salt, self._end):
                     image.apply(body)
                     self._end = end
-                torn = segment.judge_tail(data, header.salt, self._end)
+                torn = wal_segment.judge_tail(data, header.salt, self._end)
                 self._allocated = len(data)
             if _marked(self._end_fd) > (header.number, self._end):
                 _, end = _marked(self._end_fd)
@@ -390,7 +391,7 @@ class Wal:
         os.rename(self._directory / "new", self._end_path)
         self._disk.sync_directory(self._directory)  # otherwise a crash could undo it
 
-    def _refuse_foreign(self, header: segment.Header) -> None:
+    def _refuse_foreign(self, header: wal_segment.Header) -> None:
         if (whose := (header.node, header.cluster)) != (mine := (self._node, self._cluster)):
             raise UsageError(
                 f"{self._directory} belongs to node {whose[0]!r} of cluster {whose[1]!r}, not to "

@@ -14,7 +14,8 @@ import pytest
 
 from quorate.__main__ import main
 from quorate.cli import run
-from quorate.kernel import Header, ProtocolBug, Trace, UsageError
+from quorate.errors import ProtocolBug, UsageError
+from quorate.kernel import Header, Trace
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.determinism import compared
 

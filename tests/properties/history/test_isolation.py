@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.isolation import (
     Judgement,
     Transaction,

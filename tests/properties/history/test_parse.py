@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.edn import Symbol, Tagged, read_edn
 from quorate.workbench.history import (
     Operation,

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench.history import (
     UNKNOWN,
     Operation,

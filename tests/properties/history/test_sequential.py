@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from msgspec import structs
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Operation, Register
 from quorate.properties.history.sequential import check_sequential
 from quorate.properties.linearizable import check_history

@@ -14,7 +14,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench.history import (
     MODELS,
     UNKNOWN,

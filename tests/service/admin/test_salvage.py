@@ -19,7 +19,7 @@ from quorate.kernel import Actor, Ballot, Change, Delta, Flexible, Majority, Map
 from quorate.protocols import pbft
 from quorate.protocols.multi_paxos import Snapshot, Vote
 from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
-from quorate.runtime import segment
+from quorate.runtime import wal_segment
 from quorate.runtime.wal import Wal
 from quorate.service.admin.salvage import salvage
 from quorate.service.api import messages as wire
@@ -190,7 +190,7 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
     machine, _, (damaged,) = salvage([directory], tmp_path / "scratch")
     assert [key for key, _ in machine.items(b"", b"")] == [b"first", b"later", b"third"]
     assert f"{path} is damaged" in damaged
-    _, head = segment.read_header(whole)
+    _, head = wal_segment.read_header(whole)
     for kept in (head, head - 1):  # without any item, or without a complete header
         path.write_bytes(whole[:kept])
         with pytest.raises(UsageError, match=f"{path}.* is damaged"):

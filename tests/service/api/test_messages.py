@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.kernel import BadMessage
+from quorate.errors import BadMessage
 from quorate.service.api import messages as wire
 
 

@@ -71,9 +71,9 @@ def test_a_new_leader_does_not_answer_watches_from_an_earlier_state(tmp_path: Pa
         leader.watch(client, wire.Watch(1, b"", b"", -1))
         leader.watch(former, wire.Watch(1, b"", b"", -1))
         await asyncio.sleep(0)
-        assert leader.submitted == [multi_paxos.Read(1)]
+        assert leader.submitted == [multi_paxos.ReadIndex(1)]
         leader.unwatch(former)  # it disconnects while waiting
-        leader.on_output("n1", multi_paxos.Readable(1, 1))
+        leader.on_output("n1", multi_paxos.ReadIndexReady(1, 1))
         assert client.heard == []
         leader.on_output("n1", entry(1, wire.Put(b"k", b"v")))
         leader.on_output("n1", Decided(2, b""))
@@ -94,7 +94,7 @@ def test_a_leader_serves_again_once_stuck_reads_are_over(
         leader, client = Leader(tmp_path), Client()
         leader.take(client, wire.Query(1, [wire.Get(b"k")]), b"")
         await asyncio.sleep(0)
-        leader.on_output("n1", multi_paxos.Readable(1, 1))
+        leader.on_output("n1", multi_paxos.ReadIndexReady(1, 1))
         now[0] += 1
         leader._watch()
         assert not leader.serves
@@ -112,14 +112,14 @@ def test_a_new_leader_does_not_rely_on_a_read_index_of_an_earlier_term(tmp_path:
         leader, client = Leader(tmp_path), Client()
         leader.take(client, wire.Query(1, [wire.Get(b"k")]), b"")
         await asyncio.sleep(0)
-        leader.on_output("n1", multi_paxos.Readable(1, 1))
-        leader.on_output("n1", multi_paxos.Deposed("n2"))
+        leader.on_output("n1", multi_paxos.ReadIndexReady(1, 1))
+        leader.on_output("n1", multi_paxos.SteppedDown("n2"))
         leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
         leader.take(client, wire.Query(2, [wire.Get(b"k")]), b"")
         await asyncio.sleep(0)
         leader.on_output("n1", entry(1, wire.Put(b"k", b"v")))
         assert [type(answer) for answer in client.heard] == [wire.Refused]
-        leader.on_output("n1", multi_paxos.Readable(2, 1))
+        leader.on_output("n1", multi_paxos.ReadIndexReady(2, 1))
         assert client.heard[-1].id == 2
 
     asyncio.run(body())
@@ -260,7 +260,7 @@ def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
     membership.adopt(value_of(protocol.Members(2, (first,))), node)
 
     def decide(change: Any) -> None:
-        seats = first, Member(change.name, "", False, change.place)
+        seats = first, Member(change.name, "", False, change.address)
         membership.adopt(value_of(protocol.Members(3, seats)), node)
 
     request = wire.Reconfigure("add", "n2", "new:3", "new:4")
@@ -325,7 +325,7 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
 
     async def body() -> None:
         leader, write = Leader(tmp_path), wire.Write(1, 1, 1, 0, [wire.OpenSession()])
-        actor = SimpleNamespace(disk="the original", start="a copy")
+        actor = SimpleNamespace(disk="the original", incarnation="a copy")
         leader.node, leader._copied = SimpleNamespace(disk_is_full=False, actor=actor), True
         leader._writes.append((Client(), write, wire.encode_body(write)))
         leader._propose()
@@ -340,7 +340,7 @@ def test_a_copy_is_another_store_though_its_original_was_a_copy_too(tmp_path: Pa
 
     async def body() -> None:
         leader = Leader(tmp_path)
-        actor = SimpleNamespace(disk="the original", start="a copy")
+        actor = SimpleNamespace(disk="the original", incarnation="a copy")
         leader.node, leader._copied = SimpleNamespace(disk_is_full=False, actor=actor), True
         leader.on_output("n1", Decided(1, encode_entry(1, ANEW, 0, [])))
         leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
@@ -412,7 +412,7 @@ def test_nothing_is_read_for_a_disconnected_client(tmp_path: Path) -> None:
             leader._flush()
             client.unsent_bytes = 0
             leader.unwatch(client)
-            leader.on_output("n1", multi_paxos.Readable(1, 0))
+            leader.on_output("n1", multi_paxos.ReadIndexReady(1, 0))
             leader._answers._try_again()
         assert read.call_count == 1
 
@@ -448,7 +448,7 @@ def test_a_stuck_write_is_noticed_if_it_arrived_before_the_replica_knew_that_it_
         leader._flush()
         leader.on_output("n1", multi_paxos.Leading(Ballot(1, "n1")))
         assert leader._writing.is_stuck(time.monotonic() + 60)
-        leader.on_output("n1", multi_paxos.Deposed("n2"))
+        leader.on_output("n1", multi_paxos.SteppedDown("n2"))
         assert not leader._writing.is_stuck(time.monotonic() + 60)
 
     asyncio.run(body())

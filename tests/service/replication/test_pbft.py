@@ -11,7 +11,7 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Group
 from quorate.protocols.pbft.state import LATEST_BYTES_MAX, Operation

@@ -277,7 +277,7 @@ def test_replicas_without_the_data_of_a_folder_do_not_found_a_cluster(
     assert quorate(["grow", str(folder), "host1", "host2", "host3"]) == 0
     for path in folder.glob("n*.toml"):
         replica: Any = initial_state(load_config(path))
-        assert replica.founds is not has_data
+        assert replica.may_bootstrap is not has_data
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "[::1]"])

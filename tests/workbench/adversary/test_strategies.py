@@ -6,6 +6,7 @@ import enum
 
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Authenticated,
@@ -26,7 +27,6 @@ from quorate.kernel import (
     Stable,
     Start,
     Timeout,
-    UsageError,
     World,
     always,
     forces,

@@ -7,6 +7,7 @@ from itertools import combinations, product
 import msgspec
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Authenticated,
@@ -18,7 +19,6 @@ from quorate.kernel import (
     Output,
     Process,
     Signed,
-    UsageError,
     World,
     always,
     at_rest,

@@ -6,6 +6,7 @@ import msgspec
 import pytest
 
 from pins import pin
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -16,7 +17,6 @@ from quorate.kernel import (
     NodeId,
     Output,
     Timed,
-    UsageError,
     World,
     always,
     at_rest,

@@ -8,6 +8,7 @@ import sys
 
 import pytest
 
+from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -17,10 +18,8 @@ from quorate.kernel import (
     Network,
     NodeId,
     Output,
-    ProtocolBug,
     Stable,
     Timed,
-    UsageError,
     World,
     always,
     at_rest,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -13,8 +14,6 @@ from quorate.kernel import (
     NodeId,
     Output,
     Property,
-    ProtocolBug,
-    UsageError,
     View,
     World,
     always,

@@ -11,6 +11,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Ballot,
@@ -21,7 +22,6 @@ from quorate.kernel import (
     NodeId,
     Output,
     Property,
-    UsageError,
     World,
     at_rest,
     eventually,

@@ -7,6 +7,7 @@ from typing import Self
 import msgspec
 import pytest
 
+from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -18,8 +19,6 @@ from quorate.kernel import (
     Output,
     Process,
     Property,
-    ProtocolBug,
-    UsageError,
     World,
     always,
     sometimes,

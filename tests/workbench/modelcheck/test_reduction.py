@@ -8,6 +8,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -18,7 +19,6 @@ from quorate.kernel import (
     Output,
     Property,
     Stable,
-    UsageError,
     World,
     always,
     at_rest,

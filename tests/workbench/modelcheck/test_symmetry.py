@@ -10,6 +10,7 @@ import msgspec
 import pytest
 
 from pins import pin
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -22,7 +23,6 @@ from quorate.kernel import (
     Output,
     Process,
     Stable,
-    UsageError,
     World,
     always,
     at_rest,

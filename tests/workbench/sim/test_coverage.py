@@ -7,7 +7,8 @@ from collections import Counter
 import msgspec
 import pytest
 
-from quorate.kernel import Crash, Header, Network, Trace, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Header, Network, Trace, World
 from quorate.workbench.modelcheck.coverage import Reachable
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Faults, Task, simulate

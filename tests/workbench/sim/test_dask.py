@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench.sim import Task, campaign, executor_for, parallel
 
 pytestmark = pytest.mark.slow

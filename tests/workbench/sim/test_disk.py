@@ -9,18 +9,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import (
-    Actor,
-    Crash,
-    Lazy,
-    Map,
-    Message,
-    Receive,
-    Stable,
-    Start,
-    StorageError,
-    UsageError,
-)
+from quorate.errors import StorageError, UsageError
+from quorate.kernel import Actor, Crash, Lazy, Map, Message, Receive, Stable, Start
 from quorate.kernel import Context as Ctx
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, Run, Task, campaign

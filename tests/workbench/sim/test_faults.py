@@ -7,7 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, Task
 from quorate.workbench.sim.faults import written

@@ -6,7 +6,7 @@ import doctest
 
 import pytest
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench.sim import Faults, Sandbox, sandbox, simulate
 from workbench.sim.toys import HEADER, Clumsy, Counter, Got, Sender, world
 

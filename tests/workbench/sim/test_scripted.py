@@ -5,7 +5,8 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from quorate.kernel import UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import World
 from quorate.properties.commit import ending
 from quorate.protocols import build_world
 from quorate.protocols.two_phase_commit import INQUIRE_MS

@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Context,
@@ -21,7 +22,6 @@ from quorate.kernel import (
     Stable,
     Timed,
     Trace,
-    UsageError,
     View,
     World,
     always,

@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import Receive, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Receive, World
 from quorate.workbench.sim import Faults, Sandbox
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import WhenFull

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from quorate.kernel import Actor, NodeId, Output, StorageError, View
+from quorate.errors import StorageError
+from quorate.kernel import Actor, NodeId, Output, View
 from quorate.properties.linearizable import History, Returned
 from quorate.properties.register import atomic, finished
 from quorate.protocols import build_world

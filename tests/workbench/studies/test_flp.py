@@ -10,7 +10,8 @@ import pytest
 
 from meta.source import ROOT
 from quorate.cli import BAD_ARGUMENTS, run
-from quorate.kernel import Actor, Context, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Context, World
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim import replay

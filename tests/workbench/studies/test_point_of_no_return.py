@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from quorate.kernel import Receive, UsageError, core
+from quorate.errors import UsageError
+from quorate.kernel import Receive, core
 from quorate.protocols import build_world
 from quorate.protocols.paxos import Accept
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import Crash, Header, Receive, Start, UsageError, World, core
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Header, Receive, Start, World, core
 from quorate.properties.register import atomic
 from quorate.protocols import build_world, names
 from quorate.workbench.sim import Faults, Run, replay, simulate

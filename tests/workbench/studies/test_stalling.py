@@ -7,7 +7,8 @@ import json
 import pytest
 
 from quorate.cli import run
-from quorate.kernel import Crash, Receive, Timeout, Trace, UsageError, core
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Receive, Timeout, Trace, core
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim import replay

@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 
 from quorate.cli import run
-from quorate.kernel import Header, UsageError, messages_of
+from quorate.errors import UsageError
+from quorate.kernel import Header, messages_of
 from quorate.protocols import build_world
 from quorate.workbench.display import world_of
 from quorate.workbench.sim import replay

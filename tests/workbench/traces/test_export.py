@@ -11,7 +11,8 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel import Crash, Request, UsageError, core, messages_of
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Request, core, messages_of
 from quorate.properties.linearizable import Called, Returned
 from quorate.workbench.history import read_history
 from quorate.workbench.sim.scripted import Down, Moment, run_exactly

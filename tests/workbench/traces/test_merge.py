@@ -7,7 +7,8 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from quorate.kernel import Actor, Crash, Header, Receive, Record, Start, Trace, UsageError, core
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Crash, Header, Receive, Record, Start, Trace, core
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replay import load

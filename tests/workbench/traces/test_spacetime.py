@@ -7,6 +7,7 @@ from itertools import pairwise
 import msgspec
 import pytest
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Crash,
     Emit,
@@ -18,7 +19,6 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    UsageError,
     core,
     unwrapped,
 )

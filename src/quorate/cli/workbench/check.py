@@ -8,7 +8,8 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.workbench.specs import check_file, spec_in
-from quorate.kernel import Network, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Network
 from quorate.protocols import find, names
 from quorate.workbench import display
 from quorate.workbench.modelcheck.run import STATES_MAX

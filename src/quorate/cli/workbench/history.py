@@ -15,7 +15,8 @@ import msgspec
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import UsageError, brief
+from quorate.errors import UsageError
+from quorate.kernel import brief
 from quorate.properties.history.edn import Symbol, read_edn
 from quorate.properties.history.isolation import (
     LEVELS,

@@ -11,7 +11,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate.cli.workbench.specs import changes, spec_in
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.protocols import configured
 from quorate.workbench import display
 

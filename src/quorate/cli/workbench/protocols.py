@@ -8,7 +8,8 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import Kind, UsageError, WorldMaker
+from quorate.errors import UsageError
+from quorate.kernel import Kind, WorldMaker
 from quorate.properties.cost import QUANTITIES, formulas, sentence
 from quorate.protocols import (
     Protocol,

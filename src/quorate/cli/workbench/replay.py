@@ -10,7 +10,8 @@ import typer
 from quorate._util import terminal
 from quorate.cli.workbench.determinism import repeated
 from quorate.cli.workbench.logs import follow_log
-from quorate.kernel import Header, UsageError, messages_of
+from quorate.errors import UsageError
+from quorate.kernel import Header, messages_of
 from quorate.workbench import display
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.replay import load, replay

@@ -9,7 +9,8 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.kernel import Trace, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Trace
 from quorate.workbench import display
 from quorate.workbench.sim import Shrunk, faults_in, shrink
 from quorate.workbench.traces.export import is_own

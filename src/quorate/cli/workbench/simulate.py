@@ -15,7 +15,8 @@ from quorate.cli.hang_detector import watch
 from quorate.cli.workbench.campaigns import oversights_in, run_and_report, run_as_data
 from quorate.cli.workbench.determinism import repeated
 from quorate.cli.workbench.shrinking import as_data, show, shrunken
-from quorate.kernel import UsageError, noted
+from quorate.errors import UsageError
+from quorate.kernel import noted
 from quorate.protocols import find, names, settings_of, unknown
 from quorate.workbench import display
 from quorate.workbench.adversary import STRATEGIES

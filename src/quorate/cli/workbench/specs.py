@@ -8,7 +8,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import terminal
-from quorate.kernel import Map, UsageError, brief
+from quorate.errors import UsageError
+from quorate.kernel import Map, brief
 from quorate.protocols import configured, load_module, unknown
 from quorate.workbench import display
 from quorate.workbench.modelcheck.search import Progress, resident_bytes

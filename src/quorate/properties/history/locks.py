@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Model, Operation
 
 

@@ -26,7 +26,8 @@ from typing import Any, ClassVar
 
 import msgspec
 
-from quorate.kernel import Map, UsageError, brief
+from quorate.errors import UsageError
+from quorate.kernel import Map, brief
 
 Atom = int | float | str | bytes | bool | None
 Value = Atom | tuple[Atom | tuple[Atom, ...], ...]

@@ -17,7 +17,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.models import Operation
 from quorate.properties.history.recorder import Entry, operations_of, pair, written

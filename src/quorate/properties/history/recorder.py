@@ -23,7 +23,7 @@ from typing import Any, Literal
 
 import msgspec
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Operation
 from quorate.properties.history.times import moments
 

@@ -21,7 +21,7 @@ from typing import Any, Literal, NamedTuple
 
 import msgspec
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.models import Operation, Register, marked
 from quorate.properties.history.wgl import Budget, Spent
 from quorate.properties.linearizable import STEPS_MAX, Outcome, check_history

@@ -18,7 +18,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import UsageError, brief
+from quorate.errors import UsageError
+from quorate.kernel import brief
 from quorate.properties.history.models import UNKNOWN, Model, Operation, marked
 from quorate.properties.history.unique_writes import culprits
 

@@ -19,7 +19,8 @@ from collections.abc import Sequence
 
 import msgspec
 
-from quorate.kernel import NodeId, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import NodeId, World
 from quorate.properties.convergence import (
     Dot,
     converged,

@@ -36,7 +36,7 @@ from quorate.properties.linearizable import (
 from quorate.properties.log import Offered, log_agreement, log_validity
 from quorate.protocols import Protocol, multi_paxos
 from quorate.protocols.master_lease.replica import Get, Got, Replica
-from quorate.protocols.multi_paxos import Accept, Accepted, Propose, Standing
+from quorate.protocols.multi_paxos import Accept, Accepted, Propose, ReplicaState
 
 __all__ = ["Client", "Get", "Got", "Replica"]
 
@@ -124,20 +124,20 @@ def small(drift_ppm: int = 250_000, clocks_ppm: int = 0, ticks: int = 1) -> Worl
     """n1 leads, n2 may lead next, and n3 accepts from both; n1 and n2 have a client each that reads
     once. `clocks_ppm`: the actual clock drift; `drift_ppm`: the drift allowed for."""
 
-    def replica(node: NodeId, rounds: int, standing: Standing = Standing.FOLLOWER) -> Replica:
+    def replica(node: NodeId, rounds: int, state: ReplicaState = ReplicaState.FOLLOWER) -> Replica:
         asked = Threshold(("n2" if node == "n2" else "n1", "n3"), 2)
         return Replica(
             node,
             Flexible(asked, asked),
             rounds,
             promised=Ballot(1, "n1"),
-            standing=standing,
+            state=state,
             leader="n1",
             term_ms=100,
             drift_ppm=drift_ppm,
         )
 
-    replicas = (replica("n1", 1, Standing.LEADER), replica("n2", 2), replica("n3", 1))
+    replicas = (replica("n1", 1, ReplicaState.LEADER), replica("n2", 2), replica("n3", 1))
     return World(
         processes=(*replicas, *(Client(f"c{i}", (f"n{i}",), 1, False) for i in (1, 2))),
         observers=(Ledger("ledger"),),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Context, Message, NodeId, Timed
 from quorate.properties.lease import Used, lease_ms
 from quorate.protocols import multi_paxos
-from quorate.protocols.multi_paxos import Accept, Standing
+from quorate.protocols.multi_paxos import Accept, ReplicaState
 
 
 class Get(Message, frozen=True):
@@ -48,11 +48,11 @@ class Replica(multi_paxos.Replica, Timed, kw_only=True):
         """Return whether this replica's grants permit `candidate` to lead."""
         return ctx.at_ms >= self.granted_ms or candidate == self.promised.proposer
 
-    def stand(self, ctx: Context) -> None:
+    def campaign(self, ctx: Context) -> None:
         if not self.grants(ctx, self.me):
-            self.await_leader(ctx)
+            self.reset_election_timer(ctx)
             return ctx.ignore("granted to another")
-        multi_paxos.Replica.stand(self, ctx)
+        multi_paxos.Replica.campaign(self, ctx)
 
     def on_prepare(self, ctx: Context, src: NodeId, m: multi_paxos.Prepare) -> None:
         if not self.grants(ctx, m.ballot.proposer):
@@ -63,7 +63,7 @@ class Replica(multi_paxos.Replica, Timed, kw_only=True):
 
     def renew(self, ctx: Context) -> None:
         if self.asked_slot <= self.decided:
-            self.asked_slot, self.asked_ms = self.decided + len(self.open) + 1, ctx.at_ms
+            self.asked_slot, self.asked_ms = self.decided + len(self.in_flight) + 1, ctx.at_ms
             self.accept(ctx, b"", "")
 
     def decide_in_order(self, ctx: Context) -> None:
@@ -83,14 +83,14 @@ class Replica(multi_paxos.Replica, Timed, kw_only=True):
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "election" and self.is_master(ctx):
-            return self.await_leader(ctx)  # it stays the master even if it is cut off
+            return self.reset_election_timer(ctx)  # it stays the master even if it is cut off
         multi_paxos.Replica.on_timer(self, ctx, timer)
 
     def is_master(self, ctx: Context) -> bool:
-        return self.standing is Standing.LEADER and ctx.at_ms < self.until_ms
+        return self.state is ReplicaState.LEADER and ctx.at_ms < self.until_ms
 
     def on_get(self, ctx: Context, src: NodeId, m: Get) -> None:
-        if self.standing is not Standing.LEADER:
+        if self.state is not ReplicaState.LEADER:
             return ctx.ignore("not the leader")
         if self.is_master(ctx):
             ctx.output(Used(self.promised))
@@ -100,10 +100,10 @@ class Replica(multi_paxos.Replica, Timed, kw_only=True):
         if ctx.at_ms >= self.until_ms - self.term_ms // 2:
             self.renew(ctx)
 
-    def on_read(self, ctx: Context, src: NodeId, m: multi_paxos.Read) -> None:
+    def on_read_index(self, ctx: Context, src: NodeId, m: multi_paxos.ReadIndex) -> None:
         if self.is_master(ctx):
-            return ctx.output(multi_paxos.Readable(m.tag, self.decided))
-        multi_paxos.Replica.on_read(self, ctx, src, m)
+            return ctx.output(multi_paxos.ReadIndexReady(m.tag, self.decided))
+        multi_paxos.Replica.on_read_index(self, ctx, src, m)
 
     def register(self) -> bytes | None:
         """The last value in the log; a duplicate of an earlier value has no effect."""

@@ -32,34 +32,54 @@ from quorate.properties.log import (
     log_validity,
 )
 from quorate.protocols import Protocol
-from quorate.protocols.multi_paxos.follower import Standing
-from quorate.protocols.multi_paxos.leader import Open, Replica
+from quorate.protocols.multi_paxos.follower import ReplicaState
+from quorate.protocols.multi_paxos.leader import InFlight, Replica
 from quorate.protocols.multi_paxos.messages import (
     Accept,
     Accepted,
-    Alive,
     CatchUp,
     Chosen,
-    Deposed,
     Heartbeat,
-    Install,
+    HeartbeatAck,
+    InstallSnapshot,
     Leading,
     Learn,
     Nack,
     Prepare,
     Promise,
     Propose,
-    Read,
-    Readable,
+    ReadIndex,
+    ReadIndexReady,
     Snapshot,
+    SteppedDown,
     Truncate,
     Vote,
 )
 
 __all__ = [
-    "Accept", "Accepted", "Alive", "CatchUp", "Chosen", "Client", "Deposed", "Heartbeat", "Install",
-    "Leading", "Learn", "Nack", "Open", "Prepare", "Promise", "Propose", "Read", "Readable",
-    "Replica", "Snapshot", "Standing", "Truncate", "Vote",
+    "Accept",
+    "Accepted",
+    "CatchUp",
+    "Chosen",
+    "Client",
+    "Heartbeat",
+    "HeartbeatAck",
+    "InFlight",
+    "InstallSnapshot",
+    "Leading",
+    "Learn",
+    "Nack",
+    "Prepare",
+    "Promise",
+    "Propose",
+    "ReadIndex",
+    "ReadIndexReady",
+    "Replica",
+    "ReplicaState",
+    "Snapshot",
+    "SteppedDown",
+    "Truncate",
+    "Vote",
 ]  # fmt: skip
 
 OFFER_MS = (200, 400)
@@ -152,7 +172,7 @@ def rivals(
     def replica(node: NodeId, asks: tuple[NodeId, ...], rounds: int) -> Replica:
         quorums = Flexible(Threshold(asks, 2), Threshold(asks, phase2))
         # A replica that must not lead starts as if it had used its only round.
-        return role(node, quorums, max(rounds, 1), refused=0 if rounds else 1)
+        return role(node, quorums, max(rounds, 1), nacked_round=0 if rounds else 1)
 
     pair = ("n1", "n3")
     first = replica("n1", pair, rounds), Client("c1", pair, 1, truncate, True)

@@ -9,10 +9,10 @@ from quorate.properties.log import Decided, Installed
 from quorate.protocols.multi_paxos.messages import (
     Accept,
     Accepted,
-    Alive,
     CatchUp,
     Heartbeat,
-    Install,
+    HeartbeatAck,
+    InstallSnapshot,
     Learn,
     Nack,
     Prepare,
@@ -28,7 +28,7 @@ LEARN_MAX = 256
 LEARN_BYTES_MAX = 1 << 20
 
 
-class Standing(enum.Enum):
+class ReplicaState(enum.Enum):
     """The role of a replica besides acceptor and learner."""
 
     FOLLOWER = "follower"
@@ -45,7 +45,7 @@ class Follower(Actor):
     votes: Stable[Map[int, Vote]] = Map()  # otherwise a new leader could miss a chosen value
     snapshot: Stable[Snapshot] = Snapshot()  # otherwise the truncated slots would be lost
     decided: Lazy[int] = 0  # not forced: if it is lost, the replica catches up
-    standing: Standing = Standing.FOLLOWER
+    state: ReplicaState = ReplicaState.FOLLOWER
     leader: NodeId = ""
     attempts: int = 0
 
@@ -56,16 +56,16 @@ class Follower(Actor):
             ctx.output(Installed(self.snapshot.slot, self.snapshot.state))
         for slot in range(self.snapshot.slot + 1, self.decided + 1):
             self.deliver(ctx, slot, self.votes[slot].value)
-        self.await_leader(ctx)
+        self.reset_election_timer(ctx)
 
-    def await_leader(self, ctx: Context) -> None:
-        patience = min(1 + self.attempts, BACKOFF_MAX)
-        ctx.set_timer("election", (ELECTION_MS[0] * patience, ELECTION_MS[1] * patience))
+    def reset_election_timer(self, ctx: Context) -> None:
+        backoff = min(1 + self.attempts, BACKOFF_MAX)
+        ctx.set_timer("election", (ELECTION_MS[0] * backoff, ELECTION_MS[1] * backoff))
 
     def follow(self, ctx: Context, leader: NodeId) -> None:
         """Become a follower, of `leader` if it is known."""
-        self.standing, self.leader = Standing.FOLLOWER, leader
-        self.await_leader(ctx)
+        self.state, self.leader = ReplicaState.FOLLOWER, leader
+        self.reset_election_timer(ctx)
 
     # Acceptor: one promise for all slots, and a vote in each.
 
@@ -77,20 +77,20 @@ class Follower(Actor):
         if m.after < self.snapshot.slot:
             # The votes in truncated slots are gone, so that it sends its snapshot instead of a
             # promise.
-            return ctx.send(src, Install(self.snapshot.slot, self.snapshot.state))
+            return ctx.send(src, InstallSnapshot(self.snapshot.slot, self.snapshot.state))
         self.promised = m.ballot
         self.follow(ctx, "")
         votes = tuple((slot, vote) for slot, vote in self.votes.sorted() if slot > m.after)
         ctx.send(src, Promise(m.ballot, votes))
 
     def on_accept(self, ctx: Context, src: NodeId, m: Accept) -> None:
-        if self.obeys(ctx, src, m.ballot):
+        if self.accept_leader(ctx, src, m.ballot):
             if m.slot > self.snapshot.slot:
                 self.votes = self.votes.put(m.slot, Vote(m.ballot, m.value))
             ctx.send(src, Accepted(m.ballot, m.slot))
             self.learn(ctx, m.ballot, m.decided)
 
-    def obeys(self, ctx: Context, src: NodeId, ballot: Ballot) -> bool:
+    def accept_leader(self, ctx: Context, src: NodeId, ballot: Ballot) -> bool:
         """Follow the leader of `ballot`; return False if a higher ballot was promised."""
         if ballot != self.promised or self.leader != ballot.proposer:
             if ballot < self.promised:
@@ -124,11 +124,11 @@ class Follower(Actor):
             self.deliver(ctx, self.decided, vote.value)
 
     def on_heartbeat(self, ctx: Context, src: NodeId, m: Heartbeat) -> None:
-        if not self.obeys(ctx, src, m.ballot):
+        if not self.accept_leader(ctx, src, m.ballot):
             return
         self.attempts = 0
-        self.await_leader(ctx)
-        ctx.send(src, Alive(m.ballot, m.probe))
+        self.reset_election_timer(ctx)
+        ctx.send(src, HeartbeatAck(m.ballot, m.probe))
         self.learn(ctx, m.ballot, m.decided)
         if self.decided < m.decided:
             self.catch_up(ctx, src)
@@ -138,7 +138,7 @@ class Follower(Actor):
 
     def on_catch_up(self, ctx: Context, src: NodeId, m: CatchUp) -> None:
         if m.after < self.snapshot.slot:
-            ctx.send(src, Install(self.snapshot.slot, self.snapshot.state))
+            ctx.send(src, InstallSnapshot(self.snapshot.slot, self.snapshot.state))
         first = max(m.after, self.snapshot.slot) + 1
         values, room = [], LEARN_BYTES_MAX
         for slot in range(first, min(self.decided + 1, first + LEARN_MAX)):
@@ -161,15 +161,15 @@ class Follower(Actor):
     def on_truncate(self, ctx: Context, src: NodeId, m: Truncate) -> None:
         if not self.snapshot.slot < m.slot <= self.decided:
             return ctx.ignore("nothing to truncate")
-        self.stand_on(Snapshot(m.slot, m.state))
+        self.use_snapshot(Snapshot(m.slot, m.state))
 
-    def on_install(self, ctx: Context, src: NodeId, m: Install) -> None:
+    def on_install_snapshot(self, ctx: Context, src: NodeId, m: InstallSnapshot) -> None:
         if m.slot <= self.decided:
             return ctx.ignore("nothing new in this state")
-        self.stand_on(Snapshot(m.slot, m.state))
+        self.use_snapshot(Snapshot(m.slot, m.state))
         self.decided = m.slot
         ctx.output(Installed(m.slot, m.state))
 
-    def stand_on(self, snapshot: Snapshot) -> None:
+    def use_snapshot(self, snapshot: Snapshot) -> None:
         self.snapshot = snapshot
         self.votes = self.votes.drop([slot for slot in self.votes if slot <= snapshot.slot])

@@ -81,7 +81,7 @@ class Heartbeat(Message, frozen=True):
     probe: int
 
 
-class Alive(Message, frozen=True):
+class HeartbeatAck(Message, frozen=True):
     """Replica → leader: answers a heartbeat, and so confirms the leader for reads."""
 
     ballot: Ballot
@@ -102,14 +102,14 @@ class Learn(Message, frozen=True):
     decided: int
 
 
-class Install(Message, frozen=True):
+class InstallSnapshot(Message, frozen=True):
     """Replica → replica: a snapshot in place of slots that were truncated."""
 
     slot: int
     state: bytes
 
 
-class Read(Message, frozen=True):
+class ReadIndex(Message, frozen=True):
     """Host → leader: asks for the slot after which a linearizable read may be served."""
 
     tag: int
@@ -128,13 +128,13 @@ class Leading(Output, frozen=True):
     ballot: Ballot
 
 
-class Deposed(Output, frozen=True):
+class SteppedDown(Output, frozen=True):
     """This replica is no longer the leader; `leader` is the new one, if known."""
 
     leader: NodeId
 
 
-class Readable(Output, frozen=True):
+class ReadIndexReady(Output, frozen=True):
     """The reads under `tag` are linearizable at a replica that has applied `slot`."""
 
     tag: int

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Authenticated,
     Byzantine,
@@ -13,9 +14,8 @@ from quorate.kernel import (
     Output,
     Signed,
     Threshold,
-    UsageError,
 )
-from quorate.kernel.authentic import C
+from quorate.kernel.signatures import C
 from quorate.protocols.pbft.state import NULL, Batch, Operation, Sealed, Snapshot, Vote, digest
 
 

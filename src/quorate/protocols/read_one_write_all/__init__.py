@@ -18,7 +18,8 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.kernel import Network, Threshold, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Network, Threshold, World
 from quorate.properties.cost import Cost
 from quorate.properties.linearizable import History
 from quorate.properties.register import atomic, finished, seen, undisputed

@@ -20,21 +20,22 @@ from quorate.properties.log import log_agreement, log_growth, log_progress, log_
 from quorate.protocols import Protocol
 from quorate.protocols.multi_paxos import Accept, Accepted, Client, Snapshot, Vote
 from quorate.protocols.reconfigurable_paxos.members import (
+    AddLearner,
     Begin,
-    Canvass,
-    Change,
-    Changed,
+    CheckProgress,
     Greet,
-    HandOver,
-    Lacking,
     Member,
     Members,
-    Missed,
+    MembersChanged,
     Outdated,
-    Reach,
-    Reached,
-    Restored,
-    Succeed,
+    PreVote,
+    PreVoteGranted,
+    ProgressAck,
+    RemoveMember,
+    SnapshotNeeded,
+    SnapshotRestored,
+    TimeoutNow,
+    TransferLeadership,
     Welcome,
     members_in,
     value_of,
@@ -42,9 +43,27 @@ from quorate.protocols.reconfigurable_paxos.members import (
 from quorate.protocols.reconfigurable_paxos.replica import Replica
 
 __all__ = [
-    "Begin", "Canvass", "Change", "Changed", "Client", "Greet", "HandOver", "Lacking", "Member",
-    "Members", "Missed", "Outdated", "Reach", "Reached", "Replica", "Restored", "Succeed",
-    "Welcome", "members_in", "value_of",
+    "AddLearner",
+    "Begin",
+    "CheckProgress",
+    "Client",
+    "Greet",
+    "Member",
+    "Members",
+    "MembersChanged",
+    "Outdated",
+    "PreVote",
+    "PreVoteGranted",
+    "ProgressAck",
+    "RemoveMember",
+    "Replica",
+    "SnapshotNeeded",
+    "SnapshotRestored",
+    "TimeoutNow",
+    "TransferLeadership",
+    "Welcome",
+    "members_in",
+    "value_of",
 ]  # fmt: skip
 
 PROPERTIES = (log_agreement, log_validity, log_growth, log_progress)
@@ -57,7 +76,10 @@ def replicas(names: tuple[NodeId, ...], seats: tuple[Member, ...] = ()) -> tuple
     state = value_of(Members(1, seats)) if seats else b""
     return tuple(
         Replica(
-            name, Flexible(quorum, quorum), snapshot=Snapshot(0, state), fresh=f"disk of {name}"
+            name,
+            Flexible(quorum, quorum),
+            snapshot=Snapshot(0, state),
+            fixed_incarnation=f"disk of {name}",
         )
         for name in names
     )
@@ -74,7 +96,7 @@ def world(nodes: int = 3, clients: int = 2, values: int = 20, truncate: int = 8)
     )
 
 
-def founding(nodes: int = 3) -> World:
+def bootstrap(nodes: int = 3) -> World:
     """A new cluster, founded once all nodes have met: never, if one of them stops before that."""
     base = world(nodes)
     names = tuple(process.me for process in base.processes if isinstance(process, Replica))
@@ -86,7 +108,7 @@ def replaced(nodes: int = 3) -> World:
     """The disk of the last node was emptied: the node needs a new seat before it votes."""
     base = world(nodes)
     last = base.processes[nodes - 1]
-    blank = msgspec.structs.replace(last, snapshot=Snapshot(), fresh="a new disk")
+    blank = msgspec.structs.replace(last, snapshot=Snapshot(), fixed_incarnation="a new disk")
     processes = (*base.processes[: nodes - 1], blank, *base.processes[nodes:])
     return msgspec.structs.replace(base, processes=processes, properties=PROPERTIES[:3])
 
@@ -101,24 +123,24 @@ def small(copied: bool = False, moved: bool = False, rounds: int = 1, versions: 
     """
     names = ("n1", "n2", "n3")
     members = replicas(names, tuple(Member(name, f"disk of {name}") for name in names))
-    starts = Map({"n3": ("disk of n3", "a later start")})
+    peer_incarnations = Map({"n3": ("disk of n3", "a later start")})
     first, second, third = (
         msgspec.structs.replace(
             each,
-            patience_max=0,
+            backoff_max=0,
             rounds_max=rounds,
             versions_max=versions,
             ready=each.me != "n3",
-            starts=starts if copied else Map(),
+            peer_incarnations=peer_incarnations if copied else Map(),
         )
         for each in members
     )
     ballot = Ballot(1, "n1")
     first.votes, first.decided, first.promised = Map({1: Vote(ballot, b"a")}), 1, ballot
     if moved:
-        third.disk, third.storage, third.runs_on = "disk of n3", "a disk", "another"
+        third.disk, third.storage, third.current_storage = "disk of n3", "a disk", "another"
     elif not copied:
-        third = msgspec.structs.replace(third, snapshot=Snapshot(), fresh="a new disk")
+        third = msgspec.structs.replace(third, snapshot=Snapshot(), fixed_incarnation="a new disk")
     return World(
         processes=(first, Process("h2", (second, Client("c2", ("n2",), 1, 0, True))), third),
         properties=(log_agreement,),
@@ -143,7 +165,7 @@ PROTOCOL = Protocol(
     quorum="a majority of the members that vote",
     roles=(Replica, Client),
     properties=PROPERTIES,
-    worlds={"main": world, "founding": founding, "replaced": replaced, "small": small},
+    worlds={"main": world, "bootstrap": bootstrap, "replaced": replaced, "small": small},
     cost=cost,
     failure_free={"clients": 1, "values": 1, "truncate": 0},
 )

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from quorate.kernel import Context, Majority, NodeId
 from quorate.protocols import multi_paxos
-from quorate.protocols.multi_paxos import Standing
+from quorate.protocols.multi_paxos import ReplicaState
 from quorate.protocols.reconfigurable_paxos.members import (
-    Change,
+    AddLearner,
+    CheckProgress,
     Member,
     Members,
-    Reach,
-    Reached,
+    ProgressAck,
+    RemoveMember,
     value_of,
 )
 
@@ -21,49 +22,59 @@ class Changing(multi_paxos.Replica):
 
     versions_max: int = 0  # of the members; 0: unlimited
     members: Members = Members()
-    until: int = 0  # the slot of a change found by a new leader, which proposes nothing beyond it
-    wanted: Members | None = None
-    reach: int = 0
-    reached: frozenset[NodeId] = frozenset()
-    behind: int = 0  # how many slots were decided while a new voter last caught up
+    inherited_change: int = (
+        0  # the slot of a change found by a new leader, which proposes nothing beyond it
+    )
+    pending_members: Members | None = None
+    target_slot: int = 0
+    caught_up: frozenset[NodeId] = frozenset()
+    lag: int = 0  # how many slots were decided while a new voter last caught up
 
-    def on_change(self, ctx: Context, src: NodeId, m: Change) -> None:
-        if not m.stays:
-            self.change(ctx, self.members.without(m.name))
-        elif self.members.seat(m.name) is None:
-            self.change(ctx, self.members.with_seat(Member(m.name, "", False, m.place)))
+    def on_remove_member(self, ctx: Context, src: NodeId, m: RemoveMember) -> None:
+        self.change(ctx, self.members.without(m.name))
+
+    def on_add_learner(self, ctx: Context, src: NodeId, m: AddLearner) -> None:
+        if self.members.get(m.name) is None:
+            self.change(ctx, self.members.with_member(Member(m.name, "", False, m.address)))
 
     def change(self, ctx: Context, members: Members) -> None:
         """Propose `members` once a majority of them knows everything decided so far. Until then,
         a later change replaces this one, since a member that has yet to answer may have died.
         Answers already received count for the later change, too."""
-        logged = self.wanted is not None and self.reach < 0
-        if self.standing is not Standing.LEADER or self.until or logged or members == self.wanted:
+        logged = self.pending_members is not None and self.target_slot < 0
+        if (
+            self.state is not ReplicaState.LEADER
+            or self.inherited_change
+            or logged
+            or members == self.pending_members
+        ):
             return ctx.ignore("not the leader, or changing members already")
         if members.version > self.versions_max > 0:
             return ctx.ignore("no changes left")
-        if self.wanted is None:
-            self.reach, self.reached, self.behind = self.decided, frozenset(), 0
-        self.wanted = members
-        ctx.broadcast(members.names, Reach(self.reach))
+        if self.pending_members is None:
+            self.target_slot, self.caught_up, self.lag = self.decided, frozenset(), 0
+        self.pending_members = members
+        ctx.broadcast(members.names, CheckProgress(self.target_slot))
 
-    def on_reach(self, ctx: Context, src: NodeId, m: Reach) -> None:
+    def on_check_progress(self, ctx: Context, src: NodeId, m: CheckProgress) -> None:
         if self.decided < m.slot:
             return ctx.ignore("lags behind")
-        ctx.send(src, Reached(m.slot))
+        ctx.send(src, ProgressAck(m.slot))
 
-    def on_reached(self, ctx: Context, src: NodeId, m: Reached) -> None:
-        if self.wanted is None or m.slot != self.reach:
+    def on_progress_ack(self, ctx: Context, src: NodeId, m: ProgressAck) -> None:
+        if self.pending_members is None or m.slot != self.target_slot:
             return ctx.ignore("no change is under way")
-        self.reached |= {src}
-        joining = frozenset(self.wanted.voters) - frozenset(self.members.voters)
-        if not (Majority(self.wanted.voters).won(self.reached) and joining <= self.reached):
+        self.caught_up |= {src}
+        joining = frozenset(self.pending_members.voters) - frozenset(self.members.voters)
+        if not (
+            Majority(self.pending_members.voters).won(self.caught_up) and joining <= self.caught_up
+        ):
             return
-        behind = self.decided - self.reach
-        if joining and behind and not self.behind <= behind <= 2 * self.behind:
+        lag = self.decided - self.target_slot
+        if joining and lag and not self.lag <= lag <= 2 * self.lag:
             # Once the new voter counts, decisions may wait for it. So it catches up first, in
             # rounds that get shorter, and again if it has fallen far behind.
-            self.reach, self.reached, self.behind = self.decided, frozenset(), behind
-            return ctx.broadcast(self.wanted.names, Reach(self.reach))
-        self.reach = -1
-        self.accept(ctx, value_of(self.wanted), "")
+            self.target_slot, self.caught_up, self.lag = self.decided, frozenset(), lag
+            return ctx.broadcast(self.pending_members.names, CheckProgress(self.target_slot))
+        self.target_slot = -1
+        self.accept(ctx, value_of(self.pending_members), "")

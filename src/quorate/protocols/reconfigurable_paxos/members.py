@@ -12,43 +12,43 @@ MARK = b"\0members"
 
 class Member(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
     """The seat of a node. `disk` identifies the storage that holds its promises; if it is "", the
-    first new disk that asks gets the seat. `place` tells the hosts how to reach the node."""
+    first new disk that asks gets the seat. `address` tells the hosts how to reach the node."""
 
     name: NodeId
     disk: str = ""
     votes: bool = True
-    place: str = ""
+    address: str = ""
 
 
 class Members(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """The members after `version` - 1 changes. In version 0, there is no cluster yet."""
 
     version: int = 0
-    seats: tuple[Member, ...] = ()
+    all: tuple[Member, ...] = ()
 
-    def seat(self, name: NodeId) -> Member | None:
+    def get(self, name: NodeId) -> Member | None:
         """The seat of a node, if it has one."""
-        return next((seat for seat in self.seats if seat.name == name), None)
+        return next((member for member in self.all if member.name == name), None)
 
     @property
     def names(self) -> tuple[NodeId, ...]:
         """All members, learners included."""
-        return tuple([seat.name for seat in self.seats])
+        return tuple([member.name for member in self.all])
 
     @property
     def voters(self) -> tuple[NodeId, ...]:
         """The members whose votes count."""
-        return tuple([seat.name for seat in self.seats if seat.votes])
+        return tuple([member.name for member in self.all if member.votes])
 
     def without(self, name: NodeId) -> Members:
         """The next version of the members, without `name`."""
-        seats = tuple([seat for seat in self.seats if seat.name != name])
+        seats = tuple([member for member in self.all if member.name != name])
         return Members(self.version + 1, seats)
 
-    def with_seat(self, seat: Member) -> Members:
-        """The next version of the members, in which the node has `seat` and no other."""
-        others = self.without(seat.name)
-        return Members(others.version, tuple(sorted((*others.seats, seat))))
+    def with_member(self, member: Member) -> Members:
+        """The next version of the members, in which the node has `member` and no other."""
+        others = self.without(member.name)
+        return Members(others.version, tuple(sorted((*others.all, member))))
 
 
 _decoder = msgspec.msgpack.Decoder(Members)
@@ -67,7 +67,7 @@ def members_in(value: bytes) -> Members | None:
 class Begin(Message, frozen=True):
     """Host → replica: a unique name for this start. `storage` tells the disk from its copies."""
 
-    start: str
+    incarnation: str
     storage: str = ""
 
 
@@ -76,11 +76,11 @@ class Greet(Message, frozen=True):
     whether the disk was `copied`."""
 
     disk: str
-    before: tuple[str, ...]
-    start: str
-    place: str
+    past_incarnations: tuple[str, ...]
+    incarnation: str
+    address: str
     version: int
-    founder: str
+    bootstrap_disk: str
     copied: bool = False
 
 
@@ -88,7 +88,7 @@ class Welcome(Message, frozen=True):
     """Replica → replica: confirms that the disk is as it was last seen. Includes the members if the
     receiver knew none, and the number of `decided` slots if its disk was copied."""
 
-    start: str
+    incarnation: str
     members: bytes
     decided: int = 0
 
@@ -96,71 +96,76 @@ class Welcome(Message, frozen=True):
 class Outdated(Message, frozen=True):
     """Replica → replica: the disk is a copy, and its original has been in use since."""
 
-    start: str
+    incarnation: str
 
 
-class Canvass(Message, frozen=True):
+class PreVote(Message, frozen=True):
     """Replica → replicas: asks who else misses the leader."""
 
     ballot: Ballot
     decided: int
 
 
-class Missed(Message, frozen=True):
+class PreVoteGranted(Message, frozen=True):
     """Replica → replica: it hears no leader either."""
 
     ballot: Ballot
 
 
-class Reach(Message, frozen=True):
+class CheckProgress(Message, frozen=True):
     """Leader → members: asks who knows the log up to `slot`."""
 
     slot: int
 
 
-class Reached(Message, frozen=True):
+class ProgressAck(Message, frozen=True):
     """Member → leader: it knows the log up to there."""
 
     slot: int
 
 
-class Succeed(Message, frozen=True):
+class TimeoutNow(Message, frozen=True):
     """Leader → replica: asks it to take over."""
 
     ballot: Ballot
 
 
-class Change(Message, frozen=True):
-    """Host → leader: gives the node a seat if it `stays`, otherwise takes its seat away."""
+class AddLearner(Message, frozen=True):
+    """Host → leader: adds a member, which gets a vote once it has caught up."""
 
     name: NodeId
-    place: str
-    stays: bool
+    address: str
 
 
-class HandOver(Message, frozen=True):
+class RemoveMember(Message, frozen=True):
+    """Host → leader: removes a voter or a learner."""
+
+    name: NodeId
+
+
+class TransferLeadership(Message, frozen=True):
     """Host → leader: asks it to let the node `to` lead."""
 
     to: NodeId
 
 
-class Restored(Message, frozen=True):
+class SnapshotRestored(Message, frozen=True):
     """Host → replica: the state that it lacked is restored, up to `slot`."""
 
     slot: int
     members: bytes
 
 
-class Changed(Output, frozen=True):
+class MembersChanged(Output, frozen=True):
     """The members from `slot` on, as a value of the log."""
 
     slot: int
     members: bytes
 
 
-class Lacking(Output, frozen=True):
+class SnapshotNeeded(Output, frozen=True):
     """The part of the log that this replica lacks is truncated. Its host must fetch a state from
-    `source`, up to `slot` or later, and then send `Restored`."""
+    `source`, up to `slot` or later, and then send `SnapshotRestored`."""
 
     slot: int
     source: NodeId

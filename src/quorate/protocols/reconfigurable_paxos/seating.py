@@ -5,21 +5,21 @@ that it runs on. After each start, others must also confirm that the disk is as 
 disk that is new, was emptied, or was restored from a backup needs a new seat. Copies count as the
 originals only if all members run on copies or blank disks: then no original is in use. Copies may
 be of different days, so each first learns everything that the latest one knows to be decided. A
-copy made before other nodes joined does not know them, so all `listed` nodes must confirm it.
+copy made before other nodes joined does not know them, so all `configured` nodes must confirm it.
 """
 
 from __future__ import annotations
 
 from quorate.kernel import Context, Flexible, Majority, Map, NodeId, Stable
 from quorate.protocols import multi_paxos
-from quorate.protocols.multi_paxos import CatchUp, Snapshot, Standing
+from quorate.protocols.multi_paxos import CatchUp, ReplicaState, Snapshot
 from quorate.protocols.reconfigurable_paxos.changing import Changing
 from quorate.protocols.reconfigurable_paxos.members import (
     Begin,
-    Changed,
     Greet,
     Member,
     Members,
+    MembersChanged,
     Outdated,
     Welcome,
     members_in,
@@ -27,7 +27,7 @@ from quorate.protocols.reconfigurable_paxos.members import (
 )
 
 GREET_MS = (200, 400)
-STARTS_MAX = 100
+INCARNATIONS_MAX = 100
 """How many starts are kept from when all last saw the node, and how many of the latest. A member
 that knows none of them takes the disk for an older copy."""
 
@@ -35,50 +35,55 @@ that knows none of them takes the disk for an older copy."""
 class Seated(Changing):
     """Votes only if its disk has a seat.
 
-    Its host names each start by `Begin`; without a host, `fresh` is the name. `place` tells others
-    how to reach this node. The first of the configured nodes by name founds the cluster, once all
-    are there with blank disks.
+    Its host names each start by `Begin`; without a host, `fixed_incarnation` is the name. `address`
+    tells others how to reach this node. The first of the configured nodes by name founds the
+    cluster, once all are there with blank disks.
     """
 
-    fresh: str = ""
-    place: str = ""
-    listed: frozenset[NodeId] = frozenset()  # the nodes in its host's configuration
-    founds: bool = True  # False if its host was told that the cluster exists
+    fixed_incarnation: str = ""
+    address: str = ""
+    configured: frozenset[NodeId] = frozenset()  # the nodes in its host's configuration
+    may_bootstrap: bool = True  # False if its host was told that the cluster exists
     disk: Stable[str] = ""
-    start: Stable[str] = ""  # the latest start from this disk
-    starts: Stable[Map[NodeId, tuple[str, str]]] = Map()  # the others' disks and latest starts
-    before: Stable[tuple[str, ...]] = ()  # earlier starts, the latest one last
+    incarnation: Stable[str] = ""  # the latest start from this disk
+    peer_incarnations: Stable[Map[NodeId, tuple[str, str]]] = (
+        Map()
+    )  # the others' disks and latest starts
+    past_incarnations: Stable[tuple[str, ...]] = ()  # earlier starts, the latest one last
     storage: Stable[str] = ""  # where the disk was when it last voted
-    runs_on: str = ""  # where it is now
+    current_storage: str = ""  # where it is now
     ready: bool = False  # may vote
     confirmed: frozenset[NodeId] = frozenset()
-    least: int = 0  # what any of them had decided: copies may be of different days
-    founder: str = ""  # the founder's disk, as the founder reported it
+    decided_min: int = 0  # what any of them had decided: copies may be of different days
+    bootstrap_disk: str = ""  # the founder's disk, as the founder reported it
     blank: Map[NodeId, Member] = Map()  # at the founder: the nodes that are there with blank disks
     fetching: bool = False  # its host is fetching a state in place of the log
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if self.snapshot.state:
-            ctx.output(Changed(self.snapshot.slot, self.snapshot.state))
+            ctx.output(MembersChanged(self.snapshot.slot, self.snapshot.state))
             self.adopt(ctx, members_in(self.snapshot.state))
         multi_paxos.Replica.on_start(self, ctx, recovered)
-        if self.fresh:
-            self.begin(ctx, self.fresh)
+        if self.fixed_incarnation:
+            self.begin(ctx, self.fixed_incarnation)
 
     def on_begin(self, ctx: Context, src: NodeId, m: Begin) -> None:
-        self.runs_on = m.storage
+        self.current_storage = m.storage
         self.storage = self.storage or m.storage
-        self.begin(ctx, m.start)
+        self.begin(ctx, m.incarnation)
 
-    def begin(self, ctx: Context, start: str) -> None:
-        """Take part from now on. `start` is a unique name for this start."""
+    def begin(self, ctx: Context, incarnation: str) -> None:
+        """Take part from now on. `incarnation` is a unique name for this start."""
         if not self.disk:
-            self.disk = start
-        elif self.start != start:
-            before = (*self.before, self.start)
-            self.before = before[:STARTS_MAX] + before[STARTS_MAX:][-STARTS_MAX:]
-        self.start = start
-        self.take_seat()
+            self.disk = incarnation
+        elif self.incarnation != incarnation:
+            past_incarnations = (*self.past_incarnations, self.incarnation)
+            self.past_incarnations = (
+                past_incarnations[:INCARNATIONS_MAX]
+                + past_incarnations[INCARNATIONS_MAX:][-INCARNATIONS_MAX:]
+            )
+        self.incarnation = incarnation
+        self.update_ready()
         self.greet(ctx)
 
     def adopt(self, ctx: Context, members: Members | None) -> None:
@@ -86,25 +91,25 @@ class Seated(Changing):
         if members is None or members.version <= self.members.version:
             return
         if self.copied and not self.others:  # only its original can have decided this
-            self.begin_anew()
+            self.discard_identity()
         self.members = members
         if members.voters:
             quorum = Majority(members.voters)
             self.quorums = Flexible(quorum, quorum)
         voted = self.ready
-        self.take_seat()
+        self.update_ready()
         if voted and not self.ready:  # a new seat must be confirmed, even while it hears the leader
             self.greet(ctx)
 
-    def take_seat(self) -> None:
-        seat = self.members.seat(self.me)
-        mine = seat is not None and seat.votes and seat.disk == self.disk
+    def update_ready(self) -> None:
+        member = self.members.get(self.me)
+        mine = member is not None and member.votes and member.disk == self.disk
         if self.copied:
-            new = self.listed if self.members.version == 1 else ()  # later, some may have left
+            new = self.configured if self.members.version == 1 else ()  # later, some may have left
             known = self.confirmed >= frozenset((*self.others, *new)) - {self.me}
             if known:  # learners may vote by now: a majority of all must confirm it
                 known = Majority(self.members.names).won(self.confirmed | {self.me})
-            known = known and self.decided >= self.least
+            known = known and self.decided >= self.decided_min
         else:
             known = self.ready or self.quorums.phase1.won(self.confirmed | {self.me})
         self.ready = mine and known
@@ -112,13 +117,15 @@ class Seated(Changing):
     def votes_now(self) -> bool:
         """Return whether this node votes. If it does, its disk no longer counts as a copy."""
         if self.ready:
-            self.storage = self.runs_on or self.storage
+            self.storage = self.current_storage or self.storage
         return self.ready
 
     @property
     def copied(self) -> bool:
         """Whether the disk is a copy that has no vote yet."""
-        return "" not in (self.storage, self.runs_on) and self.storage != self.runs_on
+        return (
+            "" not in (self.storage, self.current_storage) and self.storage != self.current_storage
+        )
 
     @property
     def all_others(self) -> frozenset[NodeId]:
@@ -128,9 +135,9 @@ class Seated(Changing):
     def greet(self, ctx: Context) -> None:
         """Introduce this node to the others, repeatedly until it may vote."""
         first = self.me == min(self.quorums.phase1.nodes)
-        if self.founds and first and not self.members.version:
-            self.founder = self.disk
-            self.found(ctx)
+        if self.may_bootstrap and first and not self.members.version:
+            self.bootstrap_disk = self.disk
+            self.try_bootstrap(ctx)
         if self.ready:
             return
         ctx.broadcast(self.all_others, self.greeting())
@@ -145,55 +152,69 @@ class Seated(Changing):
 
     def greeting(self) -> Greet:
         version, copied = self.members.version, self.copied
-        return Greet(self.disk, self.before, self.start, self.place, version, self.founder, copied)
+        return Greet(
+            self.disk,
+            self.past_incarnations,
+            self.incarnation,
+            self.address,
+            version,
+            self.bootstrap_disk,
+            copied,
+        )
 
     def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
-        if not self.start:
+        if not self.incarnation:
             return ctx.ignore("has not begun")
         if not self.members.version:
-            return self.meet(ctx, src, m)
-        seat = self.members.seat(src)
-        if seat is None and self.copied and not m.version:  # its disk is blank, not an original
+            return self.greeted_before_bootstrap(ctx, src, m)
+        member = self.members.get(src)
+        if member is None and self.copied and not m.version:  # its disk is blank, not an original
             self.confirmed |= {src}
-            return self.take_seat()
-        if seat is None:
+            return self.update_ready()
+        if member is None:
             return ctx.ignore("has no seat")
-        if seat.disk != m.disk and m.version > self.members.version:
+        if member.disk != m.disk and m.version > self.members.version:
             return ctx.ignore("may have a seat by now")
-        if seat.disk != m.disk and m.version and m.disk != m.start:
-            return ctx.send(src, Outdated(m.start))  # unless its message is just very late
-        if seat.disk != m.disk:
+        if member.disk != m.disk and m.version and m.disk != m.incarnation:
+            return ctx.send(src, Outdated(m.incarnation))  # unless its message is just very late
+        if member.disk != m.disk:
             # The promises of the old disk are lost, so the new one must learn before it votes.
             self.confirmed |= {src} if self.copied else set()
-            self.take_seat()
-            return self.change(ctx, self.members.with_seat(Member(src, m.disk, False, seat.place)))
-        disk, latest = self.starts.get(src) or ("", "")
-        if disk == m.disk and latest not in (*m.before, m.start):
-            return ctx.send(src, Outdated(m.start))
-        leads = self.standing is Standing.LEADER  # members that the leader let in confirm no copies
-        if m.copied and not self.copied and (leads or latest != m.start):
+            self.update_ready()
+            return self.change(
+                ctx, self.members.with_member(Member(src, m.disk, False, member.address))
+            )
+        disk, latest = self.peer_incarnations.get(src) or ("", "")
+        if disk == m.disk and latest not in (*m.past_incarnations, m.incarnation):
+            return ctx.send(src, Outdated(m.incarnation))
+        leads = (
+            self.state is ReplicaState.LEADER
+        )  # members that the leader let in confirm no copies
+        if m.copied and not self.copied and (leads or latest != m.incarnation):
             # It keeps its seat until a majority gives it another, which may never happen.
-            return self.change(ctx, self.members.with_seat(Member(src, m.start, False, seat.place)))
-        if (disk, latest) != (m.disk, m.start):
-            self.starts = self.starts.put(src, (m.disk, m.start))
+            return self.change(
+                ctx, self.members.with_member(Member(src, m.incarnation, False, member.address))
+            )
+        if (disk, latest) != (m.disk, m.incarnation):
+            self.peer_incarnations = self.peer_incarnations.put(src, (m.disk, m.incarnation))
             if self.copied:  # before `src` is ready, it must know this node from its copies
                 ctx.send(src, self.greeting())
         members = b"" if m.version else value_of(self.members)
-        ctx.send(src, Welcome(m.start, members, self.decided if m.copied else 0))
-        if not seat.votes and self.standing is Standing.LEADER:
-            self.change(ctx, self.members.with_seat(Member(src, m.disk, True, seat.place)))
+        ctx.send(src, Welcome(m.incarnation, members, self.decided if m.copied else 0))
+        if not member.votes and self.state is ReplicaState.LEADER:
+            self.change(ctx, self.members.with_member(Member(src, m.disk, True, member.address)))
 
     def on_welcome(self, ctx: Context, src: NodeId, m: Welcome) -> None:
-        if m.start != self.start:
+        if m.incarnation != self.incarnation:
             return ctx.ignore("meant for an earlier start")
         if m.members and not self.members.version:
             self.join(ctx, members_in(m.members))
         if src not in self.confirmed:
-            self.least = max(self.least, m.decided)
+            self.decided_min = max(self.decided_min, m.decided)
         self.confirmed |= {src}
         if self.confirmed >= {*self.members.names} - {self.me}:  # all know this start
-            self.before = self.before[-STARTS_MAX // 2 :]
-        self.take_seat()
+            self.past_incarnations = self.past_incarnations[-INCARNATIONS_MAX // 2 :]
+        self.update_ready()
         if not (self.ready or self.fetching or self.leader):
             # Members may have changed since, and may need its vote to elect a leader. The leader
             # sends the log unasked; others may have truncated theirs, and would send a state.
@@ -202,48 +223,51 @@ class Seated(Changing):
     def join(self, ctx: Context, members: Members | None) -> None:
         """Become a member, as of the beginning of the log."""
         if members is not None:
-            self.stand_on(Snapshot(0, value_of(members)))
-            ctx.output(Changed(0, self.snapshot.state))
+            self.use_snapshot(Snapshot(0, value_of(members)))
+            ctx.output(MembersChanged(0, self.snapshot.state))
             self.adopt(ctx, members)
 
     def on_outdated(self, ctx: Context, src: NodeId, m: Outdated) -> None:
         """Ask for a new seat, since others know that this disk was restored from a copy."""
-        if m.start != self.start or self.disk == self.start:
+        if m.incarnation != self.incarnation or self.disk == self.incarnation:
             return ctx.ignore("already known")
-        self.begin_anew()
+        self.discard_identity()
         self.greet(ctx)
 
-    def begin_anew(self) -> None:
+    def discard_identity(self) -> None:
         """Treat the disk as a new one, which has promised nothing and has no vote."""
-        self.disk, self.before, self.storage = self.start, (), self.runs_on
+        self.disk, self.past_incarnations, self.storage = self.incarnation, (), self.current_storage
         self.ready, self.confirmed = False, frozenset()
 
     # A new cluster: the founder waits until all configured nodes are there with blank disks. They
     # report to its present disk: if that is emptied meanwhile, the founder asks them again.
 
-    def meet(self, ctx: Context, src: NodeId, m: Greet) -> None:
+    def greeted_before_bootstrap(self, ctx: Context, src: NodeId, m: Greet) -> None:
         if m.version:
             return ctx.ignore("has a cluster, and will hear of this node")
         if src == min(self.quorums.phase1.nodes):
-            self.founder = m.disk
+            self.bootstrap_disk = m.disk
             return ctx.send(src, self.greeting())
-        if self.founder != self.disk:
+        if self.bootstrap_disk != self.disk:
             return ctx.ignore("does not found the cluster")
-        if m.founder != self.disk:
+        if m.bootstrap_disk != self.disk:
             return ctx.send(src, self.greeting())  # it does not know the founder yet
-        self.blank = self.blank.put(src, Member(src, m.disk, True, m.place))
-        self.starts = self.starts.put(src, (m.disk, m.start))
-        self.found(ctx)
+        self.blank = self.blank.put(src, Member(src, m.disk, True, m.address))
+        self.peer_incarnations = self.peer_incarnations.put(src, (m.disk, m.incarnation))
+        self.try_bootstrap(ctx)
         if self.ready:
-            self.stand(ctx)  # otherwise all would wait until they miss a leader
+            self.campaign(ctx)  # otherwise all would wait until they miss a leader
 
-    def found(self, ctx: Context) -> None:
+    def try_bootstrap(self, ctx: Context) -> None:
         others = frozenset(self.quorums.phase1.nodes) - {self.me}
         if others != frozenset(self.blank):
             return
-        seats = (Member(self.me, self.disk, True, self.place), *dict(self.blank.sorted()).values())
+        seats = (
+            Member(self.me, self.disk, True, self.address),
+            *dict(self.blank.sorted()).values(),
+        )
         self.join(ctx, Members(1, tuple(sorted(seats))))
         self.confirmed = others
-        self.take_seat()
+        self.update_ready()
         for node in sorted(others):
-            ctx.send(node, Welcome(self.starts[node][1], value_of(self.members)))
+            ctx.send(node, Welcome(self.peer_incarnations[node][1], value_of(self.members)))

@@ -19,8 +19,8 @@ from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Actor, Flexible, Majority, plan_of
 from quorate.protocols.multi_paxos import Vote
 from quorate.protocols.reconfigurable_paxos import Replica, members_in
-from quorate.runtime import segment
-from quorate.runtime.durable import Image
+from quorate.runtime import wal_segment
+from quorate.runtime.state_codec import Image
 from quorate.runtime.wal import Wal
 from quorate.service.replication.snapshots import FETCHED, Checkpoints, snapshots
 from quorate.service.store.log_entry import decode_entry
@@ -167,18 +167,18 @@ def _snapshot(copy: Path) -> tuple[StateMachine, str]:
 def _whole(file: Path) -> list[bytes]:
     """All intact records of a damaged file, including those after the damage."""
     data, bodies = file.read_bytes(), list[bytes]()
-    header, at = segment.read_header(data)
+    header, at = wal_segment.read_header(data)
     while (more := _NOT_ZERO.search(data, at)) is not None:
-        at = max(at, more.start() - segment.BODY_AT)  # skip zeros, which may be many
-        body, at = next(segment.records(data, header.salt, at), (b"", at + 1))
+        at = max(at, more.start() - wal_segment.BODY_AT)  # skip zeros, which may be many
+        body, at = next(wal_segment.records(data, header.salt, at), (b"", at + 1))
         bodies += [body] if body else []
     return bodies
 
 
-def _first(log: Path) -> tuple[segment.Header, set[str]]:
+def _first(log: Path) -> tuple[wal_segment.Header, set[str]]:
     """The header of a log, and the fields in its first record."""
     data = log.read_bytes()
-    header, start = segment.read_header(data)
-    for body, _ in segment.records(data, header.salt, start):
+    header, start = wal_segment.read_header(data)
+    for body, _ in wal_segment.records(data, header.salt, start):
         return header, {field for step in _steps.decode(body) for _, field, *_ in step}
     return header, set()

@@ -39,32 +39,32 @@ class Membership:
         members = protocol.members_in(value)
         if members is None or members.version <= self._members.version:
             return
-        was, self._members = self._members.seat(self._config.node), members
+        was, self._members = self._members.get(self._config.node), members
         node.transport.set_peers({name: address(peer) for name, peer in self.peers().items()})
         self._changed.set()
-        if was is not None and members.seat(self._config.node) is None:
+        if was is not None and members.get(self._config.node) is None:
             log.warning("%s has been removed from the cluster", self._config.node)
 
     def _place(self, seat: protocol.Member) -> Replica:
         known = self._config.replicas.get(seat.name)
-        if known is not None and not seat.place.endswith(ADDED):
+        if known is not None and not seat.address.endswith(ADDED):
             return known
-        return Replica(*seat.place.removesuffix(ADDED).split())
+        return Replica(*seat.address.removesuffix(ADDED).split())
 
     def peers(self) -> dict[NodeId, str]:
         """The address of each member for other members."""
-        return {seat.name: self._place(seat).peer for seat in self._members.seats}
+        return {seat.name: self._place(seat).peer for seat in self._members.all}
 
     def endpoints(self) -> dict[NodeId, str]:
         """The address of each member for clients."""
-        seats = self._members.seats
+        seats = self._members.all
         return {seat.name: self._place(seat).client for seat in seats} or self._config.clients()
 
     def roles(self) -> dict[NodeId, str]:
         """The role of each member: voter, learner or expected."""
         return {
             seat.name: "voter" if seat.votes else "learner" if seat.disk else "expected"
-            for seat in self._members.seats
+            for seat in self._members.all
         }
 
     async def change(
@@ -74,31 +74,31 @@ class Membership:
         submit: Callable[[Message], None],
     ) -> str:
         """Make a change, as the leader. Returns "", or the reason why it was not made."""
-        name, me, seat = request.node, self._config.node, self._members.seat(request.node)
+        name, me, seat = request.node, self._config.node, self._members.get(request.node)
         if request.action == "add":
             place = f"{request.peer} {request.client}"
             if seat is not None:  # the caller may be repeating a request that succeeded
-                there = seat.place.removesuffix(ADDED)
+                there = seat.address.removesuffix(ADDED)
                 return "" if there == place else f"{name} is a member already, at {there}"
             if not NAME.fullmatch(name):
                 return "a name has letters and digits, and between them also . and -"
             address(request.peer), address(request.client)  # raises an error if invalid
             if other := [n for n, at in self.endpoints().items() if at == request.client]:
                 return f"{request.client} is the address of {other[0]}"
-            change: Message = protocol.Change(name, place + ADDED, True)
+            change: Message = protocol.AddLearner(name, place + ADDED)
         elif seat is None:
             return f"there is no member {name!r}; there is: {', '.join(self._members.names)}"
         elif request.action == "lead":
-            change = protocol.HandOver(name)
+            change = protocol.TransferLeadership(name)
         elif self._members.voters == (name,):
             return f"{name} is the only member that votes"
         else:
-            change = protocol.Change(name, "", False)
+            change = protocol.RemoveMember(name)
 
         def made() -> bool:
             if request.action == "lead":
                 return leader() == name
-            return (self._members.seat(name) is not None) is (request.action == "add")
+            return (self._members.get(name) is not None) is (request.action == "add")
 
         end = time.monotonic() + CHANGE_S
         while not made():

@@ -79,9 +79,9 @@ class PaxosOrdering(Ordering):
         return protocol.Replica(
             config.node,
             Flexible(quorum, quorum),
-            place=f"{me.peer} {me.client}",
-            listed=frozenset(config.replicas),
-            founds=config.bootstrap,
+            address=f"{me.peer} {me.client}",
+            configured=frozenset(config.replicas),
+            may_bootstrap=config.bootstrap,
             served=True,
         )
 
@@ -110,7 +110,7 @@ class PaxosOrdering(Ordering):
     @property
     def leads(self) -> bool:
         """Whether this replica may propose values."""
-        return self.replica.standing is multi_paxos.Standing.LEADER
+        return self.replica.state is multi_paxos.ReplicaState.LEADER
 
     @property
     def serves(self) -> bool:
@@ -119,7 +119,7 @@ class PaxosOrdering(Ordering):
 
     def status(self) -> Status:
         replica = self.replica
-        role = replica.standing.value if replica.ready else "joining"
+        role = replica.state.value if replica.ready else "joining"
         leader = "" if self.leads and not self.serves else replica.leader
         return Status(role, leader, repr(replica.promised), replica.decided, replica.snapshot.slot)
 
@@ -185,7 +185,7 @@ class PaxosOrdering(Ordering):
                 self._reading.begin(now)
                 self._tag += 1
                 self._asked, self._reads, self._readable = self._reads, {}, None
-                self.submit(multi_paxos.Read(self._tag))
+                self.submit(multi_paxos.ReadIndex(self._tag))
         if self._writes and not self._in_flight:
             hold_s.append(self._writing.wait_s(now, len(self._writes)))
             if not hold_s[-1]:
@@ -227,7 +227,7 @@ class PaxosOrdering(Ordering):
 
     def _begin_anew(self) -> None:
         """Give a store that was restored from a copy a new identity before anything is written."""
-        if self._copied and self.replica.disk != self.replica.start:  # it keeps its old seat
+        if self._copied and self.replica.disk != self.replica.incarnation:  # it keeps its old seat
             self._submit_entry(ANEW, [])
 
     def _watch(self) -> None:
@@ -239,7 +239,7 @@ class PaxosOrdering(Ordering):
             self._give_up()
         stuck = [r for r in (self._writing, self._reading) if r.is_stuck(time.monotonic())]
         if stuck and self.replica.others:  # their disks are full
-            self.submit(protocol.HandOver(secrets.choice(self.replica.others)))
+            self.submit(protocol.TransferLeadership(secrets.choice(self.replica.others)))
         if self.leads and (self._in_flight or self._asked or not self.serves):
             self._watching = asyncio.get_running_loop().call_later(WATCH_S, self._watch)
 
@@ -248,7 +248,7 @@ class PaxosOrdering(Ordering):
     def on_output(self, role: NodeId, output: Output) -> None:
         if isinstance(output, Decided):
             self._apply(output)
-        elif isinstance(output, multi_paxos.Readable):
+        elif isinstance(output, multi_paxos.ReadIndexReady):
             if output.tag == self._tag:
                 self._readable = output.slot
                 self._answer_ready()
@@ -256,15 +256,15 @@ class PaxosOrdering(Ordering):
             self._began_s = time.monotonic() - self.machine.now_ms / 1000
             self._tick_when_due()
             self._begin_anew()
-        elif isinstance(output, multi_paxos.Deposed):
+        elif isinstance(output, multi_paxos.SteppedDown):
             self._began_s = UNKNOWN_S
             self._give_up()
             self._writing, self._reading = Rounds(), Rounds()
-        elif isinstance(output, protocol.Changed):
+        elif isinstance(output, protocol.MembersChanged):
             if output.slot > self.machine.slot or not self.machine.members:
                 self.machine.members = output.members
             self._membership.adopt(output.members, self.node)
-        elif isinstance(output, protocol.Lacking):
+        elif isinstance(output, protocol.SnapshotNeeded):
             self._transfer.fetch(self.node, output.source, output.slot, self._use)
 
     def _apply(self, decided: Decided) -> None:

@@ -2,7 +2,7 @@
 
 They are written in pieces while writes continue, read at the start, and sent to replicas that have
 fallen behind the log. A snapshot is a file `<slot>.state` in the format of a log segment
-(runtime/segment.py): a record for the head, one for each piece, and an empty record at the end,
+(runtime/wal_segment.py): a record for the head, one for each piece, and an empty record at the end,
 without which the file is incomplete.
 """
 
@@ -23,7 +23,7 @@ import msgspec
 
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Message, NodeId
-from quorate.runtime import segment
+from quorate.runtime import wal_segment
 from quorate.runtime.disk import Disk, free_bytes, read_all, write_all
 from quorate.service.store.state_machine import StateMachine, decode_head, decode_piece, encode
 
@@ -95,15 +95,15 @@ class Writer:
     def __init__(self, directory: Path, name: str, disk: Disk) -> None:
         self._path, self._disk = directory / name, disk
         self._salt = secrets.token_bytes(16)
-        header = segment.Header(segment.FORMAT, "", "", 0, self._salt)
-        self._buffer = bytearray(segment.pack_header(header))
+        header = wal_segment.Header(wal_segment.FORMAT, "", "", 0, self._salt)
+        self._buffer = bytearray(wal_segment.pack_header(header))
         self._end = 0
         self._fd = disk.create(self._path)
 
     def add(self, body: bytes) -> None:
         """Add a record to the buffer. May run in another thread, as may `flush` and `finish`."""
-        record = bytearray(segment.BODY_AT) + body
-        segment.seal(self._salt, self._end + len(self._buffer), record)
+        record = bytearray(wal_segment.BODY_AT) + body
+        wal_segment.seal(self._salt, self._end + len(self._buffer), record)
         self._buffer += record
 
     def write(self, body: bytes) -> None:
@@ -148,7 +148,7 @@ class Reader:
                 raise StorageError(f"{path} is empty: a part of the store is lost here")
             self._data = mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ)
         try:
-            header, self._first = segment.read_header(self._data)
+            header, self._first = wal_segment.read_header(self._data)
         except StorageError as error:
             raise StorageError(f"{path}, {error}: a part of the store is lost here") from error
         self._salt = header.salt
@@ -163,7 +163,7 @@ class Reader:
     def records(self, start: int = 0) -> Iterator[tuple[bytes, int]]:
         """Yield each record from an offset on, with the offset of the next one. Raises StorageError
         where the file is damaged."""
-        for body, end in segment.records(self._data, self._salt, start or self._first):
+        for body, end in wal_segment.records(self._data, self._salt, start or self._first):
             yield body, end
             if not body:
                 return

@@ -20,7 +20,7 @@ from quorate.errors import QuorateError
 from quorate.kernel import Message, NodeId
 from quorate.protocols import multi_paxos
 from quorate.protocols import reconfigurable_paxos as protocol
-from quorate.runtime.node import SHARE, Node
+from quorate.runtime.node import FULL_DISK_SHARE, Node
 from quorate.service.api.messages import Write, grows
 from quorate.service.replication.snapshots import FETCHED_S, Checkpoints, Fetch, Record
 from quorate.service.store.state_machine import StateMachine
@@ -97,7 +97,9 @@ class StateTransfer:
         if node.disk_is_full and size > self.batch_bytes_max(node):
             return False
         kept = KEPT_BYTES + DELETE_BYTES * len(machine) - node.room_bytes
-        return self._fits(machine, node, size * SHARE + kept) or not any(map(grows, write.commands))
+        return self._fits(machine, node, size * FULL_DISK_SHARE + kept) or not any(
+            map(grows, write.commands)
+        )
 
     def _fits(self, machine: StateMachine, node: Node, size: int) -> bool:
         """Whether the disk has room for `size` bytes in addition to the next snapshot."""
@@ -110,11 +112,11 @@ class StateTransfer:
     def pass_on(self, node: Node) -> str:
         """Hand over to another replica, whose disk may have room, unless that was tried recently.
         Returns the reason to give to clients."""
-        node.look_for_room()
+        node.recheck_free_space()
         now, others = time.monotonic(), cast("protocol.Replica", node.actor).others
         if others and now > self._passed_on_s + PASS_ON_S[1]:
             self._passed_on_s = now
-            node.submit(self._me, protocol.HandOver(random.choice(others)))
+            node.submit(self._me, protocol.TransferLeadership(random.choice(others)))
         if others and now < self._passed_on_s + PASS_ON_S[0]:
             return "not leader"
         disk = "the leader's disk" if others else "the disk"
@@ -123,7 +125,7 @@ class StateTransfer:
     def batch_bytes_max(self, node: Node) -> int:
         """The most to propose at once. On a full disk it is little, so that others that are as full
         accept it, too."""
-        return node.room_bytes // SHARE // 4 if node.disk_is_full else BATCH_BYTES_MAX
+        return node.room_bytes // FULL_DISK_SHARE // 4 if node.disk_is_full else BATCH_BYTES_MAX
 
     def applied(self, machine: StateMachine, node: Node, grown_bytes: int) -> None:
         """Note that the machine has applied a slot, whose value has `grown_bytes` bytes."""
@@ -207,7 +209,7 @@ class StateTransfer:
                 await asyncio.sleep(FETCH_S)  # otherwise it would fail again at once
             finally:
                 machine = use(found)
-                node.submit(self._me, protocol.Restored(machine.slot, machine.members))
+                node.submit(self._me, protocol.SnapshotRestored(machine.slot, machine.members))
 
         self._run(work())
 

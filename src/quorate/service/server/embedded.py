@@ -196,7 +196,7 @@ def take_over(folder: Path, lock: int) -> None:
     import shlex
 
     from quorate.errors import DataLost, QuorateError
-    from quorate.runtime.loop import run
+    from quorate.runtime.event_loop import run
 
     if not take(lock) or Path(CLUSTER).exists():
         return

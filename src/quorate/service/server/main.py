@@ -13,7 +13,7 @@ from pathlib import Path
 
 from quorate.errors import DataLost
 from quorate.kernel import Actor
-from quorate.runtime.loop import run
+from quorate.runtime.event_loop import run
 from quorate.service.config import Config, load_config
 from quorate.service.server.replica import Server, as_it_is
 

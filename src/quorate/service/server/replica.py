@@ -17,7 +17,7 @@ import msgspec
 from quorate.errors import BadMessage, StorageError, UsageError
 from quorate.kernel import Actor
 from quorate.runtime.disk import Disk, free_bytes, open_directory
-from quorate.runtime.loop import listen
+from quorate.runtime.event_loop import listen
 from quorate.runtime.node import Node
 from quorate.service.api import messages as wire
 from quorate.service.api.paths import SOCKET

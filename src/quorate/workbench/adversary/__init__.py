@@ -6,7 +6,8 @@ from collections.abc import Iterable
 
 import msgspec
 
-from quorate.kernel import Actor, NodeId, UsageError, World, roles_of
+from quorate.errors import UsageError
+from quorate.kernel import Actor, NodeId, World, roles_of
 from quorate.workbench.adversary.equivocator import Equivocator
 from quorate.workbench.adversary.links import Delayer, Replayer, Selective
 from quorate.workbench.adversary.mutator import Corruptor, Mutator

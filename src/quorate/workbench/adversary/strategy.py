@@ -2,7 +2,7 @@
 
 A strategy is mixed in ahead of the class of a role or process, so that executors see the same
 fields, handlers and durable state. The kernel prevents it from sending under another node's name
-and from signing with another node's key (`kernel/authentic.py`).
+and from signing with another node's key (`kernel/signatures.py`).
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -31,7 +32,6 @@ from quorate.kernel import (
     Receive,
     Send,
     Signed,
-    UsageError,
     roles_of,
     unwrapped,
 )

@@ -12,7 +12,8 @@ from typing import ClassVar
 
 import msgspec
 
-from quorate.kernel import Actor, Context, Message, NodeId, Process, UsageError, World, roles_of
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Context, Message, NodeId, Process, World, roles_of
 from quorate.workbench.adversary.strategy import proofs_in
 
 SPEAKS_MS, REPEATS_MS = (0, 500), (0, 5_000)

@@ -15,7 +15,8 @@ from typing import Any, NoReturn, TypeVar, cast
 
 import msgspec
 
-from quorate.kernel import Actor, NodeId, Observer, Property, UsageError, View, World
+from quorate.errors import UsageError
+from quorate.kernel import Actor, NodeId, Observer, Property, View, World
 
 F = TypeVar("F", bound=Callable[..., Any])
 

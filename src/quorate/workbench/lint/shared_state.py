@@ -9,7 +9,8 @@ from contextlib import contextmanager, suppress
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from quorate.kernel import ProtocolBug, UsageError, World, roles_of
+from quorate.errors import ProtocolBug, UsageError
+from quorate.kernel import World, roles_of
 from quorate.workbench.lint.bytecode import looked_up
 from quorate.workbench.lint.own import is_own
 

@@ -10,16 +10,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from quorate.kernel import (
-    Crash,
-    Effect,
-    Network,
-    Record,
-    Trace,
-    UsageError,
-    World,
-    forces,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Effect, Network, Record, Trace, World, forces
 from quorate.workbench.modelcheck.model import Envelope, Local, Model
 from quorate.workbench.modelcheck.numpy_engine import ArraySearch
 from quorate.workbench.modelcheck.search import Limits

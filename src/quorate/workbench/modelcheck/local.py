@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
+from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import (
     Actor,
     At,
@@ -13,12 +14,10 @@ from quorate.kernel import (
     Event,
     NodeId,
     Output,
-    ProtocolBug,
     Receive,
     Timeout,
     Timer,
     TraceEvent,
-    UsageError,
     core,
     roles_of,
 )

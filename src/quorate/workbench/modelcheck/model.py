@@ -29,6 +29,7 @@ from collections.abc import Iterable, Iterator
 from itertools import product
 from typing import Any
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Choice,
@@ -45,7 +46,6 @@ from quorate.kernel import (
     Timed,
     Timeout,
     TraceEvent,
-    UsageError,
     World,
     address,
     by_role,

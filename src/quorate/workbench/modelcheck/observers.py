@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from quorate.kernel import NodeId, Observer, Output, ProtocolBug
+from quorate.errors import ProtocolBug
+from quorate.kernel import NodeId, Observer, Output
 
 Emitted = tuple[tuple[NodeId, Output], ...]
 """Outputs, in order, with the nodes that emitted them."""

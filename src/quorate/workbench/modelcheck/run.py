@@ -11,17 +11,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import (
-    Header,
-    Kind,
-    Network,
-    Trace,
-    UsageError,
-    World,
-    forget,
-    messages_of,
-    noted,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Header, Kind, Network, Trace, World, forget, messages_of, noted
 from quorate.workbench.lint.predicates import beginning_anew
 from quorate.workbench.lint.rules import oversights
 from quorate.workbench.lint.shared_state import unshared

@@ -16,7 +16,8 @@ from typing import Any, Literal, TypeVar
 import msgspec
 
 from quorate import protocols
-from quorate.kernel import UsageError, World, WorldMaker
+from quorate.errors import UsageError
+from quorate.kernel import World, WorldMaker
 from quorate.protocols import delivering, worlds_of
 
 __all__ = [

@@ -7,7 +7,7 @@ from functools import partial
 from quorate.kernel import Context, NodeId, World
 from quorate.protocols import master_lease
 from quorate.protocols.master_lease import Replica
-from quorate.protocols.multi_paxos import Standing
+from quorate.protocols.multi_paxos import ReplicaState
 from quorate.workbench import mutants
 
 
@@ -26,7 +26,7 @@ class HoldsOn(Replica):
     """A master does not check whether its lease has expired."""
 
     def is_master(self, ctx: Context) -> bool:
-        return self.standing is Standing.LEADER and self.until_ms > 0
+        return self.state is ReplicaState.LEADER and self.until_ms > 0
 
 
 @mutant(breaks="no two holders", term_ms=1_500)
@@ -42,4 +42,4 @@ class NeedsNoLease(Replica):
     """A leader answers reads without a lease."""
 
     def is_master(self, ctx: Context) -> bool:
-        return self.standing is Standing.LEADER
+        return self.state is ReplicaState.LEADER

@@ -6,7 +6,7 @@ from functools import partial
 
 from quorate.kernel import Ballot, Context, Flexible, Map, NodeId, Threshold, World
 from quorate.protocols import multi_paxos
-from quorate.protocols.multi_paxos import Replica, Standing, Vote
+from quorate.protocols.multi_paxos import Replica, ReplicaState, Vote
 from quorate.workbench import mutants
 
 
@@ -100,7 +100,7 @@ class LeadsOnAnyPromise(Replica):
     """A leader counts promises for its earlier ballots."""
 
     def on_promise(self, ctx: Context, src: NodeId, m: multi_paxos.Promise) -> None:
-        if self.standing is Standing.CANDIDATE:
+        if self.state is ReplicaState.CANDIDATE:
             m = multi_paxos.Promise(self.ballot, m.votes)
         Replica.on_promise(self, ctx, src, m)
 

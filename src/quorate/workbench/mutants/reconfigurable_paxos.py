@@ -8,10 +8,10 @@ from quorate.workbench.mutants import mutant
 
 
 @mutant(breaks="log agreement")
-class VotesWithoutSeat(Replica):
+class VotesOnAnyDisk(Replica):
     """A node votes whatever disk it runs on."""
 
-    def take_seat(self) -> None:
+    def update_ready(self) -> None:
         self.ready = True
 
 
@@ -20,7 +20,7 @@ class TrustsAnyCopy(Replica):
     """A disk that was brought back from a backup is taken for the one that it is a copy of."""
 
     def on_greet(self, ctx: Context, src: NodeId, m: Greet) -> None:
-        self.starts = self.starts.drop([src])
+        self.peer_incarnations = self.peer_incarnations.drop([src])
         Replica.on_greet(self, ctx, src, m)
 
 

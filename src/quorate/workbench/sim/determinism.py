@@ -17,7 +17,8 @@ from contextlib import ExitStack, contextmanager
 
 import msgspec
 
-from quorate.kernel import ProtocolBug, Record, UsageError, hints_of, roles_of
+from quorate.errors import ProtocolBug, UsageError
+from quorate.kernel import Record, hints_of, roles_of
 from quorate.workbench.lint.shared_state import remembered
 from quorate.workbench.sim.campaign import Task
 

@@ -1,10 +1,10 @@
 """The disk of a simulated node: the bytes that a crash leaves of its log, and their recovery.
 
-A log is written when its node crashes, in the runtime's format (runtime/segment.py): one record for
-each forced write. Faults then damage its bytes, and the runtime's own recovery reads them. Recovery
-may cut off a torn record, because nobody had been told of it. It must notice any other damage,
-because a node that recovers to a wrong state misleads others without knowing it.
-Source: Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018, section 2.
+A log is written when its node crashes, in the runtime's format (runtime/wal_segment.py): one record
+for each forced write. Faults then damage its bytes, and the runtime's own recovery reads them.
+Recovery may cut off a torn record, because nobody had been told of it. It must notice any other
+damage, because a node that recovers to a wrong state misleads others without knowing it. Source:
+Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST 2018, section 2.
 """
 
 from __future__ import annotations
@@ -13,9 +13,10 @@ import random
 from collections.abc import Iterator
 from itertools import pairwise
 
-from quorate.kernel import Actor, Effect, StorageError, UsageError, forces
-from quorate.runtime import segment
-from quorate.runtime.durable import Image, encode_image, encode_step
+from quorate.errors import StorageError, UsageError
+from quorate.kernel import Actor, Effect, forces
+from quorate.runtime import wal_segment
+from quorate.runtime.state_codec import Image, encode_image, encode_step
 from quorate.workbench.sim.faults import Faults
 
 AHEAD_BYTES = 4_096  # zeros allocated beyond the last record
@@ -81,12 +82,12 @@ class _Log:
     def __init__(self, initial: Actor, draw: random.Random, image: Actor | None) -> None:
         self._boot, self._draw = initial, draw
         self._salt = draw.randbytes(16)
-        header = segment.Header(segment.FORMAT, "simulated", initial.me, 1, self._salt)
-        self._data = bytearray(segment.pack_header(header))
+        header = wal_segment.Header(wal_segment.FORMAT, "simulated", initial.me, 1, self._salt)
+        self._data = bytearray(wal_segment.pack_header(header))
         self._starts: list[int] = []
         self._torn = b""
         if image is not None:
-            self._add(bytearray(segment.BODY_AT) + encode_image(image))
+            self._add(bytearray(wal_segment.BODY_AT) + encode_image(image))
 
     def append(self, steps: list[bytes]) -> None:
         self._add(self._record(steps))
@@ -94,13 +95,13 @@ class _Log:
     def tear(self, steps: list[bytes]) -> None:
         """Write part of one more record: either up to some byte, or only some of its sectors."""
         record = self._record(steps)
-        segment.seal(self._salt, len(self._data), record)
+        wal_segment.seal(self._salt, len(self._data), record)
         whole = bytes(record)
         if self._draw.random() < 0.5:
             stop = self._draw.randrange(len(record))
             record[stop:] = bytes(len(record) - stop)
         else:
-            at, size = len(self._data), segment.SECTOR_BYTES
+            at, size = len(self._data), wal_segment.SECTOR_BYTES
             first, end = at - at % size, at + len(record)
             lost = self._draw.choice(range(first, end, size))
             for sector in range(first, end, size):
@@ -135,23 +136,23 @@ class _Log:
             except UsageError as error:  # without checksums, damage shows up here
                 raise StorageError(str(error)) from error
             return image.restore()
-        header, end = segment.read_header(data)
-        for body, after in segment.records(data, header.salt, end):
+        header, end = wal_segment.read_header(data)
+        for body, after in wal_segment.records(data, header.salt, end):
             image.apply(body)
             end = after
-        segment.judge_tail(data, header.salt, end)
+        wal_segment.judge_tail(data, header.salt, end)
         return image.restore()
 
     def _unchecked(self, data: bytes) -> Iterator[bytes]:
         """The body at the place of each record, whatever its digest says."""
         for start, stop in pairwise((*self._starts, len(self._data))):
-            yield data[start + segment.BODY_AT : stop - 1]
+            yield data[start + wal_segment.BODY_AT : stop - 1]
 
     def _record(self, steps: list[bytes]) -> bytearray:
         count = bytes((_ARRAY_32,)) + len(steps).to_bytes(4, "big")
-        return bytearray(segment.BODY_AT) + count + b"".join(steps)
+        return bytearray(wal_segment.BODY_AT) + count + b"".join(steps)
 
     def _add(self, record: bytearray) -> None:
-        segment.seal(self._salt, len(self._data), record)
+        wal_segment.seal(self._salt, len(self._data), record)
         self._starts.append(len(self._data))
         self._data += record

@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from heapq import heappop, heappush
 from typing import Any
 
+from quorate.errors import ProtocolBug, StorageError
 from quorate.kernel import (
     LEAVING,
     Actor,
@@ -25,12 +26,10 @@ from quorate.kernel import (
     Ignore,
     NodeId,
     Persist,
-    ProtocolBug,
     Receive,
     Send,
     SetTimer,
     Start,
-    StorageError,
     Timeout,
     World,
     address,

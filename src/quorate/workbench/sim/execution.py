@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     LEAVING,
     Actor,
@@ -21,7 +22,6 @@ from quorate.kernel import (
     Send,
     Start,
     TraceEvent,
-    UsageError,
     World,
     brief,
     by_role,

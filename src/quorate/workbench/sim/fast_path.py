@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from heapq import heappop, heappush
 
-from quorate.kernel import Emit, Ignore, ProtocolBug, Receive, Send
+from quorate.errors import ProtocolBug
+from quorate.kernel import Emit, Ignore, Receive, Send
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
 from quorate.workbench.sim.event_queue import DELIVER, Environment
 from quorate.workbench.sim.node import ENDLESS

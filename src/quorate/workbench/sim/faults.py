@@ -10,7 +10,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Kind, Network, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Kind, Network, World
 from quorate.kernel.parameters import typed
 from quorate.workbench.sim.partitions import Shape
 from quorate.workbench.sim.topology import FULL, GRAPHS, is_topology

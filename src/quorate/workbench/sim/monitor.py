@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     Effect,
@@ -13,7 +14,6 @@ from quorate.kernel import (
     Observer,
     Output,
     Property,
-    UsageError,
     View,
     World,
     noted,

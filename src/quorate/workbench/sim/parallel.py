@@ -15,7 +15,7 @@ from concurrent.futures import BrokenExecutor, Executor, Future, ProcessPoolExec
 from contextlib import contextmanager
 from typing import Any, TypeVar
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 
 W = TypeVar("W")
 R = TypeVar("R")

@@ -80,7 +80,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TypeVar
 
-from quorate.kernel import Actor, NodeId, Output, UsageError, World, roles_of
+from quorate.errors import UsageError
+from quorate.kernel import Actor, NodeId, Output, World, roles_of
 from quorate.workbench.adversary import embodied
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults

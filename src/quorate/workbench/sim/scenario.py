@@ -12,7 +12,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import NodeId, Note, Receive, Record, UsageError, core
+from quorate.errors import UsageError
+from quorate.kernel import NodeId, Note, Receive, Record, core
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.partitions import split
 

@@ -13,6 +13,7 @@ from itertools import count
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     CancelTimer,
     Choice,
@@ -31,7 +32,6 @@ from quorate.kernel import (
     Timer,
     Trace,
     TraceEvent,
-    UsageError,
     World,
     address,
     by_role,

@@ -24,7 +24,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Crash, Kind, Property, Record, Trace, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Kind, Property, Record, Trace, World
 from quorate.protocols import settings_of
 from quorate.workbench.adversary import arm
 from quorate.workbench.mutants import build_world, world_maker

@@ -9,7 +9,8 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Sequence
 
-from quorate.kernel import NodeId, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import NodeId
 
 FULL = "full"
 Edge = tuple[int, int]

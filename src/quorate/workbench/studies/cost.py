@@ -19,7 +19,7 @@ import msgspec
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.cost import QUANTITIES, Cost
 from quorate.protocols import Protocol, all_protocols, find, settings_of
 from quorate.workbench.sim.failure_free import failure_free_diagram

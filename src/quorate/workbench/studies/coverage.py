@@ -19,7 +19,8 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.kernel import Kind, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Kind
 from quorate.workbench.modelcheck.coverage import Reachable
 from quorate.workbench.sim import Task, spread
 from quorate.workbench.traces.coverage import FAULTS, SEEN, Pair, pairs_of

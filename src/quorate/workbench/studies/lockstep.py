@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     CancelTimer,
@@ -31,7 +32,6 @@ from quorate.kernel import (
     Timeout,
     Timer,
     Trace,
-    UsageError,
     View,
     World,
     address,

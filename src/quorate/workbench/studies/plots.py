@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 
 
 @contextmanager

@@ -16,7 +16,8 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate._util import terminal
-from quorate.kernel import NodeId, Trace, UsageError, World, brief
+from quorate.errors import UsageError
+from quorate.kernel import NodeId, Trace, World, brief
 from quorate.properties.bank import balance
 from quorate.properties.register import atomic
 from quorate.protocols import build_world

@@ -25,7 +25,8 @@ import msgspec
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import Header, Network, NodeId, UsageError, World, brief
+from quorate.errors import UsageError
+from quorate.kernel import Header, Network, NodeId, World, brief
 from quorate.protocols import build_world, settings_of, worlds_of
 from quorate.workbench import display
 from quorate.workbench.modelcheck.model import Model

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
-from quorate.kernel import Actor, Trace, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Trace
 from quorate.workbench.traces.chrome import chrome
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.jepsen import edn, json_lines

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     LEAVING,
     Actor,
@@ -22,7 +23,6 @@ from quorate.kernel import (
     Send,
     Start,
     Trace,
-    UsageError,
     brief,
     by_role,
     core,

@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     At,
     Choice,
@@ -24,7 +25,6 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    UsageError,
     decode_hook,
 )
 from quorate.kernel.jsonl import value_of

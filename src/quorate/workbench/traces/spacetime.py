@@ -9,6 +9,7 @@ from collections.abc import Iterable
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     LEAVING,
     Actor,
@@ -25,7 +26,6 @@ from quorate.kernel import (
     Send,
     Trace,
     TraceEvent,
-    UsageError,
     by_role,
     digest,
     roles_of,

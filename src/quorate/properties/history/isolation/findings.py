@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.isolation.graph import Graph
 from quorate.properties.history.isolation.history import Transaction
 from quorate.properties.history.models import shown

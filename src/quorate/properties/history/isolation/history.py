@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 import msgspec
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.models import shown
 from quorate.properties.history.parse import read_entries
 from quorate.properties.history.recorder import Entry, frozen, pair

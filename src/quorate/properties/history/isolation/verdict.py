@@ -7,7 +7,7 @@ from typing import Literal
 
 import msgspec
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.properties.history.isolation import lists, registers
 from quorate.properties.history.isolation.findings import Anomaly, Findings
 from quorate.properties.history.isolation.graph import (

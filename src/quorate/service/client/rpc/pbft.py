@@ -20,8 +20,8 @@ from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Group, Wish, quorums
 from quorate.runtime import Authenticator, Cluster, Keys, Node
+from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES, public_of
-from quorate.runtime.loop import refuse_unchecked
 from quorate.service.api import messages as wire
 from quorate.service.api.errors import Unfit
 from quorate.service.client.async_client import AsyncClient
@@ -141,7 +141,7 @@ class PbftClient(AsyncClient):
         assert members is not None
         super().__init__(list(members.clients().values()), timeout)
         # Errors are raised here; otherwise they would end the task that connects.
-        refuse_unchecked()
+        require_assertions()
         _QuorumLink(self, members, None)
         self._members = members
         self._quorum: _QuorumLink | None = None

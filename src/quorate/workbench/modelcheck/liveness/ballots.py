@@ -14,7 +14,8 @@ from functools import partial
 from itertools import chain
 from typing import Any
 
-from quorate.kernel import Network, UsageError
+from quorate.errors import UsageError
+from quorate.kernel import Network
 from quorate.properties.ballot_cycles import round_range, with_rounds
 from quorate.workbench.modelcheck.liveness.graph import Graph
 from quorate.workbench.modelcheck.local import Local

@@ -23,7 +23,8 @@ import math
 from collections.abc import Callable, Iterator, Sequence
 from itertools import product
 
-from quorate.kernel import Actor, NodeId, UsageError, brief, roles_of
+from quorate.errors import UsageError
+from quorate.kernel import Actor, NodeId, brief, roles_of
 from quorate.workbench.modelcheck.model import Model
 from quorate.workbench.modelcheck.symmetry.renaming import Lists, Renaming
 from quorate.workbench.modelcheck.verdict import Locals

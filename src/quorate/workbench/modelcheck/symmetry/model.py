@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from quorate.kernel import Network, UsageError, World, brief
+from quorate.errors import UsageError
+from quorate.kernel import Network, World, brief
 from quorate.workbench.modelcheck.local import Local, Move
 from quorate.workbench.modelcheck.model import Model
 from quorate.workbench.modelcheck.observers import Observers

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from itertools import pairwise
 from typing import Any
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.symmetry.group import (
     ENVELOPE,

@@ -16,17 +16,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import (
-    Actor,
-    Map,
-    NodeId,
-    Process,
-    Timer,
-    UsageError,
-    World,
-    plan_of,
-    roles_of,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Actor, Map, NodeId, Process, Timer, World, plan_of, roles_of
 from quorate.workbench.modelcheck.local import Local
 
 

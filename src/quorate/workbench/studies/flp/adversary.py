@@ -19,6 +19,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from quorate._util import terminal
+from quorate.errors import UsageError
 from quorate.kernel import (
     Event,
     For,
@@ -28,7 +29,6 @@ from quorate.kernel import (
     Start,
     Timeout,
     Trace,
-    UsageError,
     World,
     address,
     core,

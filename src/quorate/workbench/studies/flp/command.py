@@ -9,7 +9,8 @@ from typing import Annotated, Any, Protocol, TypeVar
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import Header, Network, Trace, UsageError, World
+from quorate.errors import UsageError
+from quorate.kernel import Header, Network, Trace, World
 from quorate.protocols import build_world, worlds_of
 from quorate.workbench import display
 from quorate.workbench.studies.flp import adversary, point_of_no_return, theorem

@@ -19,17 +19,8 @@ import numpy as np
 import numpy.typing as npt
 
 from quorate._util import terminal
-from quorate.kernel import (
-    Header,
-    Network,
-    Receive,
-    Trace,
-    TraceEvent,
-    UsageError,
-    View,
-    World,
-    core,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Header, Network, Receive, Trace, TraceEvent, View, World, core
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.fairness import Runs, explore
 from quorate.workbench.modelcheck.liveness.graph import Mask, Short

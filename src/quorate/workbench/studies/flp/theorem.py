@@ -17,18 +17,8 @@ import msgspec
 import numpy as np
 
 from quorate._util import terminal
-from quorate.kernel import (
-    Crash,
-    Header,
-    Kind,
-    Network,
-    NodeId,
-    Output,
-    Trace,
-    UsageError,
-    View,
-    World,
-)
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Header, Kind, Network, NodeId, Output, Trace, View, World
 from quorate.properties import commit, consensus
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.ballots import ballots_grow

@@ -9,7 +9,7 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 from quorate.workbench import display
 from quorate.workbench.studies.cap.command import Live, Plot, Runs, cap
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim, verdict_of

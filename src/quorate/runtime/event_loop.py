@@ -9,7 +9,7 @@ import socket
 from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar
 
-from quorate.kernel import UsageError
+from quorate.errors import UsageError
 
 T = TypeVar("T")
 IDLE_S, AGAIN_S, PROBES = 15, 5, 3
@@ -23,7 +23,7 @@ UNSENT_BYTES = 64 << 10
 def run(main: Coroutine[Any, Any, T]) -> T:
     """Run `main` to its end. Raises UsageError under `python -O`."""
     try:
-        refuse_unchecked()
+        require_assertions()
     except UsageError:
         main.close()
         raise
@@ -31,7 +31,7 @@ def run(main: Coroutine[Any, Any, T]) -> T:
         return runner.run(main)
 
 
-def refuse_unchecked() -> None:
+def require_assertions() -> None:
     """Raise UsageError if assertions are off, because protocols check their invariants by them."""
     if not __debug__:
         raise UsageError("python -O turns off the checks that nodes rely on; run without -O")
@@ -48,7 +48,7 @@ async def listen(
     return server
 
 
-def look_after(connection: socket.socket, silence_ms: int) -> None:
+def set_keepalive(connection: socket.socket, silence_ms: int) -> None:
     """Let the system close the connection if the other side is gone."""
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     if hasattr(socket, "TCP_USER_TIMEOUT"):  # Linux

@@ -14,6 +14,7 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
     By,
@@ -23,7 +24,6 @@ from quorate.kernel import (
     NodeId,
     Persist,
     Process,
-    UsageError,
     decode_hook,
     encode_hook,
     hints_of,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from quorate.kernel import StorageError
-from quorate.runtime import segment
-from quorate.runtime.segment import BODY_AT, SECTOR_BYTES
+from quorate.errors import StorageError
+from quorate.runtime import wal_segment
+from quorate.runtime.wal_segment import BODY_AT, SECTOR_BYTES
 
 SALT = b"salt" * 4
 
@@ -16,7 +16,7 @@ def log(start: int, body: bytes) -> tuple[bytes, int]:
     data = bytearray()
     for content in (bytes(start - BODY_AT - 1), body):
         record = bytearray(BODY_AT) + content
-        segment.seal(SALT, len(data), record)
+        wal_segment.seal(SALT, len(data), record)
         data += record
     return bytes(data), len(data)
 
@@ -29,10 +29,10 @@ def test_a_damaged_last_record_is_refused_wherever_it_starts(start: int) -> None
     for offset in range(start, end - 1):
         rotten = bytearray(data + bytes(SECTOR_BYTES))
         rotten[offset] ^= 0x80 if rotten[offset] != 0x80 else 0x40  # zeros may mean 'never written'
-        whole = [after for _, after in segment.records(bytes(rotten), SALT, 0)]
+        whole = [after for _, after in wal_segment.records(bytes(rotten), SALT, 0)]
         assert whole == [start]
         with pytest.raises(StorageError, match="damaged"):
-            segment.judge_tail(bytes(rotten), SALT, start)
+            wal_segment.judge_tail(bytes(rotten), SALT, start)
 
 
 @pytest.mark.parametrize("start", range(SECTOR_BYTES - 12, SECTOR_BYTES + 2))
@@ -43,4 +43,4 @@ def test_a_last_record_without_one_of_its_sectors_is_torn_wherever_it_starts(sta
         torn = bytearray(data + bytes(SECTOR_BYTES))
         torn[lost.start : lost.stop] = bytes(len(lost))
         if torn[start:end] != data[start:end]:  # unless the lost sector contained only zeros
-            assert segment.judge_tail(bytes(torn), SALT, start)
+            assert wal_segment.judge_tail(bytes(torn), SALT, start)

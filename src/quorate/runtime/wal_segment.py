@@ -27,7 +27,8 @@ from mmap import mmap
 
 import msgspec
 
-from quorate.kernel import NodeId, StorageError, UsageError
+from quorate.errors import StorageError, UsageError
+from quorate.kernel import NodeId
 
 FORMAT = 1
 MAGIC = b"QRTEWAL\n"

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from quorate.runtime.loop import listen
+from quorate.runtime.event_loop import listen
 
 
 def test_a_server_without_a_socket_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
