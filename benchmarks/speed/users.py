@@ -6,7 +6,7 @@ import asyncio
 import random
 from typing import Any
 
-from quorate.service.api.errors import ServiceError, Unavailable
+from quorate.service.api.errors import RequestFailed, ServiceError
 from quorate.service.client.async_client import AsyncClient
 from quorate.workbench.history import Recorder
 
@@ -45,7 +45,7 @@ class User:
         try:
             result = await ask()
         except ServiceError as error:
-            if name == "get" or isinstance(error, Unavailable):
+            if name == "get" or isinstance(error, RequestFailed):
                 self._recorder.fail(me)
             else:
                 self._recorder.info(me)

@@ -15,13 +15,21 @@ if TYPE_CHECKING:
     from quorate.errors import StorageError as StorageError
     from quorate.errors import UsageError as UsageError
     from quorate.service.admin.local_cluster import LocalCluster as LocalCluster
+    from quorate.service.api.errors import Code as Code
     from quorate.service.api.errors import Fenced as Fenced
+    from quorate.service.api.errors import IncompatibleVersion as IncompatibleVersion
+    from quorate.service.api.errors import InvalidArgument as InvalidArgument
     from quorate.service.api.errors import LockLost as LockLost
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
+    from quorate.service.api.errors import Overloaded as Overloaded
+    from quorate.service.api.errors import RequestFailed as RequestFailed
     from quorate.service.api.errors import ServiceError as ServiceError
+    from quorate.service.api.errors import StoreFull as StoreFull
     from quorate.service.api.errors import Unavailable as Unavailable
+    from quorate.service.api.errors import Unsupported as Unsupported
     from quorate.service.api.items import Change as Change
     from quorate.service.api.items import Item as Item
+    from quorate.service.api.messages import WriteResult as WriteResult
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.fencing.database import create_fence as create_fence
     from quorate.service.client.fencing.database import fence as fence
@@ -40,12 +48,20 @@ _EXPORTS = {
     "quorate.service.client.recipes.atomic": ("Transaction",),
     "quorate.service.client.sync_client": ("Client", "HeldLock"),
     "quorate.service.api.errors": (
+        "Code",
         "Fenced",
+        "IncompatibleVersion",
+        "InvalidArgument",
         "LockLost",
         "OutcomeUnknown",
+        "Overloaded",
+        "RequestFailed",
         "ServiceError",
+        "StoreFull",
         "Unavailable",
+        "Unsupported",
     ),
+    "quorate.service.api.messages": ("WriteResult",),
     "quorate.service.client.fencing.database": ("create_fence", "fence", "fence_headers"),
     "quorate.service.client.fencing.files": ("FenceMiddleware", "fence_file"),
     "quorate.service.client.recipes.jobs": ("JobRun",),

@@ -70,10 +70,6 @@ NOT_CUT_YET = {
 
     "service/client/rpc/pbft.py",
 
-    "service/replication/pbft.py",
-
-    "service/server/replica.py",
-
 }  # fmt: skip
 
 IMPURE = {

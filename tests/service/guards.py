@@ -19,7 +19,7 @@ from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.multi_paxos import CatchUp, Learn
 from quorate.protocols.reconfigurable_paxos import seating
 from quorate.runtime import disk, node, wal
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.client.recipes import lock as locks
 from quorate.service.client.rpc import connection, dispatcher, session
 from quorate.service.client.rpc import watch as watching
@@ -92,7 +92,7 @@ def asks_again(replica: Any) -> Any:
 
 
 def applies_again(write: Any) -> Any:
-    def mutant(self: state_machine.StateMachine, batch: wire.Write, owner: str = "") -> Any:
+    def mutant(self: state_machine.StateMachine, batch: messages.Write, owner: str = "") -> Any:
         if (known := self._sessions.get(batch.session)) is not None:
             known.results.clear()
         return write(self, batch, owner)
@@ -101,9 +101,9 @@ def applies_again(write: Any) -> Any:
 
 
 def may_happen_later(give_up: Any) -> Any:
-    def mutant(self: session.Call, why: str) -> None:
+    def mutant(self: session.Call, *args: Any) -> None:
         command = self.command
-        give_up(self, why)
+        give_up(self, *args)
         self.command = command
 
     return mutant
@@ -144,15 +144,15 @@ def numbered_by_lease(queue: Any) -> Any:
 
 
 def begins_now(add: Any) -> Any:
-    def mutant(self: Any, requester: Any, watch: wire.Watch, machine: Any) -> None:
+    def mutant(self: Any, requester: Any, watch: messages.Watch, machine: Any) -> None:
         since = watch.since if watch.since < 0 else machine.revision
-        add(self, requester, wire.Watch(watch.id, watch.start, watch.end, since), machine)
+        add(self, requester, messages.Watch(watch.id, watch.start, watch.end, since), machine)
 
     return mutant
 
 
 def stays_behind(take: Any) -> Any:
-    def mutant(self: watching.Watch, message: wire.Changes) -> bool:
+    def mutant(self: watching.Watch, message: messages.Changes) -> bool:
         since = self._since
         again = take(self, message)
         self._since = self._since if message.reset else since

@@ -14,16 +14,18 @@ from pathlib import Path
 import msgspec
 import pytest
 
+from quorate import InvalidArgument
 from quorate.cli import run as quorate
 from quorate.errors import UsageError
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.sync_client import Client
 from quorate.service.config import address, save_config
 from service.cluster import free_port
+from service.results import changed
 from workbench.traces.test_export import check_clocks, shiviz_log
 
 KILLS = 8
@@ -146,7 +148,7 @@ def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one
         happened = client.resolve(caught.value, 20)
         item = client.get("k")
     assert item is not None
-    assert (item.value, happened) in [(b"1", None), (b"2", 2)]
+    assert (item.value, happened) in [(b"1", None), (b"2", changed(2))]
 
 
 def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
@@ -157,9 +159,9 @@ def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
 def test_a_value_that_is_too_long_is_refused_before_it_is_sent(cluster: LocalCluster) -> None:
     with (
         Client(cluster.endpoints) as client,
-        pytest.raises(Unavailable, match="at most 524288 bytes"),
+        pytest.raises(InvalidArgument, match="at most 524288 bytes"),
     ):
-        client.put("k", b"x" * (wire.VALUE_BYTES_MAX + 1))
+        client.put("k", b"x" * (messages.VALUE_BYTES_MAX + 1))
 
 
 @pytest.mark.parametrize("garbage", [b"GET / HTTP/1.1\r\n\r\n", b"\xff" * 64, b"\0\0\0\x04abcd"])

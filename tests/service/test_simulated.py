@@ -19,7 +19,14 @@ from unittest import mock
 import pytest
 
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.messages import VALUE_BYTES_MAX, Done, Reconfigure, Refused, Report
+from quorate.service.api.messages import (
+    VALUE_BYTES_MAX,
+    Done,
+    MemberAction,
+    Reconfigure,
+    Refused,
+    Report,
+)
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.atomic import Transaction
 from quorate.service.client.rpc import leader as search
@@ -471,10 +478,10 @@ def test_a_member_with_an_invalid_address_is_refused() -> None:
         async with AsyncClient(ENDPOINTS, timeout=10) as client:
             await client.put("key", "1")
             leader = (await status(ENDPOINTS[0])).leader
-            request = Reconfigure("add", "n4", "host 4:7101", "host:7001")
+            request = Reconfigure(MemberAction.ADD, "n4", "host 4:7101", "host:7001")
             answer = await ask(f"{leader}:7001", request, 10)
             assert isinstance(answer, Refused)
-            assert "is not an address" in answer.reason
+            assert "is not an address" in answer.message
             return await client.put("key", "2")
 
     async def scenario(world: World) -> None:

@@ -9,13 +9,14 @@ from typing import Any
 import pytest
 
 from benchmarks.speed.users import User
+from quorate import Unsupported
 from quorate._util.terminal import CONSENT
 from quorate.cli import run as quorate
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.errors import OutcomeUnknown, Unavailable
+from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import INTERVAL
 from quorate.service.client.sync_client import Client
@@ -107,7 +108,7 @@ def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path
         item = client.get("key")
         assert item is not None
         assert item.value == b"value"
-        with pytest.raises(Unavailable, match="not support watches"):
+        with pytest.raises(Unsupported, match="not support watches"):
             client.mirror("key", dict[str, str])
 
 

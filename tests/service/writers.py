@@ -8,7 +8,7 @@ import random
 from collections.abc import Awaitable, Mapping, Sequence
 from typing import Any, ClassVar
 
-from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api.errors import OutcomeUnknown, RequestFailed, ServiceError, Unavailable
 from quorate.service.api.items import Item
 from quorate.service.client.async_client import AsyncClient
 from quorate.testing import World
@@ -110,7 +110,7 @@ class Writers:
         try:
             found = await _resolved(future)
         except ServiceError as error:
-            definite = kind == "get" or isinstance(error, Unavailable)
+            definite = kind == "get" or isinstance(error, RequestFailed)
             (self.recorder.fail if definite else self.recorder.info)(me)
             return FAILED
         if isinstance(found, Item):
@@ -154,7 +154,7 @@ async def _resolved(future: Awaitable[Any]) -> Any:
         result = await unknown.resolve(RESOLVE_S)
         if result is None:
             raise Unavailable("it did not happen, and never will") from unknown
-        return result
+        return result.revision
 
 
 def writer_of(value: bytes) -> str:

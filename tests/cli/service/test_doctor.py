@@ -13,7 +13,7 @@ import pytest
 from quorate.cli import run
 from quorate.cli.service.doctor import Finding, diagnose
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.errors import OtherVersion, Unavailable
+from quorate.service.api.errors import IncompatibleVersion, Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import Answer, ask_all, status
 from service.cluster import free_port
@@ -191,7 +191,7 @@ def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async def refuse(*_: object) -> None:
-        raise OtherVersion("b:1 has a newer version", "upgrade this one")
+        raise IncompatibleVersion("b:1 has a newer version", "upgrade this one")
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", refuse)
     (answer,) = asyncio.run(ask_all(["b:1"]))

@@ -22,7 +22,7 @@ from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, val
 from quorate.runtime import wal_segment
 from quorate.runtime.wal import Wal
 from quorate.service.admin.salvage import salvage
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError
 from quorate.service.replication.snapshots import FETCHED, Checkpoints, snapshots
 from quorate.service.store.log_entry import ANEW, Entry
@@ -115,7 +115,7 @@ def replica(node: str, votes: dict[int, tuple[int, bytes]], snapshot: int = 0) -
 
 def put(session: int, key: bytes, value: bytes) -> bytes:
     """A value of the log."""
-    batch = wire.Write(session, 1, 1, 0, [wire.OpenSession(), wire.Put(key, value)])
+    batch = messages.Write(session, 1, 1, 0, [messages.OpenSession(), messages.Put(key, value)])
     return msgspec.msgpack.encode(Entry(1, 0, 0, [batch]))
 
 
@@ -139,11 +139,11 @@ def test_what_was_written_after_a_store_was_brought_back_from_a_copy_is_saved(
     tmp_path: Path,
 ) -> None:
     """An atomic function names the store that it has read."""
-    change = wire.Transaction([], [wire.Put(b"k", b"v")], 7 << 40)
+    change = messages.Transaction([], [messages.Put(b"k", b"v")], 7 << 40)
     entries = (
         Entry(1, 1, 0, []),
         Entry(7 << 40, ANEW, 0, []),
-        Entry(1, 2, 0, [wire.Write(1, 1, 1, 0, [wire.OpenSession(), change])]),
+        Entry(1, 2, 0, [messages.Write(1, 1, 1, 0, [messages.OpenSession(), change])]),
     )
     values = {slot: (1, msgspec.msgpack.encode(entry)) for slot, entry in enumerate(entries, 1)}
     machine, *_ = salvage([disk(tmp_path / "n1", replica("n1", values))], tmp_path / "scratch")
@@ -182,7 +182,9 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
     directory = disk(tmp_path / "n1", replica("n1", {2: (1, put(2, b"later", b""))}, snapshot=1))
     store = StateMachine()
     store.slot = 1
-    store.write(wire.Write(1, 1, 1, 0, [wire.OpenSession(), *(wire.Put(k, k) for k in KEYS)]))
+    store.write(
+        messages.Write(1, 1, 1, 0, [messages.OpenSession(), *(messages.Put(k, k) for k in KEYS)])
+    )
     asyncio.run(Checkpoints(directory).save(store))
     (path,) = snapshots(directory)
     whole = path.read_bytes()

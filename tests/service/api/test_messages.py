@@ -7,14 +7,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorate import InvalidArgument
 from quorate.errors import BadMessage
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 
 
 @given(st.lists(st.binary(max_size=20), max_size=6), st.data())
 def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObject) -> None:
-    stream = b"".join(len(body).to_bytes(wire.LENGTH, "big") + body for body in bodies)
-    frames, found = wire.Frames(), []
+    stream = b"".join(len(body).to_bytes(messages.LENGTH_BYTES, "big") + body for body in bodies)
+    frames, found = messages.FrameReader(), []
     at = 0
     while at < len(stream):
         size = data.draw(st.integers(1, len(stream) - at))
@@ -25,12 +26,12 @@ def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObjec
 
 def test_a_frame_beyond_the_limit_is_refused_by_its_length_alone() -> None:
     with pytest.raises(BadMessage, match="a frame of 4294967295 bytes, with a limit of 4194304"):
-        wire.Frames().feed(b"\xff\xff\xff\xff")
+        messages.FrameReader().feed(b"\xff\xff\xff\xff")
 
 
 @given(st.binary(max_size=200))
 def test_no_bytes_make_the_decoder_raise_anything_else(body: bytes) -> None:
-    decoder = msgspec.msgpack.Decoder(wire.FromClient)
+    decoder = msgspec.msgpack.Decoder(messages.FromClient)
     try:
         decoder.decode(body)
     except msgspec.DecodeError:
@@ -40,12 +41,18 @@ def test_no_bytes_make_the_decoder_raise_anything_else(body: bytes) -> None:
 @pytest.mark.parametrize(
     ("command", "problem"),
     [
-        (wire.Put(b"", b""), "a key has 1 to 4096 bytes, not 0"),
-        (wire.Delete(b"k" * 4097), "a key has 1 to 4096 bytes, not 4097"),
-        (wire.Put(b"k", b"v" * 524_289), "a value has at most 524288 bytes, not 524289"),
-        (wire.Put(b"k", b"v"), ""),
-        (wire.OpenSession(), ""),
+        (messages.Put(b"", b""), "a key has 1 to 4096 bytes, not 0"),
+        (messages.Delete(b"k" * 4097), "a key has 1 to 4096 bytes, not 4097"),
+        (messages.Put(b"k", b"v" * 524_289), "a value has at most 524288 bytes, not 524289"),
     ],
 )
-def test_an_invalid_command_is_refused_with_the_reason(command: wire.Command, problem: str) -> None:
-    assert wire.problem_of(command) == problem
+def test_an_invalid_command_is_refused_with_the_reason(
+    command: messages.Command, problem: str
+) -> None:
+    with pytest.raises(InvalidArgument, match=f"^{problem}$"):
+        messages.validate(command)
+
+
+def test_valid_commands_pass() -> None:
+    messages.validate(messages.Put(b"k", b"v"))
+    messages.validate(messages.OpenSession())

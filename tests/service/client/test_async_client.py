@@ -8,8 +8,9 @@ from typing import Any
 
 import pytest
 
+from quorate import Code, StoreFull, Unsupported
 from quorate.errors import UsageError
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.api.messages import (
     Answer,
@@ -19,6 +20,7 @@ from quorate.service.api.messages import (
     Put,
     Range,
     Refused,
+    RequestKind,
     Written,
 )
 from quorate.service.api.values import changed
@@ -26,13 +28,14 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.session import FORGOTTEN_S
 from quorate.service.store.state_machine import StateMachine
+from service.results import applied
 
 
 class Replica:
     """A link to a leader that does nothing by itself. `asked` contains what the client wrote."""
 
     def __init__(self) -> None:
-        self.hello = wire.Hello(leads=True)
+        self.hello = messages.Hello(leads=True)
         self.since = asyncio.get_running_loop().time()
         self.heard = float("inf")  # never considered silent
         self.lost = asyncio.Event()
@@ -67,7 +70,7 @@ def test_calls_in_one_turn_of_the_event_loop_share_a_frame() -> None:
             replica = await client.replicas.get()
             write = await replica.asked.get()
             assert write.commands == [OpenSession(), Put(b"a", b"1"), Put(b"b", b"2")]
-            client.received(replica, Written(write.session, 1, [0, 1, 2]))
+            client.received(replica, Written(write.session, 1, applied(0, 1, 2)))
             assert list(await calls) == [1, 2]
 
     asyncio.run(body())
@@ -124,7 +127,7 @@ def test_an_answer_that_arrived_while_the_event_loop_was_blocked_counts() -> Non
 
             def work() -> None:
                 block(10)
-                loop.call_soon(client.received, replica, Written(write.session, 1, [0, 1]))
+                loop.call_soon(client.received, replica, Written(write.session, 1, applied(0, 1)))
 
             loop.call_later(0.1, work)
             block(1)  # so that the client checks its calls in the same turn, after `work`
@@ -143,12 +146,15 @@ def test_a_permanent_refusal_fails_only_the_refused_call() -> None:
                 write = await replica.asked.get()
                 first, count = write.first, len(write.commands)
                 if any(type(command) is Put for command in write.commands):
-                    client.received(replica, Refused("w", first, "no room", "", count))
+                    client.received(
+                        replica,
+                        Refused(RequestKind.WRITE, first, Code.STORE_FULL, "no room", "", count),
+                    )
                 else:
-                    numbers = list(range(first, first + count))
+                    numbers = applied(*range(first, first + count))
                     client.received(replica, Written(write.session, first, numbers))
                 await asyncio.sleep(0)
-            with pytest.raises(Unavailable, match="no room"):
+            with pytest.raises(StoreFull, match="no room"):
                 await large
             assert await small == 3
 
@@ -161,8 +167,11 @@ def test_a_permanently_refused_watch_says_why() -> None:
             change = asyncio.ensure_future(anext(client.watch("a")))
             replica = await client.replicas.get()
             watch = await replica.asked.get()
-            client.received(replica, Refused("v", watch.id, "pbft has no watches"))
-            with pytest.raises(Unavailable, match="pbft has no watches"):
+            client.received(
+                replica,
+                Refused(RequestKind.WATCH, watch.id, Code.UNSUPPORTED, "pbft has no watches"),
+            )
+            with pytest.raises(Unsupported, match="pbft has no watches"):
                 await asyncio.wait_for(change, 10)
 
     asyncio.run(body())
@@ -175,11 +184,11 @@ def test_a_call_continues_in_a_new_session_when_its_own_has_expired() -> None:
             replica = await client.replicas.get()
             former = await replica.asked.get()
             client._session.contact -= FORGOTTEN_S
-            client.received(replica, Refused("w", 1, "busy", "", 2))
+            client.received(replica, Refused(RequestKind.WRITE, 1, Code.OVERLOADED, count=2))
             async with asyncio.timeout(2):
                 write = await replica.asked.get()
             assert write.session != former.session
-            client.received(replica, Written(write.session, 1, [0, 1]))
+            client.received(replica, Written(write.session, 1, applied(0, 1)))
             assert await call == 1
 
     asyncio.run(body())
@@ -197,7 +206,6 @@ def test_refusals_for_a_lost_session_do_not_affect_the_next_one() -> None:
                 while True:
                     write = await replica.asked.get()
                     results = store.write(write)
-                    assert isinstance(results, list)
                     client.received(replica, Written(write.session, write.first, results))
 
             async def serve_next() -> None:
@@ -209,12 +217,16 @@ def test_refusals_for_a_lost_session_do_not_affect_the_next_one() -> None:
                 replica = replica or await client.replicas.get()
                 writes.append(await replica.asked.get())
             assert replica is not None
-            client.received(replica, Written(writes[0].session, 1, [0, 1]))
-            client.received(replica, Refused("w", writes[1].first, "session", "", 1))
+            client.received(replica, Written(writes[0].session, 1, applied(0, 1)))
+            client.received(
+                replica, Refused(RequestKind.WRITE, writes[1].first, Code.SESSION_EXPIRED, count=1)
+            )
             assert replica.lost.is_set()
             calls += [asyncio.ensure_future(client.put(key, "")) for key in "de"]
             await asyncio.sleep(0)
-            client.received(replica, Refused("w", writes[2].first, "session", "", 1))
+            client.received(
+                replica, Refused(RequestKind.WRITE, writes[2].first, Code.SESSION_EXPIRED, count=1)
+            )
             serving = [tasks.create_task(serve(replica)), tasks.create_task(serve_next())]
             results = await asyncio.gather(*calls, return_exceptions=True)
             for task in serving:
@@ -232,7 +244,7 @@ def test_a_client_without_open_calls_ends_its_session_when_it_closes() -> None:
             call = asyncio.ensure_future(client.put("a", "1"))
             replica = await client.replicas.get()
             write = await replica.asked.get()
-            client.received(replica, Written(write.session, 1, [0, 1]))
+            client.received(replica, Written(write.session, 1, applied(0, 1)))
             await call
         closing = await replica.asked.get()
         assert (closing.session, closing.first, closing.commands) == (
@@ -281,7 +293,7 @@ def test_a_client_used_by_several_event_loops_in_turn_releases_each() -> None:
         call = asyncio.ensure_future(client.put("a", "1"))
         replica = await client.replicas.get()
         write = await replica.asked.get()
-        client.received(replica, Written(write.session, 1, [0, 1]))
+        client.received(replica, Written(write.session, 1, applied(0, 1)))
         await call
         return replica
 
@@ -405,7 +417,7 @@ def test_a_call_that_no_replica_accepts_is_not_sent_and_does_not_affect_others(
 
 
 def test_a_full_frame_of_reads_is_never_longer_than_a_replica_accepts() -> None:
-    longest = "x" * wire.KEY_BYTES_MAX
+    longest = "x" * messages.KEY_BYTES_MAX
 
     async def body() -> None:
         async with Client() as client:
@@ -413,7 +425,7 @@ def test_a_full_frame_of_reads_is_never_longer_than_a_replica_accepts() -> None:
             replica = await client.replicas.get()
             while calls:
                 query = await replica.asked.get()
-                assert len(wire.encode(query)) <= wire.FRAME_BYTES_MAX
+                assert len(messages.encode(query)) <= messages.FRAME_BYTES_MAX
                 client.received(replica, Answer(query.id, 0, 1, [([], False)] * len(query.reads)))
                 await asyncio.gather(*calls[: len(query.reads)])
                 del calls[: len(query.reads)]

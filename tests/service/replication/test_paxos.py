@@ -14,13 +14,15 @@ import msgspec
 import pytest
 import uvloop
 
+from quorate import Code, InvalidArgument, ServiceError
 from quorate.errors import DataLost, StorageError
 from quorate.kernel import Ballot, Message
 from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos
 from quorate.protocols import reconfigurable_paxos as protocol
 from quorate.protocols.reconfigurable_paxos import Member, value_of
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
+from quorate.service.api.messages import MemberAction
 from quorate.service.config import Members, Replica, save_config
 from quorate.service.replication import paxos
 from quorate.service.replication.flow_control import each
@@ -58,8 +60,8 @@ class Client:
         self.heard.append(message)
 
 
-def entry(slot: int, *commands: wire.Command) -> Decided:
-    batch = wire.Write(1, 1, 1, 0, [wire.OpenSession(), *commands])
+def entry(slot: int, *commands: messages.Command) -> Decided:
+    batch = messages.Write(1, 1, 1, 0, [messages.OpenSession(), *commands])
     return Decided(slot, msgspec.msgpack.encode(Entry(0, 0, 0, [batch])))
 
 
@@ -68,14 +70,14 @@ def test_a_new_leader_does_not_answer_watches_from_an_earlier_state(tmp_path: Pa
 
     async def body() -> None:
         leader, client, former = Leader(tmp_path), Client(), Client()
-        leader.watch(client, wire.Watch(1, b"", b"", -1))
-        leader.watch(former, wire.Watch(1, b"", b"", -1))
+        leader.watch(client, messages.Watch(1, b"", b"", -1))
+        leader.watch(former, messages.Watch(1, b"", b"", -1))
         await asyncio.sleep(0)
         assert leader.submitted == [multi_paxos.ReadIndex(1)]
         leader.unwatch(former)  # it disconnects while waiting
         leader.on_output("n1", multi_paxos.ReadIndexReady(1, 1))
         assert client.heard == []
-        leader.on_output("n1", entry(1, wire.Put(b"k", b"v")))
+        leader.on_output("n1", entry(1, messages.Put(b"k", b"v")))
         leader.on_output("n1", Decided(2, b""))
         assert [change.events[0][0] for change in client.heard] == [b"k"]
         assert former.heard == []
@@ -92,14 +94,14 @@ def test_a_leader_serves_again_once_stuck_reads_are_over(
 
     async def body() -> None:
         leader, client = Leader(tmp_path), Client()
-        leader.take(client, wire.Query(1, [wire.Get(b"k")]), b"")
+        leader.take(client, messages.Query(1, [messages.Get(b"k")]), b"")
         await asyncio.sleep(0)
         leader.on_output("n1", multi_paxos.ReadIndexReady(1, 1))
         now[0] += 1
         leader._watch()
         assert not leader.serves
-        assert [refusal.reason for refusal in client.heard] == ["not leader"]
-        leader.on_output("n1", entry(1, wire.Put(b"k", b"v")))
+        assert [refusal.code for refusal in client.heard] == [Code.NOT_LEADER]
+        leader.on_output("n1", entry(1, messages.Put(b"k", b"v")))
         assert leader.serves
 
     asyncio.run(body())
@@ -110,15 +112,15 @@ def test_a_new_leader_does_not_rely_on_a_read_index_of_an_earlier_term(tmp_path:
 
     async def body() -> None:
         leader, client = Leader(tmp_path), Client()
-        leader.take(client, wire.Query(1, [wire.Get(b"k")]), b"")
+        leader.take(client, messages.Query(1, [messages.Get(b"k")]), b"")
         await asyncio.sleep(0)
         leader.on_output("n1", multi_paxos.ReadIndexReady(1, 1))
         leader.on_output("n1", multi_paxos.SteppedDown("n2"))
         leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
-        leader.take(client, wire.Query(2, [wire.Get(b"k")]), b"")
+        leader.take(client, messages.Query(2, [messages.Get(b"k")]), b"")
         await asyncio.sleep(0)
-        leader.on_output("n1", entry(1, wire.Put(b"k", b"v")))
-        assert [type(answer) for answer in client.heard] == [wire.Refused]
+        leader.on_output("n1", entry(1, messages.Put(b"k", b"v")))
+        assert [type(answer) for answer in client.heard] == [messages.Refused]
         leader.on_output("n1", multi_paxos.ReadIndexReady(2, 1))
         assert client.heard[-1].id == 2
 
@@ -167,7 +169,7 @@ class FormerEntry(msgspec.Struct, array_like=True):
     origin: int
     number: int
     now_ms: int
-    batches: list[wire.Write]
+    batches: list[messages.Write]
 
 
 def test_closed_sessions_make_room_by_an_entry_that_earlier_versions_refuse(
@@ -176,12 +178,12 @@ def test_closed_sessions_make_room_by_an_entry_that_earlier_versions_refuse(
     """They would go on without it, and their state would differ from then on."""
     monkeypatch.setattr(StateMachine, "_has_room", lambda _: False)
     leader, client = Leader(tmp_path), Client()
-    leader._in_flight = {n: [(client, wire.Write(1, 1, 1, 0, []))] for n in (1, 2)}
+    leader._in_flight = {n: [(client, messages.Write(1, 1, 1, 0, []))] for n in (1, 2)}
     for slot in (1, 2):
-        batch = wire.Write(1, 1, 1, 0, [wire.OpenSession()])
+        batch = messages.Write(1, 1, 1, 0, [messages.OpenSession()])
         value = msgspec.msgpack.encode(Entry(leader._origin, slot, 0, [batch]))
         leader.on_output("n1", Decided(slot, value))
-    assert [answer.reason for answer in client.heard] == ["busy", "busy"]
+    assert [answer.code for answer in client.heard] == [Code.OVERLOADED] * 2
     (proposal,) = leader.submitted  # once a second
     assert decode_entry(cast("multi_paxos.Propose", proposal).value).number == CLOSED
     for number in (ANEW, CLOSED):
@@ -240,15 +242,19 @@ def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPat
     membership.adopt(value_of(protocol.Members(2, seats)), node)
 
     monkeypatch.setattr("quorate.service.replication.membership.CHANGE_S", -1)
-    lead = membership.change(wire.Reconfigure("lead", "n2"), lambda: "n1", pytest.fail)
-    assert "n2 did not take over in time" in asyncio.run(lead)
+    lead = membership.change(
+        messages.Reconfigure(MemberAction.LEAD, "n2"), lambda: "n1", pytest.fail
+    )
+    with pytest.raises(ServiceError, match="n2 did not take over in time"):
+        asyncio.run(lead)
 
-    def add(client: str) -> str:
-        request = wire.Reconfigure("add", "n2", "h:3", client)
-        return asyncio.run(membership.change(request, lambda: "n1", pytest.fail))
+    def add(client: str) -> None:
+        request = messages.Reconfigure(MemberAction.ADD, "n2", "h:3", client)
+        asyncio.run(membership.change(request, lambda: "n1", pytest.fail))
 
-    assert add("h:4") == ""
-    assert add("h:5") == "n2 is a member already, at h:3 h:4"
+    add("h:4")
+    with pytest.raises(InvalidArgument, match="n2 is a member already, at h:3 h:4"):
+        add("h:5")
 
 
 def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
@@ -263,14 +269,16 @@ def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
         seats = first, Member(change.name, "", False, change.address)
         membership.adopt(value_of(protocol.Members(3, seats)), node)
 
-    request = wire.Reconfigure("add", "n2", "new:3", "new:4")
-    assert asyncio.run(membership.change(request, lambda: "n1", decide)) == ""
+    request = messages.Reconfigure(MemberAction.ADD, "n2", "new:3", "new:4")
+    asyncio.run(membership.change(request, lambda: "n1", decide))
     assert membership.endpoints() == {"n1": "h:2", "n2": "new:4"}
     assert membership.peers() == {"n1": "h:1", "n2": "new:3"}
-    assert asyncio.run(membership.change(request, lambda: "n1", pytest.fail)) == ""
+    asyncio.run(membership.change(request, lambda: "n1", pytest.fail))
 
 
-NOT_UTF_8 = wire.encode(wire.Reconfigure("lead", "n2")).replace(b"n2", b"\xff\xff")
+NOT_UTF_8 = messages.encode(messages.Reconfigure(MemberAction.LEAD, "n2")).replace(
+    b"n2", b"\xff\xff"
+)
 TOO_DEEP = b"\0\0\x27\x13\x92\xa1p" + b"\x91" * 9999 + b"\x90"  # a ping, and more
 # A command that some replica cannot read must not get into the log: none would start again.
 DEEP = b"\0\0\0\x0a\x97\xa1w\1\1\1\0\x90\x91\x90"  # a write, and more
@@ -279,11 +287,11 @@ DEEP = b"\0\0\0\x0a\x97\xa1w\1\1\1\0\x90\x91\x90"  # a write, and more
 @pytest.mark.parametrize("frame", [b"\0\0\0\1\xc1", b"\xff\xff\xff\xff", NOT_UTF_8, TOO_DEEP, DEEP])
 def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) -> None:
     replica, transport = mock.Mock(), mock.Mock()
-    replica.hello.return_value = wire.Hello()
+    replica.hello.return_value = messages.Hello()
     connection = server.Connection(replica)
     connection.connection_made(transport)
     connection.data_received(frame)
-    (answer,) = wire.Frames().feed(transport.write.call_args.args[0])
+    (answer,) = messages.FrameReader().feed(transport.write.call_args.args[0])
     assert b"bad frame: " in answer
     transport.close.assert_called_once()
 
@@ -294,9 +302,9 @@ def test_a_write_that_came_too_late_does_not_count_as_stuck(tmp_path: Path) -> N
     async def body() -> None:
         leader, client = Leader(tmp_path), Client()
         leader.node = SimpleNamespace(disk_is_full=False)
-        leader._writes.append((client, wire.Write(1, 1, 1, 1, [wire.OpenSession()]), b""))
+        leader._writes.append((client, messages.Write(1, 1, 1, 1, [messages.OpenSession()]), b""))
         leader._flush()
-        assert [refusal.reason for refusal in client.heard] == ["late"]
+        assert [refusal.code for refusal in client.heard] == [Code.DEADLINE_EXCEEDED]
         leader._writing.watch(time.monotonic() + 60)
         assert leader.serves
 
@@ -309,8 +317,8 @@ def test_an_entry_has_only_as_many_commands_as_can_be_applied_quickly(tmp_path: 
     async def body() -> None:
         leader = Leader(tmp_path)
         leader.node = SimpleNamespace(disk_is_full=False)
-        write = wire.Write(1, 1, 1, 0, [wire.Delete(b"k")] * 512)
-        leader._writes.extend([(Client(), write, wire.encode_body(write))] * 100)
+        write = messages.Write(1, 1, 1, 0, [messages.Delete(b"k")] * 512)
+        leader._writes.extend([(Client(), write, messages.encode_body(write))] * 100)
         leader._propose()
         (proposal,) = leader.submitted
         batches = decode_entry(proposal.value).batches  # type: ignore[attr-defined]
@@ -324,10 +332,10 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
     number of one that the original has granted since, and whose holder may still renew it."""
 
     async def body() -> None:
-        leader, write = Leader(tmp_path), wire.Write(1, 1, 1, 0, [wire.OpenSession()])
+        leader, write = Leader(tmp_path), messages.Write(1, 1, 1, 0, [messages.OpenSession()])
         actor = SimpleNamespace(disk="the original", incarnation="a copy")
         leader.node, leader._copied = SimpleNamespace(disk_is_full=False, actor=actor), True
-        leader._writes.append((Client(), write, wire.encode_body(write)))
+        leader._writes.append((Client(), write, messages.encode_body(write)))
         leader._propose()
         entries = [decode_entry(proposal.value) for proposal in cast("Any", leader.submitted)]
         assert [entry.number for entry in entries] == [ANEW, 1]
@@ -357,8 +365,8 @@ def test_a_short_lease_ends_in_time_beside_a_long_one(tmp_path: Path) -> None:
     async def body() -> None:
         leader, loop = Leader(tmp_path), asyncio.get_running_loop()
         for first, ttl_ms in enumerate((600_000, 2_000), start=1):
-            commands = [wire.OpenSession(), wire.Grant(ttl_ms)]
-            leader.machine.write(wire.Write(first, 1, 1, 0, commands))
+            commands = [messages.OpenSession(), messages.Grant(ttl_ms)]
+            leader.machine.write(messages.Write(first, 1, 1, 0, commands))
             leader._tick_when_due()
         assert leader._ticking is not None
         assert leader._ticking[0] < loop.time() + 3
@@ -379,7 +387,7 @@ def test_a_lease_that_is_due_at_once_does_not_crash_a_leader_on_uvloop(tmp_path:
     async def body() -> None:
         leader = Leader(tmp_path)
         leader.on_output("n1", multi_paxos.Leading(Ballot(1, "n1")))
-        leader.on_output("n1", entry(1, wire.Grant(1)))
+        leader.on_output("n1", entry(1, messages.Grant(1)))
         leader.on_output("n1", Decided(2, b""))
         while not leader.submitted:
             await asyncio.sleep(0.001)
@@ -404,7 +412,7 @@ def test_nothing_is_read_for_a_disconnected_client(tmp_path: Path) -> None:
 
     async def body() -> None:
         leader, client = Leader(tmp_path), Client()
-        query = wire.Query(1, [wire.Range(b"", b"", 0)] * 9)
+        query = messages.Query(1, [messages.Range(b"", b"", 0)] * 9)
         with mock.patch.object(leader.machine, "read", return_value=([], False)) as read:
             client.unsent_bytes = 1 << 30  # it accepts one frame for now
             leader._answers.give(client, query)
@@ -429,11 +437,11 @@ def test_a_disconnecting_client_does_not_cause_a_scan_of_all_reads(tmp_path: Pat
 
     leader._reads, leader._flushing = Crowd(), True
     for client in clients:
-        leader.take(client, wire.Query(1, [wire.Get(b"key")]), b"")
-        leader.watch(client, wire.Watch(1, b"", b"", 0))
+        leader.take(client, messages.Query(1, [messages.Get(b"key")]), b"")
+        leader.watch(client, messages.Watch(1, b"", b"", 0))
     leader.unwatch(clients[0])
     leader.unwatch(clients[1], 1)
-    assert each(leader._reads) == [(clients[1], wire.Query(1, [wire.Get(b"key")]))]
+    assert each(leader._reads) == [(clients[1], messages.Query(1, [messages.Get(b"key")]))]
 
 
 def test_a_stuck_write_is_noticed_if_it_arrived_before_the_replica_knew_that_it_leads(
@@ -444,7 +452,7 @@ def test_a_stuck_write_is_noticed_if_it_arrived_before_the_replica_knew_that_it_
     async def body() -> None:
         leader = Leader(tmp_path)
         leader.node = SimpleNamespace(disk_is_full=False)
-        leader._writes.append((Client(), wire.Write(1, 1, 1, 0, [wire.OpenSession()]), b""))
+        leader._writes.append((Client(), messages.Write(1, 1, 1, 0, [messages.OpenSession()]), b""))
         leader._flush()
         leader.on_output("n1", multi_paxos.Leading(Ballot(1, "n1")))
         assert leader._writing.is_stuck(time.monotonic() + 60)

@@ -11,6 +11,7 @@ from unittest import mock
 import msgspec
 import pytest
 
+from quorate import Code, InvalidArgument, Unsupported
 from quorate.errors import UsageError
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Group
@@ -18,16 +19,18 @@ from quorate.protocols.pbft.state import LATEST_BYTES_MAX, Operation
 from quorate.runtime import Limits, run
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import Unavailable
+from quorate.service.api import messages
+from quorate.service.api.messages import RequestKind
+from quorate.service.api.pbft import Answers, replica_group
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import PbftClient
 from quorate.service.config import Config, Members, load_config, load_members
-from quorate.service.replication.pbft import PbftOrdering, group_of
+from quorate.service.replication.pbft import PbftOrdering
 from quorate.service.server import replica as server
 from quorate.workbench.sim.replay import load as recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
+from service.results import applied
 
 
 def described(directory: Path) -> Config:
@@ -124,10 +127,10 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
 ) -> None:
     def quiet(members: Members) -> Group:
         """No retransmissions and no view changes, however slow this machine is."""
-        return msgspec.structs.replace(group_of(members), resends=False, views_max=-1)
+        return msgspec.structs.replace(replica_group(members), resends=False, views_max=-1)
 
-    monkeypatch.setattr("quorate.service.replication.pbft.group_of", quiet)
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.group_of", quiet)
+    monkeypatch.setattr("quorate.service.replication.pbft.replica_group", quiet)
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.replica_group", quiet)
 
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:
@@ -147,19 +150,23 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
 def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -> None:
     """Another client would use up its numbers, and the owner's commands would have no effect."""
     host = PbftOrdering(described(tmp_path))
-    opened = wire.Write(7, 1, 1, 0, [wire.OpenSession()])
-    put = wire.Write(7, 2, 1, 0, [wire.Put(b"k", b"v")])
+    opened = messages.Write(7, 1, 1, 0, [messages.OpenSession()])
+    put = messages.Write(7, 2, 1, 0, [messages.Put(b"k", b"v")])
 
-    def told(client: str, write: wire.Write) -> wire.Written | wire.Answer | wire.Refused:
-        answer = host._execute(Operation(client, 1, wire.encode_body([write])))
-        [message] = msgspec.msgpack.decode(answer, type=wire.Told)
+    def told(
+        client: str, write: messages.Write
+    ) -> messages.Written | messages.Answer | messages.Refused:
+        answer = host._execute(Operation(client, 1, messages.encode_body([write])))
+        [message] = msgspec.msgpack.decode(answer, type=Answers)
         return message
 
-    assert told("owner", opened) == wire.Written(7, 1, [0])
+    assert told("owner", opened) == messages.Written(7, 1, applied(0))
     for write in (opened, put):
-        refusal = wire.Refused("w", write.first, "session", "", 1)
+        refusal = messages.Refused(
+            RequestKind.WRITE, write.first, Code.SESSION_EXPIRED, "there is no such session", "", 1
+        )
         assert told("somebody", write) == refusal
-    assert told("owner", put) == wire.Written(7, 2, [1])
+    assert told("owner", put) == messages.Written(7, 2, applied(1))
 
 
 def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
@@ -168,60 +175,78 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         b"",
         b"x",
         b"\xc1",
-        wire.encode_body([7]),
-        wire.encode_body("\ud800".encode("utf-8", "surrogatepass")),
+        messages.encode_body([7]),
+        messages.encode_body("\ud800".encode("utf-8", "surrogatepass")),
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 5 + b"\x90",  # a query, followed by nested data
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
     ):
-        [told] = msgspec.msgpack.decode(host._execute(Operation("c", 1, op)), type=wire.Told)
-        assert told == wire.Refused("f", 0, "not a list of requests")
+        [told] = msgspec.msgpack.decode(host._execute(Operation("c", 1, op)), type=Answers)
+        assert told == messages.Refused(
+            RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, "not a list of requests"
+        )
 
 
 def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
     host = PbftOrdering(described(tmp_path))
-    long = [wire.Put(bytes([65 + i]), bytes(wire.VALUE_BYTES_MAX)) for i in range(3)]
+    long = [messages.Put(bytes([65 + i]), bytes(messages.VALUE_BYTES_MAX)) for i in range(3)]
     asked = [
-        wire.Write(7, 1, 1, 0, [wire.OpenSession(), *long]),
-        wire.Query(5, [wire.Get(b"A"), wire.Get(b"B"), wire.Get(b"C")]),
-        wire.Query(6, [wire.Get(b"A")]),
-        wire.Write(7, 5, 1, 0, [wire.Put(b"", b"")]),
-        wire.Query(7, [wire.Get(b"B")]),
-        wire.Write(7, 5, 1, 0, [wire.Delete(b"A")]),
+        messages.Write(7, 1, 1, 0, [messages.OpenSession(), *long]),
+        messages.Query(5, [messages.Get(b"A"), messages.Get(b"B"), messages.Get(b"C")]),
+        messages.Query(6, [messages.Get(b"A")]),
+        messages.Write(7, 5, 1, 0, [messages.Put(b"", b"")]),
+        messages.Query(7, [messages.Get(b"B")]),
+        messages.Write(7, 5, 1, 0, [messages.Delete(b"A")]),
     ]
-    told = host._execute(Operation("c", 1, wire.encode_body(asked)))
-    first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=wire.Told)
-    assert first == wire.Written(7, 1, [0, 1, 2, 3])
-    assert second == wire.Refused("q", 5, "the answer is too long: ask for less, with a limit")
-    assert type(third) is wire.Answer
-    assert fourth == wire.Refused("w", 5, "a key has 1 to 4096 bytes, not 0", "", 1)
-    assert later == [wire.Refused("q", 7, "busy"), wire.Refused("w", 5, "busy", "", 1)]
+    told = host._execute(Operation("c", 1, messages.encode_body(asked)))
+    first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Answers)
+    assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
+    assert second == messages.Refused(
+        RequestKind.QUERY,
+        5,
+        Code.INVALID_ARGUMENT,
+        "the answer is too long: ask for less, with a limit",
+    )
+    assert type(third) is messages.Answer
+    assert fourth == messages.Refused(
+        RequestKind.WRITE, 5, Code.INVALID_ARGUMENT, "a key has 1 to 4096 bytes, not 0", "", 1
+    )
+    assert later == [
+        messages.Refused(RequestKind.QUERY, 7, Code.OVERLOADED, "busy"),
+        messages.Refused(RequestKind.WRITE, 5, Code.OVERLOADED, "busy", "", 1),
+    ]
     assert len(host.machine) == 3
 
 
 def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) -> None:
     host = PbftOrdering(described(tmp_path))
     host._execute(
-        Operation("c", 1, wire.encode_body([wire.Write(7, 1, 1, 0, [wire.OpenSession()])]))
+        Operation(
+            "c", 1, messages.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession()])])
+        )
     )
     for number in range(2, 200):
-        put = wire.Write(7, number, number, 0, [wire.Put(b"%d" % number, bytes(500_000))])
+        put = messages.Write(7, number, number, 0, [messages.Put(b"%d" % number, bytes(500_000))])
         [told] = msgspec.msgpack.decode(
-            host._execute(Operation("c", number, wire.encode_body([put]))), type=wire.Told
+            host._execute(Operation("c", number, messages.encode_body([put]))), type=Answers
         )
-    assert told == wire.Written(7, 199, [wire.FULL])
+    assert told == messages.Written(7, 199, [Code.STORE_FULL])
     assert 40 << 20 < len(host.machine.to_bytes()) < Limits().frame_bytes - LATEST_BYTES_MAX
 
 
 def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
     host = PbftOrdering(described(tmp_path))
-    put = wire.Put(b"k", bytes(wire.VALUE_BYTES_MAX))
+    put = messages.Put(b"k", bytes(messages.VALUE_BYTES_MAX))
     host._execute(
-        Operation("c", 1, wire.encode_body([wire.Write(7, 1, 1, 0, [wire.OpenSession(), put])]))
+        Operation(
+            "c",
+            1,
+            messages.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession(), put])]),
+        )
     )
-    asked = [wire.Query(number, [wire.Range(b"", b"", 0)] * 1000) for number in range(100)]
+    asked = [messages.Query(number, [messages.Range(b"", b"", 0)] * 1000) for number in range(100)]
     with mock.patch.object(host.machine, "read", side_effect=host.machine.read) as read:
-        host._execute(Operation("c", 2, wire.encode_body(asked)))
+        host._execute(Operation("c", 2, messages.encode_body(asked)))
     assert 0 < read.call_count < 100
 
 
@@ -245,7 +270,7 @@ def test_a_refusal_reaches_only_the_client_that_asked(
         async with replicas(tmp_path) as cluster, patient(cluster) as one:
             for key in "abc":
                 await one.put(key, bytes(400))
-            with pytest.raises(Unavailable, match="too long"):
+            with pytest.raises(InvalidArgument, match="too long"):
                 await one.range()
             assert len(await one.range(limit=1)) == 1
 
@@ -257,9 +282,9 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
         async with replicas(tmp_path) as cluster:
             naive = AsyncClient(",".join(cluster.members.clients().values()))
             async with naive:
-                with pytest.raises(Unavailable, match=r"need the cluster.toml"):
+                with pytest.raises(Unsupported, match=r"need the cluster.toml"):
                     await naive.get("k")
-                with pytest.raises(Unavailable, match=r"need the cluster.toml"):
+                with pytest.raises(Unsupported, match=r"need the cluster.toml"):
                     await naive.put("k", "v")
 
     run(body())

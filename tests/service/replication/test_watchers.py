@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.client.rpc import watch as watching
 from quorate.service.client.rpc.watch import Watch
 from quorate.service.replication import turns
@@ -25,7 +25,7 @@ class Client:
     """Reads only when told to."""
 
     def __init__(self) -> None:
-        self.full, self.unread = False, list[wire.Changes]()
+        self.full, self.unread = False, list[messages.Changes]()
         self.watch = Watch(1, b"", b"", 0)
 
     def send(self, message: Any) -> None:
@@ -43,12 +43,12 @@ def test_a_client_that_does_not_read_takes_no_memory_and_misses_nothing(steps: l
     async def body() -> None:
         machine, told, client = StateMachine(), Watchers(), Client()
         told.add(client, client.watch.request(), machine)
-        machine.write(wire.Write(1, 1, 1, 0, [wire.OpenSession()]))
+        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession()]))
         number = 1
         for step in [*steps, "write", "read", "look", "read"]:
             if step.startswith("write"):
-                puts = [wire.Put(b"%d" % number, b"x" * (300 if "much" in step else 1))] * 3
-                machine.write(wire.Write(1, number + 1, 1, 0, [*puts]))
+                puts = [messages.Put(b"%d" % number, b"x" * (300 if "much" in step else 1))] * 3
+                machine.write(messages.Write(1, number + 1, 1, 0, [*puts]))
                 number += 3
                 told.tell(machine)
             elif step == "read":
@@ -74,8 +74,8 @@ def test_after_more_changes_than_are_remembered_the_whole_range_is_sent(
         machine, told, client = StateMachine(), Watchers(), Client()
         told.add(client, client.watch.request(), machine)
         client.read()
-        puts = [wire.Put(b"%d" % number, b"") for number in range(9)]
-        machine.write(wire.Write(1, 1, 1, 0, [wire.OpenSession(), *puts]))
+        puts = [messages.Put(b"%d" % number, b"") for number in range(9)]
+        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
         told.tell(machine)
         told._catch_up(machine)
         client.read()
@@ -97,10 +97,10 @@ def test_a_client_that_is_behind_is_not_told_that_it_knows_more(
         told.add(client, client.watch.request(), machine)
         client.read()
         client.full = True
-        machine.write(wire.Write(1, 1, 1, 0, [wire.OpenSession(), wire.Put(b"a", b"")]))
+        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"a", b"")]))
         told.tell(machine)
-        puts = [wire.Put(b"%d" % number, b"") for number in range(9)]
-        machine.write(wire.Write(1, 3, 1, 0, [*puts]))
+        puts = [messages.Put(b"%d" % number, b"") for number in range(9)]
+        machine.write(messages.Write(1, 3, 1, 0, [*puts]))
         told.tell(machine)
         assert [message.revision for message in client.unread] == [0]
         told.end("")
@@ -117,7 +117,7 @@ def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later() -> 
         client.read()
         assert not client.watch.resumes
         client.full = True
-        machine.write(wire.Write(1, 1, 1, 0, [wire.OpenSession(), wire.Put(b"k", b"")]))
+        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"k", b"")]))
         told.tell(machine)
         client.read()
         assert client.watch.resumes
@@ -131,7 +131,7 @@ def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later() -> 
 
 
 def test_changes_are_sent_in_pieces_that_a_client_accepts(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(wire, "PAGE_BYTES", 1000)
+    monkeypatch.setattr(messages, "PAGE_BYTES", 1000)
     machine, client = store_of(100), Client()
     assert read_all(machine, client) < 3000
     assert [change.revision for change in client.watch.changes] == list(range(1, 101))
@@ -140,13 +140,13 @@ def test_changes_are_sent_in_pieces_that_a_client_accepts(monkeypatch: pytest.Mo
 def test_a_large_store_is_sent_as_fast_as_a_client_reads(monkeypatch: pytest.MonkeyPatch) -> None:
     """Otherwise, the leader would do nothing else, and be replaced. The client gets a consistent
     snapshot, although the store changes meanwhile."""
-    monkeypatch.setattr(wire, "PAGE_BYTES", 1000)
+    monkeypatch.setattr(messages, "PAGE_BYTES", 1000)
     machine, client = store_of(2000), Client()
     machine.forgotten = machine.revision
 
     def change() -> None:
-        puts = [wire.Put(b"%d" % number, b"new") for number in (1, 1500, 5000)]
-        machine.write(wire.Write(1, 3000, 1, 0, [*puts]))
+        puts = [messages.Put(b"%d" % number, b"new") for number in (1, 1500, 5000)]
+        machine.write(messages.Write(1, 3000, 1, 0, [*puts]))
 
     assert read_all(machine, client, change) < 3000
     first, *others = client.watch.changes
@@ -163,8 +163,10 @@ def test_a_range_is_copied_as_it_was(monkeypatch: pytest.MonkeyPatch) -> None:
     was = list(machine.items(b"1", b"2"))
     with machine.copied(b"1", b"2") as pieces:
         found = next(pieces)
-        writes = [wire.Put(key, b"new") for key in (b"0", b"10", b"18", b"1x", b"20")]
-        machine.write(wire.Write(1, 100, 1, 0, [*writes, wire.Delete(b"15"), wire.Delete(b"19")]))
+        writes = [messages.Put(key, b"new") for key in (b"0", b"10", b"18", b"1x", b"20")]
+        machine.write(
+            messages.Write(1, 100, 1, 0, [*writes, messages.Delete(b"15"), messages.Delete(b"19")])
+        )
         found += [item for piece in pieces for item in piece]
     assert found == was
 
@@ -176,8 +178,8 @@ def test_items_removed_meanwhile_are_also_copied_in_pieces(monkeypatch: pytest.M
     was = list(machine.items(b"", b""))
     with machine.copied() as pieces:
         found = [next(pieces)]
-        removals = [wire.Delete(key) for key, _ in was]
-        machine.write(wire.Write(1, 1000, 1, 0, removals))
+        removals = [messages.Delete(key) for key, _ in was]
+        machine.write(messages.Write(1, 1000, 1, 0, removals))
         found += pieces
     assert [item for piece in found for item in piece] == was
     assert max(map(len, found)) < 12
@@ -204,7 +206,7 @@ def test_a_disconnecting_client_costs_no_more_than_its_own_watches() -> None:
         told._watches = Crowd()
         for client in clients:
             for id in (1, 2, 3):
-                told.add(client, wire.Watch(id, b"", b"", 0), machine)
+                told.add(client, messages.Watch(id, b"", b"", 0), machine)
         told.remove(clients[0], 2)
         assert len(told._watches) == 5
         for client in clients:
@@ -216,8 +218,8 @@ def test_a_disconnecting_client_costs_no_more_than_its_own_watches() -> None:
 
 def store_of(count: int) -> StateMachine:
     machine = StateMachine()
-    puts = [wire.Put(b"%d" % number, b"x" * 100) for number in range(count)]
-    machine.write(wire.Write(1, 1, 1, 0, [wire.OpenSession(), *puts]))
+    puts = [messages.Put(b"%d" % number, b"x" * 100) for number in range(count)]
+    machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
     return machine
 
 
@@ -234,7 +236,7 @@ def read_all(
             change()
             told.tell(machine)
         while client.unread:
-            most = max(most, sum(len(wire.encode(message)) for message in client.unread))
+            most = max(most, sum(len(messages.encode(message)) for message in client.unread))
             client.read()
             await asyncio.sleep(0)  # give the event loop another turn
             told._catch_up(machine)
@@ -249,12 +251,12 @@ def test_a_client_that_reads_too_slowly_gets_each_item_once(
 ) -> None:
     """This holds even if more changes were on their way when the client started again."""
     monkeypatch.setattr(watching, "WAITING_MAX", 5)
-    monkeypatch.setattr(wire, "PAGE_BYTES", 1)
+    monkeypatch.setattr(messages, "PAGE_BYTES", 1)
 
     async def body() -> None:
         machine, told, client = StateMachine(), Watchers(), Client()
-        puts = [wire.Put(b"%02d" % number, b"") for number in range(20)]
-        machine.write(wire.Write(1, 1, 1, 0, [wire.OpenSession(), *puts]))
+        puts = [messages.Put(b"%02d" % number, b"") for number in range(20)]
+        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
         requests = [client.watch.request()]
         while requests or told._behind:
             for request in requests:
@@ -272,11 +274,11 @@ def test_a_client_that_reads_too_slowly_gets_each_item_once(
 
 def test_large_values_do_not_fill_the_memory_of_a_slow_reader() -> None:
     async def body() -> None:
-        watch, value = Watch(1, b"", b"", 0), bytes(wire.VALUE_BYTES_MAX)
+        watch, value = Watch(1, b"", b"", 0), bytes(messages.VALUE_BYTES_MAX)
 
         def changes(number: int) -> bool:
             events = [(b"key", (value, 1, number, number), number)]
-            return watch.take(wire.Changes(1, number, False, events))
+            return watch.take(messages.Changes(1, number, False, events))
 
         for number in range(1, 500):
             assert not changes(number)
@@ -324,7 +326,7 @@ def test_many_changes_at_once_are_not_compared_with_each_watch() -> None:
         machine, told, clients = store_of(100), Watchers(), [Client() for _ in range(100)]
         for number, client in enumerate(clients):
             start = b"%02d" % number
-            told.add(client, wire.Watch(1, start, start + b"\0", machine.revision), machine)
+            told.add(client, messages.Watch(1, start, start + b"\0", machine.revision), machine)
             client.unread.clear()
         told._behind.clear()
         news = [Change((b"%02d" % n, None, 200 - n)) for n in (*range(99, 0, -1), 7)]

@@ -9,7 +9,7 @@ from unittest import mock
 
 from quorate.cli.service import members
 from quorate.cli.service.doctor import diagnose
-from quorate.service.api.messages import Reconfigure
+from quorate.service.api.messages import MemberAction, Reconfigure
 from quorate.service.client.rpc.admin import ask_all, status
 from quorate.service.server.relay import relay
 from quorate.service.server.replica import Connection, Server
@@ -96,5 +96,5 @@ async def test_operators_who_reach_one_replica_can_change_members_and_see_the_le
     assert [it.report and it.report.role for it in answers] == ["follower", "leader", None]
     found = diagnose(await ask_all([f"{here}:7001"]))
     assert [it.problem.split(":")[0] for it in found] == [f"{other} is missing"]
-    assert await members._ask_leaders(f"{here}:7001", Reconfigure("lead", here)) is None
+    assert await members._ask_leaders(f"{here}:7001", Reconfigure(MemberAction.LEAD, here)) is None
     assert (await status(f"{here}:7001")).leads

@@ -8,12 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorate import Code, InvalidArgument, RequestFailed
 from quorate.service.api.messages import (
-    CHANCE_BITS,
-    FULL,
     PAGE_BYTES,
     PAGE_MAX,
-    VOID,
+    STORE_ID_RANDOM_BITS,
     CloseSession,
     Command,
     CompareAndSet,
@@ -21,11 +20,12 @@ from quorate.service.api.messages import (
     Get,
     Grant,
     KeepAlive,
-    Nothing,
+    NoOp,
     OpenSession,
     Put,
     PutLeased,
     Range,
+    Result,
     Revoke,
     Write,
 )
@@ -33,6 +33,7 @@ from quorate.service.store import cursor, state_machine
 from quorate.service.store.cursor import Piece
 from quorate.service.store.log_entry import ANEW, CLOSED
 from quorate.service.store.state_machine import StateMachine
+from service.results import DONE, UNMET, applied, changed, granted
 
 ME = 7
 """The session that `opened` starts."""
@@ -40,14 +41,23 @@ ME = 7
 
 def opened() -> StateMachine:
     store = StateMachine()
-    assert write(store, 1, OpenSession()) == [0]
+    assert write(store, 1, OpenSession()) == applied(0)
     return store
 
 
 def write(
-    store: StateMachine, first: int, *commands: Command, session: int = ME, floor: int = 1
-) -> list[int] | str:
-    return store.write(Write(session, first, floor, 0, list(commands)))
+    store: StateMachine,
+    first: int,
+    *commands: Command,
+    session: int = ME,
+    floor: int = 1,
+    owner: str = "",
+) -> Any:
+    """The results of a batch, or the code with which all of it is refused."""
+    try:
+        return store.write(Write(session, first, floor, 0, list(commands)), owner)
+    except RequestFailed as error:
+        return error.code
 
 
 def paged(store: StateMachine, *where: Any) -> tuple[Piece, bool]:
@@ -71,7 +81,7 @@ def keys(items: Piece) -> list[bytes]:
 def test_each_change_has_the_next_revision() -> None:
     store = opened()
     asked = (Put(b"a", b"1"), Put(b"a", b"2"), Delete(b"b"), Delete(b"a"))
-    assert write(store, 2, *asked) == [1, 2, 0, 3]
+    assert write(store, 2, *asked) == [changed(1), changed(2), UNMET, changed(3)]
     assert store.read(Get(b"a")) is None
 
 
@@ -89,7 +99,7 @@ def test_compare_and_set_writes_only_over_the_expected_value() -> None:
         CompareAndSet(b"k", b"0", b"2"),
         CompareAndSet(b"k", b"1", b"2"),
     )
-    assert write(store, 2, *asked) == [1, 0, 0, 2]
+    assert write(store, 2, *asked) == [changed(1), UNMET, UNMET, changed(2)]
     assert store.read(Get(b"k")) == (b"2", 1, 2, 2)
 
 
@@ -97,16 +107,25 @@ def test_a_full_store_takes_only_deletions(monkeypatch: pytest.MonkeyPatch) -> N
     monkeypatch.setattr(state_machine, "STORE_BYTES_MAX", 10)
     store = opened()
     asked = (Put(b"a", bytes(10)), Put(b"b", b""), CompareAndSet(b"b", None, b""), Delete(b"a"))
-    assert write(store, 2, *asked, Put(b"b", b"")) == [1, FULL, FULL, 2, 3]
+    assert write(store, 2, *asked, Put(b"b", b"")) == [
+        changed(1),
+        Code.STORE_FULL,
+        Code.STORE_FULL,
+        changed(2),
+        changed(3),
+    ]
 
 
 def test_locks_work_while_the_store_is_full(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(state_machine, "STORE_BYTES_MAX", 10)
     store = opened()
-    lease = write(store, 2, Put(b"a", bytes(10)), Grant(1000))[1]
-    assert isinstance(lease, int)
+    lease = write(store, 2, Put(b"a", bytes(10)), Grant(1000))[1].lease
     lock, job = PutLeased(b"quorate/locks/a/1", b"", lease), b"quorate/cron/clear"
-    assert write(store, 4, lock, CompareAndSet(job, None, b"{}"), Put(b"b", b"")) == [2, 3, FULL]
+    assert write(store, 4, lock, CompareAndSet(job, None, b"{}"), Put(b"b", b"")) == [
+        changed(2),
+        changed(3),
+        Code.STORE_FULL,
+    ]
 
 
 @pytest.mark.parametrize(
@@ -121,7 +140,8 @@ def test_locks_work_while_the_store_is_full(monkeypatch: pytest.MonkeyPatch) -> 
 )
 def test_a_batch_that_would_break_the_store_is_refused(batch: Write) -> None:
     """Once in the log, it would break every replica, again at each start."""
-    assert StateMachine().problem_of(batch)
+    with pytest.raises(InvalidArgument):
+        batch.validate()
 
 
 # Sessions.
@@ -132,43 +152,47 @@ def test_a_command_counts_once_whatever_is_sent_again_in_whatever_order(
     data: st.DataObject,
 ) -> None:
     """Some commands are given up in between. The first to arrive under a number counts."""
-    store, first_result = opened(), dict[int, int]()
+    store, first_result = opened(), dict[int, Result]()
     for _ in range(data.draw(st.integers(0, 8))):
         first = data.draw(st.integers(2, 9))
         given_up = data.draw(st.lists(st.booleans(), min_size=1, max_size=4))
-        commands = [Nothing() if gone else Put(b"key", b"") for gone in given_up]
+        commands = [NoOp() if gone else Put(b"key", b"") for gone in given_up]
         before = store.revision
         results = write(store, first, *commands)
         for number, (gone, result) in enumerate(zip(given_up, results, strict=True), first):
             if number not in first_result:
                 before += not gone
-                first_result[number] = VOID if gone else before
+                first_result[number] = Code.ABANDONED if gone else changed(before)
             assert result == first_result[number]
         assert store.revision == before
 
 
 def test_commands_below_the_floor_have_no_effect() -> None:
     store = opened()
-    assert write(store, 2, Put(b"a", b""), Put(b"b", b"")) == [1, 2]
-    assert write(store, 5, Put(b"c", b""), floor=3) == [3]
-    assert write(store, 2, Put(b"a", b""), Put(b"b", b""), Put(b"d", b"")) == [VOID, 2, 4]
+    assert write(store, 2, Put(b"a", b""), Put(b"b", b"")) == applied(1, 2)
+    assert write(store, 5, Put(b"c", b""), floor=3) == applied(3)
+    assert write(store, 2, Put(b"a", b""), Put(b"b", b""), Put(b"d", b"")) == [
+        Code.ABANDONED,
+        changed(2),
+        changed(4),
+    ]
     with store.snapshot() as (head, _):
-        assert head.sessions[0][1].results == {3: 2, 4: 4, 5: 3}
+        assert head.sessions[0][1].results == {3: changed(2), 4: changed(4), 5: changed(3)}
 
 
 def test_only_its_first_command_opens_a_session() -> None:
     store = StateMachine()
-    assert write(store, 2, Put(b"a", b"")) == "session"
-    assert write(store, 1, Put(b"a", b"")) == "session"
-    assert write(store, 2, OpenSession()) == "session"
-    assert write(store, 1, OpenSession(), Put(b"a", b"")) == [0, 1]
+    assert write(store, 2, Put(b"a", b"")) == Code.SESSION_EXPIRED
+    assert write(store, 1, Put(b"a", b"")) == Code.SESSION_EXPIRED
+    assert write(store, 2, OpenSession()) == Code.SESSION_EXPIRED
+    assert write(store, 1, OpenSession(), Put(b"a", b"")) == applied(0, 1)
 
 
 def test_a_session_is_for_its_owner_only() -> None:
     store = StateMachine()
-    assert store.write(Write(ME, 1, 1, 0, [OpenSession()]), "alice") == [0]
-    assert store.write(Write(ME, 2, 1, 0, [Put(b"a", b"")]), "bob") == "session"
-    assert store.write(Write(ME, 2, 1, 0, [Put(b"a", b"")]), "alice") == [1]
+    assert write(store, 1, OpenSession(), owner="alice") == applied(0)
+    assert write(store, 2, Put(b"a", b""), owner="bob") == Code.SESSION_EXPIRED
+    assert write(store, 2, Put(b"a", b""), owner="alice") == applied(1)
 
 
 def test_a_late_command_does_not_reopen_a_closed_session() -> None:
@@ -192,8 +216,8 @@ def test_the_session_unused_for_longest_is_removed_when_there_are_too_many(
     write(store, 2, Put(b"a", b""), session=1)  # now session 2 has been unused for longest
     store.now_ms += state_machine.SESSION_MS
     write(store, 1, OpenSession(), session=3)
-    assert write(store, 2, Put(b"a", b""), session=2) == "session"
-    assert write(store, 3, Put(b"a", b""), session=1) == [2]
+    assert write(store, 2, Put(b"a", b""), session=2) == Code.SESSION_EXPIRED
+    assert write(store, 3, Put(b"a", b""), session=1) == applied(2)
 
 
 def test_no_recently_used_session_is_removed(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -201,8 +225,8 @@ def test_no_recently_used_session_is_removed(monkeypatch: pytest.MonkeyPatch) ->
     store = StateMachine()
     store.advance(1)
     found = [write(store, 1, OpenSession(), session=session) for session in range(21)]
-    assert found == [[0]] * 20 + ["busy"]
-    assert write(store, 2, Put(b"a", b""), session=0) == [1]
+    assert found == [[DONE]] * 20 + [Code.OVERLOADED]
+    assert write(store, 2, Put(b"a", b""), session=0) == applied(1)
 
 
 def test_short_lived_clients_do_not_keep_others_out(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -214,21 +238,26 @@ def test_short_lived_clients_do_not_keep_others_out(monkeypatch: pytest.MonkeyPa
         write(store, 1, OpenSession(), session=session)
         write(store, 2, CloseSession(), session=session, floor=2)
     store.advance(60_000, number=CLOSED)
-    assert write(store, 1, OpenSession(), session=1) == "busy"  # late commands may still arrive
+    assert (
+        write(store, 1, OpenSession(), session=1) == Code.OVERLOADED
+    )  # late commands may still arrive
     store.advance(60_001)
-    assert write(store, 1, OpenSession(), session=1) == "busy"  # as earlier versions say
+    assert write(store, 1, OpenSession(), session=1) == Code.OVERLOADED  # as earlier versions say
     store.advance(60_001, number=CLOSED)
-    assert write(store, 1, OpenSession(), session=1) == [0]
-    assert write(store, 2, Put(b"a", b"")) == [1]  # the oldest session is still open
+    assert write(store, 1, OpenSession(), session=1) == applied(0)
+    assert write(store, 2, Put(b"a", b"")) == applied(1)  # the oldest session is still open
 
 
 def test_a_store_that_was_copied_has_a_later_number_also_if_the_clock_was_set_back() -> None:
     store = StateMachine()
-    store.advance(1, 5 << CHANCE_BITS)
-    assert write(store, 1, OpenSession(), Grant(1000)) == [0, (5 << CHANCE_BITS) + 1]
-    store.advance(1, 4 << CHANCE_BITS, ANEW)
-    assert store.store == (6 << CHANCE_BITS) + 1
-    assert write(store, 3, Grant(1000)) == [store.store + 1]
+    store.advance(1, 5 << STORE_ID_RANDOM_BITS)
+    assert write(store, 1, OpenSession(), Grant(1000)) == [
+        DONE,
+        granted((5 << STORE_ID_RANDOM_BITS) + 1),
+    ]
+    store.advance(1, 4 << STORE_ID_RANDOM_BITS, ANEW)
+    assert store.store == (6 << STORE_ID_RANDOM_BITS) + 1
+    assert write(store, 3, Grant(1000)) == [granted(store.store + 1)]
 
 
 def test_there_is_always_room_for_a_session_if_no_time_passes(
@@ -238,8 +267,8 @@ def test_there_is_always_room_for_a_session_if_no_time_passes(
     monkeypatch.setattr(state_machine, "SESSIONS_MAX", 2)
     store = StateMachine()
     found = [write(store, 1, OpenSession(), session=session) for session in range(30)]
-    assert found == [[0]] * 30
-    assert write(store, 2, Put(b"a", b""), session=0) == "session"
+    assert found == [[DONE]] * 30
+    assert write(store, 2, Put(b"a", b""), session=0) == Code.SESSION_EXPIRED
 
 
 # Leases.
@@ -248,15 +277,15 @@ def test_there_is_always_room_for_a_session_if_no_time_passes(
 def test_keys_end_with_their_lease_and_a_lease_with_its_timeout() -> None:
     store = opened()
     asked = (Grant(100), Grant(100), PutLeased(b"a", b"", 1), PutLeased(b"b", b"", 2))
-    assert write(store, 2, *asked) == [1, 2, 1, 2]
+    assert write(store, 2, *asked) == [granted(1), granted(2), changed(1), changed(2)]
     store.advance(60)
-    assert write(store, 6, KeepAlive(2)) == [1]
+    assert write(store, 6, KeepAlive(2)) == [DONE]
     store.advance(100)
     assert keys(page(store)) == [b"b"]
-    assert write(store, 7, KeepAlive(1), PutLeased(b"a", b"", 1), Revoke(1)) == [0, 0, 0]
+    assert write(store, 7, KeepAlive(1), PutLeased(b"a", b"", 1), Revoke(1)) == [UNMET] * 3
     store.advance(159)
     assert keys(page(store)) == [b"b"]
-    assert write(store, 10, Revoke(2), Grant(100)) == [1, 3]
+    assert write(store, 10, Revoke(2), Grant(100)) == [changed(4), granted(3)]
     assert page(store) == []
     assert store.revision == 4  # each removal has a revision
 

@@ -16,7 +16,7 @@ from quorate._util.terminal import warn
 from quorate.cli.service.cluster import DEFAULT, LOCAL, Endpoints, TimeoutS, explained, there
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError, Unavailable
-from quorate.service.api.messages import LEASED
+from quorate.service.api.messages import LEASED_PREFIXES
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.config import split_endpoints
 
@@ -95,7 +95,7 @@ def backup_command(
                 items, revision = _saved(survivor, unfinished)
             else:
                 items, revision = asyncio.run(_read(there(endpoints), timeout))
-            items = [(key, value) for key, value in items if not key.startswith(LEASED)]
+            items = [(key, value) for key, value in items if not key.startswith(LEASED_PREFIXES)]
             asyncio.run(_write(items, unfinished, timeout))
             _end_service(unfinished, timeout)
             unfinished.rename(folder)

@@ -22,7 +22,7 @@ import typer
 from quorate._util import terminal
 from quorate._util.terminal import CONSENT
 from quorate.errors import UsageError
-from quorate.service.api.errors import OtherVersion, OutcomeUnknown, ServiceError
+from quorate.service.api.errors import IncompatibleVersion, OutcomeUnknown, ServiceError
 from quorate.service.api.items import Item
 from quorate.service.client.rpc.admin import ask_all
 from quorate.service.client.rpc.dispatcher import LATE
@@ -274,7 +274,7 @@ def range_command(
 def status_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
     answers = asyncio.run(ask_all(places(endpoints), locate(endpoints)))
-    wrong = {str(it.why) for it in answers if isinstance(it.why, UsageError | OtherVersion)}
+    wrong = {str(it.why) for it in answers if isinstance(it.why, UsageError | IncompatibleVersion)}
     for why in sorted(wrong):
         terminal.warn(f"quorate: {why}")
     reports = {answer.endpoint: answer.report for answer in answers}

@@ -11,7 +11,7 @@ import msgspec
 
 from quorate.cli import terminal
 from quorate.cli.service.cluster import DEFAULT, Endpoints, places
-from quorate.service.api.errors import OtherVersion
+from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import Answer, ask_all
 from quorate.service.config import locate
@@ -63,7 +63,7 @@ def doctor_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) 
 
 def diagnose(answers: Sequence[Answer]) -> Iterator[Finding]:
     """All problems, the worst first."""
-    others = [answer.why for answer in answers if isinstance(answer.why, OtherVersion)]
+    others = [answer.why for answer in answers if isinstance(answer.why, IncompatibleVersion)]
     yield from (Finding(other.problem, other.advice) for other in others)
     if others and not (answers := [answer for answer in answers if answer.why not in others]):
         return

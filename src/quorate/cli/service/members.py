@@ -21,8 +21,8 @@ from quorate._util import terminal
 from quorate.cli.service.cluster import DEFAULT, UNAVAILABLE, UNKNOWN, Endpoints, places
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk, open_directory, used_mark
-from quorate.service.api.errors import Unavailable
-from quorate.service.api.messages import Done, Reconfigure, Refused, Report
+from quorate.service.api.errors import Code, RequestFailed
+from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
 from quorate.service.client.rpc.admin import Answer, ask, ask_all
 from quorate.service.config import (
     CLUSTER_FILE,
@@ -105,14 +105,14 @@ async def _ask_leaders(endpoints: str, request: Reconfigure) -> bool | None:
             if begun and _made(request, leader):
                 return None
             begun = True
-            with contextlib.suppress(Unavailable):
+            with contextlib.suppress(RequestFailed):
                 answer = await _answer(way, request, leader, endpoints)
                 if answer is None:
                     continue
                 if not isinstance(answer, Refused):
                     return None
-                if answer.reason != "not leader":
-                    raise UsageError(f"{request.action} {request.node}: {answer.reason}")
+                if answer.code is not Code.NOT_LEADER:
+                    raise UsageError(f"{request.action} {request.node}: {answer.message}")
         if time.monotonic() > patience:
             break
         await asyncio.sleep(0.1)
@@ -186,7 +186,7 @@ def add_command(
 ) -> int:
     """Add a node. It can be started before or after this, and votes once it has caught up."""
     other = None if like is None else load_config(like)
-    code = _change(endpoints, Reconfigure("add", node, peer, client))
+    code = _change(endpoints, Reconfigure(MemberAction.ADD, node, peer, client))
     if not code and like is not None and other is not None:
         reports = asyncio.run(_reports(places(endpoints))).values()  # `other` may be out of date
         present = {name: each for report in reports for name, each in _replicas(report).items()}
@@ -201,12 +201,12 @@ def add_command(
 
 def remove_command(node: Name, endpoints: Endpoints = DEFAULT) -> int:
     """Remove a member, even the leader. Stop its process afterwards."""
-    return _change(endpoints, Reconfigure("remove", node))
+    return _change(endpoints, Reconfigure(MemberAction.REMOVE, node))
 
 
 def lead_command(node: Name, endpoints: Endpoints = DEFAULT) -> int:
     """Let a member take over as leader, for example before maintenance of the present one."""
-    return _change(endpoints, Reconfigure("lead", node))
+    return _change(endpoints, Reconfigure(MemberAction.LEAD, node))
 
 
 def replace_command(

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service.api.errors import Unavailable
+from quorate.service.api.errors import RequestFailed
 from quorate.service.api.paths import data_directories, lock_directory
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import (
@@ -187,7 +187,7 @@ def runs_apart(config: Config) -> bool:
             raise UsageError(
                 f"{config.node} cannot listen on {text} here: {problem.strerror}"
             ) from problem
-        with contextlib.suppress(Unavailable), ThreadPoolExecutor(1) as thread:
+        with contextlib.suppress(RequestFailed), ThreadPoolExecutor(1) as thread:
             # In a thread, because the caller's thread may have an event loop.
             report = thread.submit(asyncio.run, status(replica.client, 1.0)).result()
             if (report.cluster, report.node) == (config.cluster, config.node):

@@ -13,7 +13,7 @@ from pathlib import Path
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.service.api.messages import Reconfigure, Refused
+from quorate.service.api.messages import MemberAction, Reconfigure, Refused
 from quorate.service.client.rpc.admin import ask, status
 from quorate.service.config import (
     CLUSTER_FILE,
@@ -55,15 +55,17 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
     wanted = {("n1", report.endpoints["n1"])}
     wanted |= {(name, replica.client) for name, replica in replicas.items() if name != "n1"}
     seated = {*report.endpoints.items()}
-    changes = [Reconfigure("remove", name) for name, _ in seated - wanted]  # from an earlier call
+    changes = [
+        Reconfigure(MemberAction.REMOVE, name) for name, _ in seated - wanted
+    ]  # from an earlier call
     changes += [
-        Reconfigure("add", name, replicas[name].peer, replicas[name].client)
+        Reconfigure(MemberAction.ADD, name, replicas[name].peer, replicas[name].client)
         for name, _ in sorted(wanted - seated)
     ]
     for change in changes:
         answer = await ask(str(folder), change, CHANGE_S)
         if isinstance(answer, Refused):
-            raise UsageError(f"{change.action} {change.node}: {answer.reason}")
+            raise UsageError(f"{change.action} {change.node}: {answer.message}")
     members = Members(cluster=configuration(folder).cluster, replicas=replicas)
     try:
         _write(members, folder, bootstrap=report.revision == 0)

@@ -22,6 +22,7 @@ from quorate.protocols.reconfigurable_paxos import Replica, members_in
 from quorate.runtime import wal_segment
 from quorate.runtime.state_codec import Image
 from quorate.runtime.wal import Wal
+from quorate.service.api.errors import RequestFailed
 from quorate.service.replication.snapshots import FETCHED, Checkpoints, snapshots
 from quorate.service.store.log_entry import decode_entry
 from quorate.service.store.state_machine import StateMachine, decode_head, decode_piece
@@ -82,7 +83,8 @@ def _go_on(machine: StateMachine, votes: dict[int, Vote]) -> int:
             entry = decode_entry(value)
             machine.advance(entry.now_ms, entry.origin, entry.number)
             for batch in entry.batches:
-                machine.write(batch)
+                with contextlib.suppress(RequestFailed):  # it was refused at the time, too
+                    machine.write(batch)
     return lacking
 
 

@@ -1,66 +1,226 @@
-"""The errors that a client's calls raise, which tell whether a write happened."""
+"""The errors of the service. The class says what became of a call, and whether to try again.
+
+ServiceError
+    RequestFailed           the call has no effect, now or later
+        Unavailable         an outage
+        Overloaded
+        StoreFull
+        Unsupported
+        InvalidArgument
+        IncompatibleVersion
+    OutcomeUnknown          the write may have happened
+    LockLost
+    Fenced
+"""
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING
 
 from quorate.errors import QuorateError, UsageError
 
+if TYPE_CHECKING:
+    from quorate.service.api.messages import WriteResult
+
+
+class Code(enum.IntEnum):
+    """Why a request failed. The numbers are part of the wire protocol and never change.
+
+    Attributes:
+        NOT_LEADER: The replica does not lead. Nothing was done; clients ask the leader.
+        OUTCOME_UNKNOWN: The request may have taken effect.
+        OVERLOADED: The service has too much work or too many sessions. Nothing was done.
+        DEADLINE_EXCEEDED: The request's deadline passed before it could be carried out.
+        SESSION_EXPIRED: The store does not know the session. Clients begin a new one.
+        STORE_FULL: The store or the leader's disk has no room for the write.
+        UNSUPPORTED: This kind of cluster does not offer the call.
+        INVALID_ARGUMENT: The request is malformed or exceeds a limit.
+        INCOMPATIBLE_VERSION: Client and replica speak different versions of the protocol.
+        UNAVAILABLE: No leader was reached in time.
+        ABANDONED: The caller gave the write up before it was applied, and it never will be.
+        LOCK_LOST: The lease of a lock ran out.
+        FENCED: A later holder of the lock has used the resource.
+    """
+
+    NOT_LEADER = 1
+    OUTCOME_UNKNOWN = 2
+    OVERLOADED = 3
+    DEADLINE_EXCEEDED = 4
+    SESSION_EXPIRED = 5
+    STORE_FULL = 6
+    UNSUPPORTED = 7
+    INVALID_ARGUMENT = 8
+    INCOMPATIBLE_VERSION = 9
+    UNAVAILABLE = 10
+    ABANDONED = 11
+    LOCK_LOST = 12
+    FENCED = 13
+
 
 class ServiceError(QuorateError):
-    """The service did not do what was asked, or did not confirm it in time."""
+    """The service did not do what was asked, or did not confirm it in time.
+
+    The message is for people and may change. Programs look at the class or the attributes.
+
+    Args:
+        message: What went wrong and, if known, what to do about it.
+        code: Replaces the usual code of the class.
+        retryable: Replaces the usual value of the class.
+
+    Attributes:
+        code: The cause, as a `Code`.
+        retryable: Whether it is safe and useful to repeat the same call after a pause.
+
+    Example:
+        >>> import quorate
+        >>> quorate.Unavailable("no leader was reached").retryable
+        True
+        >>> quorate.StoreFull("the disk is full").retryable
+        False
+    """
+
+    code: Code = Code.UNAVAILABLE
+    retryable: bool = False
+
+    def __init__(
+        self, message: str = "", *, code: Code | None = None, retryable: bool | None = None
+    ) -> None:
+        super().__init__(message)
+        if code is not None:
+            self.code = code
+        if retryable is not None:
+            self.retryable = retryable
 
 
-class Unavailable(ServiceError):
-    """The call has no effect, now or later: no leader was reached in time, or it refused."""
+class RequestFailed(ServiceError):
+    """The call has no effect, now or later. The subclass says why."""
 
 
-class Unfit(Unavailable, UsageError):
+class Unavailable(RequestFailed):
+    """No leader was reached in time. Retrying may help, unless the client itself is closed."""
+
+    code = Code.UNAVAILABLE
+    retryable = True
+
+
+class Overloaded(RequestFailed):
+    """The leader was too busy to accept the call before its timeout. Retry with backoff."""
+
+    code = Code.OVERLOADED
+    retryable = True
+
+
+class StoreFull(RequestFailed):
+    """The store or its disk is full. Retrying helps only after space has been freed."""
+
+    code = Code.STORE_FULL
+
+
+class Unsupported(RequestFailed, UsageError):
+    """This kind of cluster does not offer the call: PBFT, for example, has no leases."""
+
+    code = Code.UNSUPPORTED
+
+
+class InvalidArgument(RequestFailed, UsageError):
     """The request can never succeed: for example, because a key or a value is too long."""
 
+    code = Code.INVALID_ARGUMENT
 
-class OtherVersion(Unavailable):
-    """A replica and this program have incompatible versions of Quorate."""
 
-    def __init__(self, problem: str, advice: str) -> None:
-        super().__init__(problem, advice)
-        self.problem, self.advice = problem, advice
+class IncompatibleVersion(RequestFailed):
+    """A replica and this program have incompatible versions of Quorate.
 
-    def __str__(self) -> str:
-        return f"{self.problem}: {self.advice}"
+    Args:
+        problem: Which versions have met.
+        advice: What to upgrade.
+    """
+
+    code = Code.INCOMPATIBLE_VERSION
+
+    def __init__(self, problem: str, advice: str = "") -> None:
+        super().__init__(f"{problem}: {advice}" if advice else problem)
+        self.problem = problem
+        self.advice = advice
+
+
+async def _cannot_resolve(_: float | None) -> WriteResult | None:
+    raise OutcomeUnknown("only the process that wrote it can find out")
 
 
 class OutcomeUnknown(ServiceError):
     """The write was sent, but its result did not come in time: it may have happened.
 
-    The client makes sure that it does not happen later. To find out whether it happened, call
-    `await error.resolve()`, or `client.resolve(error)` with a blocking client.
+    The client makes sure that it does not happen later. Repeating the call could apply it twice,
+    so first find out: call `await error.resolve()`, or `client.resolve(error)` with a blocking
+    client.
+
+    Args:
+        message: Why the result is unknown.
+        resolve: The client's function behind `resolve`.
     """
 
-    def __init__(self, why: str, resolve: Callable[[float | None], Awaitable[int | None]]) -> None:
-        super().__init__(why)
+    code = Code.OUTCOME_UNKNOWN
+
+    def __init__(
+        self,
+        message: str,
+        resolve: Callable[[float | None], Awaitable[WriteResult | None]] = _cannot_resolve,
+    ) -> None:
+        super().__init__(message)
         self._resolve = resolve
 
-    def __reduce__(self) -> tuple[type[OutcomeUnknown], tuple[str, object]]:
-        return OutcomeUnknown, (str(self), _elsewhere)  # when a worker sends it to its parent
+    def __reduce__(self) -> tuple[type[OutcomeUnknown], tuple[str]]:
+        # A worker may send the error to its parent, but not the client behind `_resolve`.
+        return OutcomeUnknown, (str(self),)
 
-    async def resolve(self, timeout: float | None = 5.0) -> int | None:
-        """The result of the write, or None if it did not happen and never will.
+    async def resolve(self, timeout: float | None = 5.0) -> WriteResult | None:
+        """Wait until it is known what became of the write.
 
-        The result is 0 if the write changed nothing, as when `compare_and_set` finds another value.
-        Raises OutcomeUnknown again after `timeout` seconds (None: never), or if the service no
-        longer knows.
+        Args:
+            timeout: Seconds to wait. None waits forever.
+
+        Returns:
+            The result of the write, or None if it was not applied and never will be. A result that
+            has not `succeeded` changed nothing, as when `compare_and_set` finds another value.
+
+        Raises:
+            OutcomeUnknown: After `timeout`, or if the service no longer knows.
         """
         return await self._resolve(timeout)
-
-
-async def _elsewhere(_: float | None) -> int | None:
-    raise OutcomeUnknown("only the process that wrote it can find out", _elsewhere)
 
 
 class LockLost(ServiceError):
     """Another client may hold the lock now: its lease ran out before it could be renewed."""
 
+    code = Code.LOCK_LOST
+
 
 class Fenced(ServiceError):
     """A later holder of the lock has been here, so this one must not write any more."""
+
+    code = Code.FENCED
+
+
+_CLASSES: dict[Code, type[ServiceError]] = {
+    error.code: error
+    for error in (
+        Overloaded,
+        StoreFull,
+        Unsupported,
+        InvalidArgument,
+        IncompatibleVersion,
+        OutcomeUnknown,
+        LockLost,
+        Fenced,
+    )
+}
+
+
+def error_for(code: Code, message: str) -> ServiceError:
+    """The exception for a code. Causes that pass by themselves are all `Unavailable`."""
+    if code in _CLASSES:
+        return _CLASSES[code](message)
+    return Unavailable(message, code=code)

@@ -6,11 +6,13 @@ that the client sent, and is decoded only when it is applied. Version 2.
 
 from __future__ import annotations
 
-from typing import Any, Literal
+import enum
+from typing import Any
 
 import msgspec
 
 from quorate.errors import BadMessage
+from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
 
 VERSION = 2
 FRAME_BYTES_MAX = 4 << 20
@@ -18,153 +20,172 @@ KEY_BYTES_MAX = 4 << 10
 VALUE_BYTES_MAX = 512 << 10
 TRANSACTION_BYTES_MAX = 1 << 20
 LEASE_MS_MAX = 86_400_000
+COMMAND_NUMBER_MAX = 1 << 62
 PAGE_MAX = 10_000
+"""The most items in a page of a range."""
 PAGE_BYTES = 1 << 20
-"""The most items in a page of a range, and about the most bytes."""
-LENGTH = 4
+"""About the most bytes in a page of a range."""
+LENGTH_BYTES = 4
+"""The size of the length that precedes each frame."""
 
-VOID, FULL = -1, -2
-"""Results below zero: the command has no effect, now or later; or the store is full."""
+RESERVED_PREFIX = b"quorate/"
+"""The prefix of the service's own keys. They can be written even if the store is full: a program
+that deletes keys to make room may need a lock for that."""
+LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
+"""The prefixes of keys that must be bound to a lease; otherwise a lock might never become free."""
+STORE_ID_RANDOM_BITS = 22
+"""The random bits at the end of a store's id, after the millisecond in which it began."""
 
 
-class Exact(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
+class StrictStruct(
+    msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True
+):
     """The base of structures in the log. Unknown fields are refused: if they were deeply nested,
     some replicas could read them, and others could not."""
 
 
-class Put(Exact, frozen=True, array_like=True, tag=1, gc=False):
-    """Set `key` to `value`. Result: the new revision."""
+class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
+    """Set `key` to `value`."""
 
     key: bytes
     value: bytes
 
 
-class Delete(Exact, frozen=True, array_like=True, tag=2, gc=False):
-    """Remove `key`. Result: the new revision, or 0 if there was no such key."""
+class Delete(StrictStruct, frozen=True, array_like=True, tag=2, gc=False):
+    """Remove `key`. Succeeds if there was such a key."""
 
     key: bytes
 
 
-class CompareAndSet(Exact, frozen=True, array_like=True, tag=3, gc=False):
-    """Set `key` to `value` if it holds `expected` (None: if it is absent).
-
-    Result: the new revision, or 0 if the key held something else.
-    """
+class CompareAndSet(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):
+    """Set `key` to `value` if it holds `expected` (None: if it is absent)."""
 
     key: bytes
     expected: bytes | None
     value: bytes
 
 
-class OpenSession(Exact, frozen=True, array_like=True, tag=4, gc=False):
+class OpenSession(StrictStruct, frozen=True, array_like=True, tag=4, gc=False):
     """Begin the session of the batch. This is always command number 1."""
 
 
-class CloseSession(Exact, frozen=True, array_like=True, tag=5, gc=False):
+class CloseSession(StrictStruct, frozen=True, array_like=True, tag=5, gc=False):
     """End the session of the batch: the client no longer needs the results of its commands."""
 
 
-class Nothing(Exact, frozen=True, array_like=True, tag=6, gc=False):
-    """Replace the command with this number, which its caller has given up. Result: that of the
-    command if it was applied before; otherwise VOID, and it will never be applied."""
+class NoOp(StrictStruct, frozen=True, array_like=True, tag=6, gc=False):
+    """Replace the command with this number, which its caller has given up. The result is that of
+    the command if it was applied before; otherwise Code.ABANDONED, and it never will be."""
 
 
-OWN = b"quorate/"
-"""The prefix of the service's own keys. They can be written even if the store is full: a program
-that deletes keys to make room may need a lock for that."""
-LEASED = b"quorate/locks/", b"quorate/groups/"
-"""The prefixes of keys that must be bound to a lease; otherwise a lock might never become free."""
-CHANCE_BITS = 22
-"""The random bits at the end of a store's number, after the millisecond in which it began."""
-
-
-class Grant(Exact, frozen=True, array_like=True, tag=7, gc=False):
-    """Begin a lease of `ttl_ms`. Result: its number, which was never used before."""
+class Grant(StrictStruct, frozen=True, array_like=True, tag=7, gc=False):
+    """Begin a lease of `ttl_ms`. The result has its number, which was never used before."""
 
     ttl_ms: int
 
 
-class KeepAlive(Exact, frozen=True, array_like=True, tag=8, gc=False):
-    """Renew a lease for its full duration. Result: 1, or 0 if it has ended."""
+class KeepAlive(StrictStruct, frozen=True, array_like=True, tag=8, gc=False):
+    """Renew a lease for its full duration. Succeeds unless it has ended."""
 
     lease: int
 
 
-class Revoke(Exact, frozen=True, array_like=True, tag=9, gc=False):
-    """End a lease, and delete the keys that are bound to it. Result: 1, or 0 if it had ended."""
+class Revoke(StrictStruct, frozen=True, array_like=True, tag=9, gc=False):
+    """End a lease, and delete the keys that are bound to it. Succeeds unless it had ended."""
 
     lease: int
 
 
-class PutLeased(Exact, frozen=True, array_like=True, tag=10, gc=False):
-    """Set `key` to `value` until the lease ends. Result: the new revision, or 0 if the lease has
-    ended."""
+class PutLeased(StrictStruct, frozen=True, array_like=True, tag=10, gc=False):
+    """Set `key` to `value` until the lease ends. Succeeds unless it has ended."""
 
     key: bytes
     value: bytes
     lease: int
 
 
-class Transaction(Exact, frozen=True, array_like=True, tag=11, gc=False):
-    """Apply all `writes` if no key in `reads` has changed. Result: 1, or 0 if one has.
+class Transaction(StrictStruct, frozen=True, array_like=True, tag=11, gc=False):
+    """Apply all `writes` if no key in `reads` has changed.
 
     Each read is a key and the revision of its last change (0: it was absent). They were made in
-    `store` (0: in this one)."""
+    the store `store_id` (0: in this one)."""
 
     reads: list[tuple[bytes, int]]
     writes: list[Put | Delete]
-    store: int = 0
+    store_id: int = 0
 
 
 Command = (
-    Put | Delete | CompareAndSet | OpenSession | CloseSession | Nothing
+    Put | Delete | CompareAndSet | OpenSession | CloseSession | NoOp
     | Grant | KeepAlive | Revoke | PutLeased | Transaction
 )  # fmt: skip
-KEYED = Put, Delete, CompareAndSet, PutLeased
+_KEYED = Put, Delete, CompareAndSet, PutLeased
 
 
-def grows(command: Command) -> bool:
+class WriteResult(StrictStruct, frozen=True, array_like=True, gc=False):
+    """What a write did when the store applied it.
+
+    Created by the store; see `OutcomeUnknown.resolve`.
+
+    Attributes:
+        succeeded: False if the write changed nothing because its condition did not hold: the key
+            to delete was absent, the compared value differed, or the lease had ended.
+        revision: The revision of its last change to a key, or 0 if it changed none.
+        lease: The lease that it granted, or 0.
+    """
+
+    succeeded: bool
+    revision: int = 0
+    lease: int = 0
+
+
+Result = WriteResult | Code
+"""The result of a command, or why it was not applied and never will be: STORE_FULL or ABANDONED."""
+
+
+def may_grow_store(command: Command) -> bool:
     """Whether a command may let the store grow."""
     if isinstance(command, Transaction):
-        return any(map(grows, command.writes))
+        return any(map(may_grow_store, command.writes))
     return isinstance(command, Put | CompareAndSet | PutLeased)
 
 
-def problem_of(command: Command) -> str:
-    """What is wrong with a command; empty if it is valid."""
-    if isinstance(command, Grant) and not 0 < command.ttl_ms <= LEASE_MS_MAX:
-        return f"a lease lasts 1 to {LEASE_MS_MAX} ms, not {command.ttl_ms}"
-    if isinstance(command, Transaction):
-        if size_of(command) > TRANSACTION_BYTES_MAX:
-            return f"a transaction has at most {TRANSACTION_BYTES_MAX} bytes"
-        return next(filter(None, map(problem_of, command.writes)), "")
-    if not isinstance(command, KEYED):
-        return ""
-    if not 0 < len(command.key) <= KEY_BYTES_MAX:
-        return f"a key has 1 to {KEY_BYTES_MAX} bytes, not {len(command.key)}"
-    if command.key.startswith(LEASED) and type(command) in (Put, CompareAndSet):
-        return f"keys that begin like {command.key[:16]!r} are reserved for locks and groups"
-    longest = 0 if isinstance(command, Delete) else len(command.value)
-    if isinstance(command, CompareAndSet) and command.expected:
-        longest = max(longest, len(command.expected))
-    if longest > VALUE_BYTES_MAX:
-        return f"a value has at most {VALUE_BYTES_MAX} bytes, not {longest}"
-    return ""
+def validate(command: Command) -> None:
+    """Raise InvalidArgument if no store would accept a command."""
+    if isinstance(command, _KEYED):
+        if not 0 < len(command.key) <= KEY_BYTES_MAX:
+            raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {len(command.key)}")
+        if command.key.startswith(LEASED_PREFIXES) and type(command) in (Put, CompareAndSet):
+            raise InvalidArgument(
+                f"keys that begin like {command.key[:16]!r} are reserved for locks and groups"
+            )
+        longest = 0 if isinstance(command, Delete) else len(command.value)
+        if isinstance(command, CompareAndSet) and command.expected:
+            longest = max(longest, len(command.expected))
+        if longest > VALUE_BYTES_MAX:
+            raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {longest}")
+    elif isinstance(command, Transaction):
+        if encoded_size(command) > TRANSACTION_BYTES_MAX:
+            raise InvalidArgument(f"a transaction has at most {TRANSACTION_BYTES_MAX} bytes")
+        for write in command.writes:
+            validate(write)
+    elif isinstance(command, Grant) and not 0 < command.ttl_ms <= LEASE_MS_MAX:
+        raise InvalidArgument(f"a lease lasts 1 to {LEASE_MS_MAX} ms, not {command.ttl_ms}")
 
 
-def problem_of_bound(length: int) -> str:
-    """What is wrong with the length of a key to read or watch; empty if it is valid. It may exceed
-    the limit by one byte, because a range may start just after the longest key."""
-    too_long = length > KEY_BYTES_MAX + 1
-    return f"a key has at most {KEY_BYTES_MAX} bytes, not {length}" if too_long else ""
+def validate_bound(length: int) -> None:
+    """Raise InvalidArgument if a key to read or watch is too long. It may exceed the limit by one
+    byte, because a range may start just after the longest key."""
+    if length > KEY_BYTES_MAX + 1:
+        raise InvalidArgument(f"a key has at most {KEY_BYTES_MAX} bytes, not {length}")
 
 
-def size_of(command: Command) -> int:
+def encoded_size(command: Command) -> int:
     """How many bytes a command takes in a frame."""
     return len(_encoder.encode(command))
 
 
-class Write(Exact, frozen=True, array_like=True, tag="w", gc=False):
+class Write(StrictStruct, frozen=True, array_like=True, tag="w", gc=False):
     """Commands `first`, `first` + 1, … of a session. The client needs no more results of commands
     below `floor`. A leader refuses the batch after `expires_ms` on its own clock (0: no limit),
     which the client knows from the leader's Hello."""
@@ -174,6 +195,15 @@ class Write(Exact, frozen=True, array_like=True, tag="w", gc=False):
     floor: int
     expires_ms: int
     commands: list[Command]
+
+    def validate(self) -> None:
+        """Raise InvalidArgument if the batch is invalid, whatever the store holds. Once in the log,
+        it could stop every replica, again at each start."""
+        numbered = 0 < self.first < COMMAND_NUMBER_MAX and 0 <= self.floor < COMMAND_NUMBER_MAX
+        if not (self.commands and numbered):
+            raise InvalidArgument("a write must have commands, numbered from 1")
+        for command in self.commands:
+            validate(command)
 
 
 class Get(msgspec.Struct, frozen=True, array_like=True, tag=1, gc=False):
@@ -200,14 +230,14 @@ class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
 
 class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
     """Asks for each change to keys from `start` up to, but not including, `end` (b"": no end),
-    after revision `since` of a `store` (0: any). They come as Changes with the same `id`, until
-    Unwatch or the end of the connection."""
+    after revision `since` of the store `store_id` (0: any). They come as Changes with the same
+    `id`, until Unwatch or the end of the connection."""
 
     id: int
     start: bytes
     end: bytes
     since: int
-    store: int = 0
+    store_id: int = 0
 
 
 class Unwatch(msgspec.Struct, frozen=True, array_like=True, tag="u", gc=False):
@@ -224,11 +254,19 @@ class Status(msgspec.Struct, frozen=True, array_like=True, tag="s", gc=False):
     """Asks for a Report; answered by any replica, leader or not."""
 
 
+class MemberAction(enum.StrEnum):
+    """What a Reconfigure request does with its node."""
+
+    ADD = "add"
+    REMOVE = "remove"
+    LEAD = "lead"
+
+
 class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=False):
     """Changes the members: `add` a node (with addresses `peer` for replicas and `client` for
     clients), `remove` it, or let it `lead`. Answered by Done or Refused."""
 
-    action: Literal["add", "remove", "lead"]
+    action: MemberAction
     node: str
     peer: str = ""
     client: str = ""
@@ -253,46 +291,66 @@ class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
 
     session: int
     first: int
-    results: list[int]
+    results: list[Result]
 
 
 class Answer(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=False):
-    """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a `store`."""
+    """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a store."""
 
     id: int
     first: int
     revision: int
     results: list[Any]
-    store: int = 0
+    store_id: int = 0
+
+
+class RequestKind(enum.IntEnum):
+    """The kind of request that a refusal answers."""
+
+    FRAME = 1
+    """The frame as a whole, which could not be read or is of another version."""
+    WRITE = 2
+    QUERY = 3
+    WATCH = 4
+    RECONFIGURE = 5
 
 
 class Refused(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
-    """Says that a request was refused. `id` is the Query's id or the Write's `first`, `count` the
-    number of its commands, and `leader` the address to try instead.
+    """Says that a request was refused, and nothing was done. The exception is OUTCOME_UNKNOWN: such
+    a write may yet take effect, and must be sent again under the same numbers.
 
-    `reason`: "not leader", "busy" and "late" (nothing was done), "unknown" (a write may yet take
-    effect: send it again under the same numbers), "session" (there is no such session, so nothing
-    was done now), or what was wrong with the request.
+    Attributes:
+        kind: The kind of the request.
+        id: The `id` of a Query or Watch, or the `first` of a Write.
+        code: Why it was refused.
+        message: The reason for people. Programs never compare it.
+        leader: The address to try instead, if known.
+        count: The number of commands in a Write.
     """
 
-    kind: str
+    kind: RequestKind
     id: int
-    reason: str
+    code: Code
+    message: str = ""
     leader: str = ""
     count: int = 0
+
+    def error(self) -> ServiceError:
+        """The exception that a caller gets for this refusal."""
+        return error_for(self.code, self.message)
 
 
 class Changes(msgspec.Struct, frozen=True, array_like=True, tag="V", gc=False):
     """All changes up to `revision`, in order: (key, item or None, revision of the change). With
     `reset`, changes were missed: these are all present items, or a part of them if there are
-    `more`. `store` is a unique number: a later cluster may have the same name and addresses."""
+    `more`. `store_id` is unique: a later cluster may have the same name and addresses."""
 
     id: int
     revision: int
     reset: bool
     events: list[tuple[bytes, Any, int]]
     more: bool = False
-    store: int = 0
+    store_id: int = 0
 
 
 class Pong(msgspec.Struct, frozen=True, array_like=True, tag="P", gc=False):
@@ -305,6 +363,28 @@ class Done(msgspec.Struct, frozen=True, array_like=True, tag="M", gc=False):
     """The answer to Reconfigure: the change was decided."""
 
 
+class Role(enum.StrEnum):
+    """What a replica is doing in its protocol. The last three are those of PBFT."""
+
+    JOINING = "joining"
+    FOLLOWER = "follower"
+    CANDIDATE = "candidate"
+    LEADER = "leader"
+    PRIMARY = "primary"
+    BACKUP = "backup"
+    CHANGING_VIEW = "changes view"
+
+
+class MemberRole(enum.StrEnum):
+    """The part that a member has in decisions."""
+
+    VOTER = "voter"
+    LEARNER = "learner"
+    """It is catching up, and does not vote yet."""
+    EXPECTED = "expected"
+    """It was added, but has not made contact yet."""
+
+
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     """The answer to Status. `sent`: protocol messages since the replica started, by kind.
     `members`: the role of each member: voter, learner, or expected. `endpoints` and `peers`: the
@@ -314,7 +394,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
 
     node: str
     cluster: str
-    role: str
+    role: Role
     leader: str
     ballot: str
     decided: int
@@ -324,7 +404,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     snapshot: int
     endpoints: dict[str, str]
     sent: dict[str, int] = {}
-    members: dict[str, str] = {}
+    members: dict[str, MemberRole] = {}
     warning: str = ""
     peers: dict[str, str] = {}
     version: str = ""
@@ -337,15 +417,11 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     @property
     def leads(self) -> bool:
         """Whether this replica leads, under any protocol's name for it."""
-        return self.role in ("leader", "primary")
+        return self.role in (Role.LEADER, Role.PRIMARY)
 
 
 FromClient = Hello | Write | Query | Watch | Unwatch | Ping | Status | Reconfigure
 FromServer = Hello | Written | Answer | Changes | Refused | Pong | Done | Report
-
-Asked = list[Write | Query]
-"""The requests in one operation of a Byzantine cluster's client; `Told` are their answers."""
-Told = list[Written | Answer | Refused]
 
 _encoder = msgspec.msgpack.Encoder()
 encode_body = _encoder.encode
@@ -354,10 +430,10 @@ encode_body = _encoder.encode
 def encode(message: Any) -> bytes:
     """A whole frame."""
     body = _encoder.encode(message)
-    return len(body).to_bytes(LENGTH, "big") + body
+    return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
 
-class Frames:
+class FrameReader:
     """Splits a byte stream into frame bodies. Raises BadMessage if a frame is too long."""
 
     def __init__(self, bytes_max: int = FRAME_BYTES_MAX) -> None:
@@ -366,7 +442,7 @@ class Frames:
         self._needed = 0
 
     @property
-    def kept_bytes(self) -> int:
+    def buffered_bytes(self) -> int:
         """How many bytes of an incomplete frame have arrived."""
         return len(self._rest)
 
@@ -378,17 +454,17 @@ class Frames:
                 return []
             data, self._rest = bytes(self._rest), bytearray()
         at, end, bodies = 0, len(data), []
-        while (body := at + LENGTH) <= end:
+        while (body := at + LENGTH_BYTES) <= end:
             length = int.from_bytes(data[at:body], "big")
             if length > self._bytes_max:
                 raise BadMessage(f"a frame of {length} bytes, with a limit of {self._bytes_max}")
             if body + length > end:
-                self._needed = LENGTH + length
+                self._needed = LENGTH_BYTES + length
                 break
             at = body + length
             bodies.append(data[body:at])
         else:
-            self._needed = LENGTH
+            self._needed = LENGTH_BYTES
         if at < end:
             self._rest = bytearray(data[at:])
         return bodies

@@ -13,7 +13,7 @@ from operator import index
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from quorate.errors import UsageError
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.values import as_bytes, changed, prefix_end, seconds
@@ -42,9 +42,9 @@ class AsyncClient(Dispatcher):
 
     Keys and values are bytes; text is encoded as UTF-8. Keys do not expire. Each change has a
     number, called its revision. A call ends within `timeout` seconds, unless it is given a timeout
-    of its own. A write that fails raises Unavailable if it certainly did not happen, and
-    OutcomeUnknown if it may have; a read that fails raises Unavailable. The client connects when it
-    is first used. It serves one event loop at a time. A forked child connects anew.
+    of its own. A write that fails raises RequestFailed if it certainly did not happen, and
+    OutcomeUnknown if it may have; a read that fails raises RequestFailed. The client connects when
+    it is first used. It serves one event loop at a time. A forked child connects anew.
     """
 
     def __new__(cls, endpoints: Where | Members = None, *_: Any, **__: Any) -> Any:
@@ -67,11 +67,13 @@ class AsyncClient(Dispatcher):
 
     async def put(self, key: str | bytes, value: str | bytes, timeout: float | None = None) -> int:
         """Set `key` to `value`. Returns the new revision."""
-        return await self.write(wire.Put(key_of(self, key), as_bytes(value)), timeout)
+        result = await self.write(messages.Put(key_of(self, key), as_bytes(value)), timeout)
+        return result.revision
 
     async def delete(self, key: str | bytes, timeout: float | None = None) -> int:
         """Remove `key`. Returns the new revision, or 0 if there was no such key."""
-        return await self.write(wire.Delete(key_of(self, key)), timeout)
+        result = await self.write(messages.Delete(key_of(self, key)), timeout)
+        return result.revision
 
     async def compare_and_set(
         self,
@@ -83,12 +85,13 @@ class AsyncClient(Dispatcher):
         """Set `key` to `value` only if it holds `expected`, or does not exist if that is None.
         Returns the new revision, or 0 if nothing was changed."""
         held = None if expected is None else as_bytes(expected)
-        change = wire.CompareAndSet(key_of(self, key), held, as_bytes(value))
-        return await self.write(change, timeout)
+        change = messages.CompareAndSet(key_of(self, key), held, as_bytes(value))
+        result = await self.write(change, timeout)
+        return result.revision
 
     async def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
         """The item at `key`, or None. The read is linearizable."""
-        ask = wire.Get(as_bytes(key))
+        ask = messages.Get(as_bytes(key))
         found = await self.read(ask, timeout)
         return None if found is None else Item(ask.key, *found)
 
@@ -111,7 +114,7 @@ class AsyncClient(Dispatcher):
         first, last, items = as_bytes(start), as_bytes(end), list[Item]()
         while True:
             left = limit - len(items) if limit else 0
-            page, more = await self.read(wire.Range(first, last, left), timeout)
+            page, more = await self.read(messages.Range(first, last, left), timeout)
             items += [Item(key, *item) for key, item in page]
             if not more or len(items) == limit:
                 return items
@@ -362,7 +365,7 @@ class AsyncClient(Dispatcher):
                     task.cancel()
         finally:
             self._runs = False
-        raise Unavailable("the client was closed")
+        raise Unavailable("the client was closed", retryable=False)
 
     @contextlib.asynccontextmanager
     async def lifespan(self, app: object = None) -> AsyncIterator[None]:

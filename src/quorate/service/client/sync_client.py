@@ -17,6 +17,7 @@ from quorate._util.threads import Threads
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, OutcomeUnknown, Unavailable
 from quorate.service.api.items import Item
+from quorate.service.api.messages import WriteResult
 from quorate.service.api.values import changed
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.lock import Lease, Lock, QueueEntry
@@ -217,7 +218,9 @@ class Client:
     def _call(self, work: Coroutine[Any, Any, T]) -> T:
         try:
             if sys.is_finalizing():
-                raise Unavailable("the program is ending, and its threads have stopped")
+                raise Unavailable(
+                    "the program is ending, and its threads have stopped", retryable=False
+                )
             self._begin()
             if threading.current_thread() is self._thread:
                 raise UsageError("a function that a client calls must use another client")
@@ -230,16 +233,16 @@ class Client:
         try:
             return running.result()
         except CancelledError:
-            raise Unavailable("the client was closed") from None
+            raise Unavailable("the client was closed", retryable=False) from None
         except BaseException:
             running.cancel()  # in case this thread was interrupted
             raise
 
     def _refuse_closed(self) -> None:
         if self._closed:
-            raise Unavailable("the client is closed: make a new one")
+            raise Unavailable("the client is closed: make a new one", retryable=False)
 
-    def resolve(self, error: OutcomeUnknown, timeout: float | None = 5.0) -> int | None:
+    def resolve(self, error: OutcomeUnknown, timeout: float | None = 5.0) -> WriteResult | None:
         """The result of a write that raised `error`: see OutcomeUnknown.resolve."""
         try:
             return self._call(error.resolve(timeout))

@@ -14,7 +14,9 @@ import msgspec
 
 from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
+from quorate.service.api.errors import ServiceError, Unsupported
+from quorate.service.api.messages import MemberRole, RequestKind, Role
 from quorate.service.config import Config
 from quorate.service.store.state_machine import StateMachine
 
@@ -30,7 +32,7 @@ class Status(msgspec.Struct, frozen=True):
     """The state of a replica, to be shown: its role, the leader, the ballot or view, the last slot
     decided here, and the slot of the last snapshot."""
 
-    role: str
+    role: Role
     leader: NodeId
     ballot: str
     decided: int
@@ -86,12 +88,14 @@ class Ordering(abc.ABC):
         """Start, now that the node is running."""
 
     @abc.abstractmethod
-    def take(self, requester: Requester, message: wire.Write | wire.Query, body: bytes) -> None:
+    def take(
+        self, requester: Requester, message: messages.Write | messages.Query, body: bytes
+    ) -> None:
         """Handle a client's request, which was received as `body`."""
 
-    def watch(self, requester: Requester, watch: wire.Watch) -> None:
+    def watch(self, requester: Requester, watch: messages.Watch) -> None:
         """Handle a client's request to watch keys."""
-        requester.send(refused(watch, f"{self.config.protocol} has no watches"))
+        requester.send(refused(watch, Unsupported(f"{self.config.protocol} has no watches")))
 
     def unwatch(self, requester: Requester, id: int | None = None) -> None:  # noqa: B027
         """End one watch of a client; or, without `id`, all its requests, because it has gone."""
@@ -125,13 +129,13 @@ class Ordering(abc.ABC):
         """The address of each member for other members."""
         return {name: replica.peer for name, replica in self.config.replicas.items()}
 
-    def members(self) -> dict[NodeId, str]:
+    def members(self) -> dict[NodeId, MemberRole]:
         """The role of each member."""
-        return dict.fromkeys(sorted(self.config.replicas), "voter")
+        return dict.fromkeys(sorted(self.config.replicas), MemberRole.VOTER)
 
-    async def reconfigure(self, request: wire.Reconfigure) -> str:
-        """Change the members. Returns "", or the reason why that was not done."""
-        return f"members cannot be changed with {self.config.protocol}"
+    async def reconfigure(self, request: messages.Reconfigure) -> None:
+        """Change the members. Raises ServiceError."""
+        raise Unsupported(f"members cannot be changed with {self.config.protocol}")
 
     async def stop(self) -> None:  # noqa: B027
         """Stop everything that was started in addition to the node."""
@@ -142,12 +146,16 @@ class Ordering(abc.ABC):
 
 
 def refused(
-    request: wire.Write | wire.Query | wire.Watch, reason: str, leader: str = ""
-) -> wire.Refused:
+    request: messages.Write | messages.Query | messages.Watch, error: ServiceError, leader: str = ""
+) -> messages.Refused:
     """The answer to a request that was refused."""
-    if isinstance(request, wire.Write):
-        return wire.Refused("w", request.first, reason, leader, len(request.commands))
-    return wire.Refused("v" if isinstance(request, wire.Watch) else "q", request.id, reason, leader)
+    if isinstance(request, messages.Write):
+        count = len(request.commands)
+        return messages.Refused(
+            RequestKind.WRITE, request.first, error.code, str(error), leader, count
+        )
+    kind = RequestKind.WATCH if isinstance(request, messages.Watch) else RequestKind.QUERY
+    return messages.Refused(kind, request.id, error.code, str(error), leader)
 
 
 def now_ms() -> int:

@@ -7,7 +7,7 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.replication.backend import Requester
 from quorate.service.replication.turns import Turn
 from quorate.service.store.state_machine import StateMachine
@@ -16,7 +16,7 @@ FRAME_BYTES = 1 << 20
 UNSENT_BYTES_MAX = 1 << 20
 """How much unsent data may wait for one client, which can ask for more than fits in memory. More is
 sent after it has read that. Its requests are handled in between: it may have a lease to renew."""
-Read = wire.Query | wire.Watch
+Read = messages.Query | messages.Watch
 Reads = dict[Requester, dict[tuple[type, int], Read]]
 """The reads of each client, by type and number. Removing a client is fast: thousands may leave at
 the same moment."""
@@ -33,10 +33,10 @@ class Answers:
 
     def __init__(self, machine: Callable[[], StateMachine]) -> None:
         self._machine, self._turn = machine, Turn()
-        self._waiting: dict[Requester, deque[Iterator[wire.Answer]]] = {}
+        self._waiting: dict[Requester, deque[Iterator[messages.Answer]]] = {}
         self._again: asyncio.TimerHandle | None = None
 
-    def give(self, requester: Requester, query: wire.Query) -> None:
+    def give(self, requester: Requester, query: messages.Query) -> None:
         """Answer a query, in several frames if the answer is long."""
         frames = self._frames(query)
         waits = requester in self._waiting or self._turn.is_over
@@ -48,7 +48,7 @@ class Answers:
         """Drop the answers to a client that has gone: they would delay the others."""
         self._waiting.pop(requester, None)
 
-    def _send(self, requester: Requester, frames: Iterator[wire.Answer]) -> bool:
+    def _send(self, requester: Requester, frames: Iterator[messages.Answer]) -> bool:
         """Send frames as long as the client accepts them and the turn lasts. Returns whether all
         were sent."""
         for frame in frames:
@@ -75,7 +75,7 @@ class Answers:
         if self._waiting and self._again is None:
             self._again = self._turn.go_on(self._try_again)
 
-    def _frames(self, query: wire.Query) -> Iterator[wire.Answer]:
+    def _frames(self, query: messages.Query) -> Iterator[messages.Answer]:
         first, size = 0, 0
         results: list[Any] = []
         for number, read in enumerate(query.reads):
@@ -84,7 +84,7 @@ class Answers:
             results.append(result)
             if result is not None:
                 value: Any = result[0]
-                size += len(value) if type(read) is wire.Get else FRAME_BYTES
+                size += len(value) if type(read) is messages.Get else FRAME_BYTES
             if size >= FRAME_BYTES or number == len(query.reads) - 1:
-                yield wire.Answer(query.id, first, machine.revision, results, machine.store)
+                yield messages.Answer(query.id, first, machine.revision, results, machine.store)
                 first, results, size = number + 1, [], 0

@@ -11,7 +11,9 @@ from collections.abc import Callable
 from quorate.kernel import Message, NodeId
 from quorate.protocols import reconfigurable_paxos as protocol
 from quorate.runtime.node import Node
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, InvalidArgument, OutcomeUnknown, error_for
+from quorate.service.api.messages import MemberRole
 from quorate.service.config import Config, Replica, address
 
 log = logging.getLogger(__name__)
@@ -60,38 +62,48 @@ class Membership:
         seats = self._members.all
         return {seat.name: self._place(seat).client for seat in seats} or self._config.clients()
 
-    def roles(self) -> dict[NodeId, str]:
+    def roles(self) -> dict[NodeId, MemberRole]:
         """The role of each member: voter, learner or expected."""
         return {
-            seat.name: "voter" if seat.votes else "learner" if seat.disk else "expected"
+            seat.name: MemberRole.VOTER
+            if seat.votes
+            else MemberRole.LEARNER
+            if seat.disk
+            else MemberRole.EXPECTED
             for seat in self._members.all
         }
 
     async def change(
         self,
-        request: wire.Reconfigure,
+        request: messages.Reconfigure,
         leader: Callable[[], NodeId],
         submit: Callable[[Message], None],
-    ) -> str:
-        """Make a change, as the leader. Returns "", or the reason why it was not made."""
+    ) -> None:
+        """Make a change, as the leader. Raises ServiceError."""
         name, me, seat = request.node, self._config.node, self._members.get(request.node)
         if request.action == "add":
             place = f"{request.peer} {request.client}"
             if seat is not None:  # the caller may be repeating a request that succeeded
                 there = seat.address.removesuffix(ADDED)
-                return "" if there == place else f"{name} is a member already, at {there}"
+                if there == place:
+                    return
+                raise InvalidArgument(f"{name} is a member already, at {there}")
             if not NAME.fullmatch(name):
-                return "a name has letters and digits, and between them also . and -"
+                raise InvalidArgument(
+                    "a name has letters and digits, and between them also . and -"
+                )
             address(request.peer), address(request.client)  # raises an error if invalid
             if other := [n for n, at in self.endpoints().items() if at == request.client]:
-                return f"{request.client} is the address of {other[0]}"
+                raise InvalidArgument(f"{request.client} is the address of {other[0]}")
             change: Message = protocol.AddLearner(name, place + ADDED)
         elif seat is None:
-            return f"there is no member {name!r}; there is: {', '.join(self._members.names)}"
+            raise InvalidArgument(
+                f"there is no member {name!r}; there is: {', '.join(self._members.names)}"
+            )
         elif request.action == "lead":
             change = protocol.TransferLeadership(name)
         elif self._members.voters == (name,):
-            return f"{name} is the only member that votes"
+            raise InvalidArgument(f"{name} is the only member that votes")
         else:
             change = protocol.RemoveMember(name)
 
@@ -103,14 +115,18 @@ class Membership:
         end = time.monotonic() + CHANGE_S
         while not made():
             if leader() != me and (leader() or request.action != "lead"):
-                return "not leader"
+                raise error_for(Code.NOT_LEADER, "not leader")
             if time.monotonic() > end and request.action == "lead":
-                return f"{name} did not take over in time: check that it is running, and votes"
+                raise error_for(
+                    Code.DEADLINE_EXCEEDED,
+                    f"{name} did not take over in time: check that it is running, and votes",
+                )
             if time.monotonic() > end:
-                return "most members did not answer in time: the change may still be made"
+                raise OutcomeUnknown(
+                    "most members did not answer in time: the change may still be made"
+                )
             submit(change)
             self._changed.clear()
             await asyncio.gather(
                 asyncio.wait_for(self._changed.wait(), 0.2), return_exceptions=True
             )
-        return ""

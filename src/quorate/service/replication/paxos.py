@@ -21,7 +21,16 @@ from quorate.kernel import Actor, Flexible, Majority, Message, NodeId, Output
 from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos
 from quorate.protocols import reconfigurable_paxos as protocol
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
+from quorate.service.api.errors import (
+    Code,
+    OutcomeUnknown,
+    Overloaded,
+    RequestFailed,
+    ServiceError,
+    error_for,
+)
+from quorate.service.api.messages import MemberRole, Role
 from quorate.service.config import Config
 from quorate.service.replication.backend import Ordering, Requester, Status, now_ms, refused
 from quorate.service.replication.batching import Rounds
@@ -60,8 +69,8 @@ class PaxosOrdering(Ordering):
         self._cleared_s = -CLEAR_S  # when it last proposed to drop closed sessions
         self._number = self._pending_bytes = self._tag = 0  # the tag of the latest round of reads
         self._began_s = UNKNOWN_S  # when the store's time was 0, on this leader's clock
-        self._writes: deque[tuple[Requester, wire.Write, bytes]] = deque()
-        self._in_flight: dict[int | str, list[tuple[Requester, wire.Write]]] = {}
+        self._writes: deque[tuple[Requester, messages.Write, bytes]] = deque()
+        self._in_flight: dict[int | str, list[tuple[Requester, messages.Write]]] = {}
         self._flushing = False
         self._held: asyncio.TimerHandle | None = None
         self._watching: asyncio.TimerHandle | None = None
@@ -119,14 +128,16 @@ class PaxosOrdering(Ordering):
 
     def status(self) -> Status:
         replica = self.replica
-        role = replica.state.value if replica.ready else "joining"
+        role = Role(replica.state.value) if replica.ready else Role.JOINING
         leader = "" if self.leads and not self.serves else replica.leader
         return Status(role, leader, repr(replica.promised), replica.decided, replica.snapshot.slot)
 
     # Requests.
 
-    def take(self, requester: Requester, message: wire.Write | wire.Query, body: bytes) -> None:
-        if isinstance(message, wire.Write):
+    def take(
+        self, requester: Requester, message: messages.Write | messages.Query, body: bytes
+    ) -> None:
+        if isinstance(message, messages.Write):
             self._take_write(requester, message, body)
         else:
             self._take_read(requester, message)
@@ -136,29 +147,32 @@ class PaxosOrdering(Ordering):
             self._reads.setdefault(requester, {})[type(read), read.id] = read
             self._flush_soon()
         else:
-            self._refuse(requester, read, "not leader")
+            self._refuse(requester, read, error_for(Code.NOT_LEADER, "not leader"))
 
-    def _take_write(self, requester: Requester, write: wire.Write, body: bytes) -> None:
-        problem = self.machine.problem_of(write)
-        if not self.serves:
-            problem = "not leader"
-        elif self._is_late(write):
-            problem = "late"
-        elif self._pending_bytes > PENDING_BYTES_MAX:
-            problem = "busy"
-        elif not problem and not self._transfer.has_room(self.machine, self.node, write, len(body)):
-            problem = self._transfer.pass_on(self.node)
-        if problem:
-            return self._refuse(requester, write, problem)
+    def _take_write(self, requester: Requester, write: messages.Write, body: bytes) -> None:
+        try:
+            if not self.serves:
+                raise error_for(Code.NOT_LEADER, "not leader")
+            if self._is_late(write):
+                raise error_for(Code.DEADLINE_EXCEEDED, "late")
+            if self._pending_bytes > PENDING_BYTES_MAX:
+                raise Overloaded("too many writes are waiting")
+            write.validate()
+            if not self._transfer.has_room(self.machine, self.node, write, len(body)):
+                raise self._transfer.pass_on(self.node)
+        except RequestFailed as error:
+            return self._refuse(requester, write, error)
         self._writes.append((requester, write, body))
         self._pending_bytes += weight_of(write, body)
         self._flush_soon()
 
-    def _is_late(self, write: wire.Write) -> bool:
+    def _is_late(self, write: messages.Write) -> bool:
         return 0 < write.expires_ms < now_ms()
 
-    def _refuse(self, requester: Requester, request: wire.Write | Read, reason: str) -> None:
-        requester.send(refused(request, reason, self.leader()))
+    def _refuse(
+        self, requester: Requester, request: messages.Write | Read, error: ServiceError
+    ) -> None:
+        requester.send(refused(request, error, self.leader()))
 
     def leader(self) -> str:
         if self.leads:
@@ -207,7 +221,7 @@ class PaxosOrdering(Ordering):
             requester, write, body = self._writes.popleft()
             size += weight_of(write, body)
             if self._is_late(write):
-                self._refuse(requester, write, "late")
+                self._refuse(requester, write, error_for(Code.DEADLINE_EXCEEDED, "late"))
                 continue
             batches.append(msgspec.Raw(body))
             asked.append((requester, write))
@@ -284,7 +298,11 @@ class PaxosOrdering(Ordering):
                 self._began_s = min(self._began_s, time.monotonic() - machine.now_ms / 1000)
             asked = self._in_flight.pop(entry.number, []) if ours else []
             for batch, waits in zip_longest(entry.batches, asked):
-                result = machine.write(batch)
+                result: list[messages.Result] | RequestFailed
+                try:
+                    result = machine.write(batch)
+                except RequestFailed as error:
+                    result = error
                 if waits is not None:
                     self._reply(waits[0], waits[1], result)
             if ours:
@@ -322,7 +340,7 @@ class PaxosOrdering(Ordering):
         else:
             self._tick_when_due()
 
-    def watch(self, requester: Requester, watch: wire.Watch) -> None:
+    def watch(self, requester: Requester, watch: messages.Watch) -> None:
         self._take_read(requester, watch)  # otherwise a new leader might report an older state
 
     def unwatch(self, requester: Requester, id: int | None = None) -> None:
@@ -333,23 +351,28 @@ class PaxosOrdering(Ordering):
             if id is None:
                 asked.pop(requester, None)
             else:
-                asked.get(requester, {}).pop((wire.Watch, id), None)
+                asked.get(requester, {}).pop((messages.Watch, id), None)
 
-    def _reply(self, requester: Requester, write: wire.Write, result: list[int] | str) -> None:
-        if isinstance(result, str):
-            if result == "busy" and time.monotonic() > self._cleared_s + CLEAR_S:
+    def _reply(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        result: list[messages.Result] | RequestFailed,
+    ) -> None:
+        if isinstance(result, RequestFailed):
+            if result.code is Code.OVERLOADED and time.monotonic() > self._cleared_s + CLEAR_S:
                 self._cleared_s = time.monotonic()
                 self._submit_entry(CLOSED, [])
             self._refuse(requester, write, result)
         else:
-            requester.send(wire.Written(write.session, write.first, result))
+            requester.send(messages.Written(write.session, write.first, result))
 
     def _answer_ready(self) -> None:
         if self._readable is None or self._readable > self.machine.slot:
             return
         asked, self._asked, self._readable = self._asked, {}, None
         for requester, query in each(asked):
-            if isinstance(query, wire.Watch):
+            if isinstance(query, messages.Watch):
                 self._watchers.add(requester, query, self.machine)
             else:
                 self._answers.give(requester, query)
@@ -362,11 +385,11 @@ class PaxosOrdering(Ordering):
         in_flight, self._in_flight = self._in_flight, {}
         for asked in in_flight.values():
             for requester, write in asked:
-                self._refuse(requester, write, "unknown")
+                self._refuse(requester, write, OutcomeUnknown("the leader stepped down"))
         for requester, write, _ in self._writes:
-            self._refuse(requester, write, "not leader")
+            self._refuse(requester, write, error_for(Code.NOT_LEADER, "not leader"))
         for requester, query in [*each(self._reads), *each(self._asked)]:
-            self._refuse(requester, query, "not leader")
+            self._refuse(requester, query, error_for(Code.NOT_LEADER, "not leader"))
         self._watchers.end(self.leader())
         self._writes.clear()
         self._pending_bytes = 0
@@ -398,10 +421,10 @@ class PaxosOrdering(Ordering):
     def peers(self) -> dict[NodeId, str]:
         return self._membership.peers()
 
-    def members(self) -> dict[NodeId, str]:
+    def members(self) -> dict[NodeId, MemberRole]:
         return self._membership.roles()
 
-    async def reconfigure(self, request: wire.Reconfigure) -> str:
+    async def reconfigure(self, request: messages.Reconfigure) -> None:
         if not self.leads:
-            return "not leader"
-        return await self._membership.change(request, lambda: self.replica.leader, self.submit)
+            raise error_for(Code.NOT_LEADER, "not leader")
+        await self._membership.change(request, lambda: self.replica.leader, self.submit)

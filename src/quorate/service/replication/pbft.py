@@ -17,8 +17,10 @@ from quorate.properties.log import Installed
 from quorate.protocols.pbft.messages import Executed, Operation, Ordered
 from quorate.protocols.pbft.view_change import Replica
 from quorate.runtime import Limits
-from quorate.service.api import messages as wire
-from quorate.service.client.rpc.pbft import credentials_of, group_of
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, InvalidArgument, Overloaded, RequestFailed, Unsupported
+from quorate.service.api.messages import RequestKind, Role
+from quorate.service.api.pbft import Requests, node_credentials, replica_group
 from quorate.service.config import Config
 from quorate.service.replication.backend import Credentials, Ordering, Requester, Status, refused
 from quorate.service.store.state_machine import StateMachine
@@ -36,8 +38,8 @@ ITEM_BYTES = 40
 WRITTEN_BYTES = 32
 """The most that the result of a command needs."""
 
-_asked = msgspec.msgpack.Decoder(wire.Asked)
-_encode = wire.encode_body
+_asked = msgspec.msgpack.Decoder(Requests)
+_encode = messages.encode_body
 
 
 class PbftOrdering(Ordering):
@@ -45,25 +47,27 @@ class PbftOrdering(Ordering):
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
-        return Replica(config.node, group_of(config))
+        return Replica(config.node, replica_group(config))
 
     @staticmethod
     def credentials(config: Config) -> Credentials:
-        own = credentials_of(config.node, bytes.fromhex(config.secret), config)
+        own = node_credentials(config.node, bytes.fromhex(config.secret), config)
         return Credentials(*own, Limits(guests=GUESTS_MAX))
 
     def status(self) -> Status:
         replica: Any = self.node.actor
         assert isinstance(replica, Replica)
         primary = replica.group.primary(replica.view)
-        is_, leader = ("primary" if replica.leads else "backup"), primary
+        is_, leader = (Role.PRIMARY if replica.leads else Role.BACKUP), primary
         if replica.leaving is not None:
-            is_, leader = "changes view", ""
+            is_, leader = Role.CHANGING_VIEW, ""
         return Status(is_, leader, str(replica.view), replica.last, replica.stable_seq)
 
-    def take(self, requester: Requester, message: wire.Write | wire.Query, body: bytes) -> None:
+    def take(
+        self, requester: Requester, message: messages.Write | messages.Query, body: bytes
+    ) -> None:
         why = "no single replica can be trusted here: clients need the cluster.toml of this cluster"
-        requester.send(refused(message, why))
+        requester.send(refused(message, Unsupported(why)))
 
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
@@ -84,19 +88,29 @@ class PbftOrdering(Ordering):
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             fine = False
         if not fine:
-            return _encode([wire.Refused("f", 0, "not a list of requests")])
+            return _encode(
+                [
+                    messages.Refused(
+                        RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, "not a list of requests"
+                    )
+                ]
+            )
         answers, room = [], ANSWER_BYTES_MAX
         for request in requests:
-            commands = request.commands if isinstance(request, wire.Write) else []
+            commands = request.commands if isinstance(request, messages.Write) else []
             least = WRITTEN_BYTES * (1 + len(commands))
             fits = room > least  # once executed, a write must not be refused
             answer = _encode(
-                self._answer(operation.client, request) if fits else refused(request, "busy")
+                self._answer(operation.client, request)
+                if fits
+                else refused(request, Overloaded("busy"))
             )
             if fits and len(answer) > room:
-                why = "the answer is too long: ask for less, with a limit"
+                why: RequestFailed = InvalidArgument(
+                    "the answer is too long: ask for less, with a limit"
+                )
                 if len(answer) <= ANSWER_BYTES_MAX:  # it would fit by itself
-                    why, room = "busy", 0
+                    why, room = Overloaded("busy"), 0
                 room -= ANSWER_BYTES_MAX // 16  # it cost time like any answer
                 answer = _encode(refused(request, why))
             room -= len(answer)
@@ -104,22 +118,22 @@ class PbftOrdering(Ordering):
         return _encode(answers)
 
     def _answer(
-        self, client: NodeId, request: wire.Write | wire.Query
-    ) -> wire.Written | wire.Answer | wire.Refused:
-        if isinstance(request, wire.Query):
+        self, client: NodeId, request: messages.Write | messages.Query
+    ) -> messages.Written | messages.Answer | messages.Refused:
+        if isinstance(request, messages.Query):
             results, size = [], 0
             for read in request.reads:
                 results.append(self.machine.read(read, PAGE_BYTES))
                 size += len(_encode(results[-1]))
                 if size > ANSWER_BYTES_MAX:
                     break  # it will be refused
-            return wire.Answer(request.id, 0, self.machine.revision, results)
-        if problem := self.machine.problem_of(request):
-            return refused(request, problem)
-        if any(isinstance(command, wire.Grant) for command in request.commands):
-            return refused(request, "PBFT has no leases, because its log has no time")
-        self.machine.bytes_max = STATE_BYTES_MAX - ITEM_BYTES * len(self.machine)
-        results_or_why = self.machine.write(request, owner=client)
-        if isinstance(results_or_why, str):
-            return refused(request, results_or_why)
-        return wire.Written(request.session, request.first, results_or_why)
+            return messages.Answer(request.id, 0, self.machine.revision, results)
+        try:
+            request.validate()
+            if any(isinstance(command, messages.Grant) for command in request.commands):
+                raise Unsupported("PBFT has no leases, because its log has no time")
+            self.machine.bytes_max = STATE_BYTES_MAX - ITEM_BYTES * len(self.machine)
+            written = self.machine.write(request, owner=client)
+        except RequestFailed as error:
+            return refused(request, error)
+        return messages.Written(request.session, request.first, written)

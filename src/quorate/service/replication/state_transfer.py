@@ -21,7 +21,8 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols import multi_paxos
 from quorate.protocols import reconfigurable_paxos as protocol
 from quorate.runtime.node import FULL_DISK_SHARE, Node
-from quorate.service.api.messages import Write, grows
+from quorate.service.api.errors import Code, ServiceError, StoreFull, error_for
+from quorate.service.api.messages import Write, may_grow_store
 from quorate.service.replication.snapshots import FETCHED_S, Checkpoints, Fetch, Record
 from quorate.service.store.state_machine import StateMachine
 
@@ -98,7 +99,7 @@ class StateTransfer:
             return False
         kept = KEPT_BYTES + DELETE_BYTES * len(machine) - node.room_bytes
         return self._fits(machine, node, size * FULL_DISK_SHARE + kept) or not any(
-            map(grows, write.commands)
+            map(may_grow_store, write.commands)
         )
 
     def _fits(self, machine: StateMachine, node: Node, size: int) -> bool:
@@ -109,7 +110,7 @@ class StateTransfer:
             self._unseen_bytes = 0
         return size <= known
 
-    def pass_on(self, node: Node) -> str:
+    def pass_on(self, node: Node) -> ServiceError:
         """Hand over to another replica, whose disk may have room, unless that was tried recently.
         Returns the reason to give to clients."""
         node.recheck_free_space()
@@ -118,9 +119,9 @@ class StateTransfer:
             self._passed_on_s = now
             node.submit(self._me, protocol.TransferLeadership(random.choice(others)))
         if others and now < self._passed_on_s + PASS_ON_S[0]:
-            return "not leader"
+            return error_for(Code.NOT_LEADER, "not leader")
         disk = "the leader's disk" if others else "the disk"
-        return f"{disk} is full: delete something, or add disk space"
+        return StoreFull(f"{disk} is full: delete something, or add disk space")
 
     def batch_bytes_max(self, node: Node) -> int:
         """The most to propose at once. On a full disk it is little, so that others that are as full

@@ -11,14 +11,16 @@ from operator import itemgetter
 
 import msgspec
 
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
+from quorate.service.api.errors import Code
+from quorate.service.api.messages import RequestKind
 from quorate.service.replication.backend import Requester
 from quorate.service.replication.turns import Turn
 from quorate.service.store.state_machine import Change, StateMachine
 
 AT_ONCE = 4
 """The most pages that one client is sent before others have their turn."""
-Frames = Generator[wire.Changes, None, None]
+Frames = Generator[messages.Changes, None, None]
 
 
 class Watchers:
@@ -29,14 +31,14 @@ class Watchers:
 
     def __init__(self) -> None:
         self._turn = Turn()
-        self._watches: dict[tuple[Requester, int], wire.Watch] = {}
+        self._watches: dict[tuple[Requester, int], messages.Watch] = {}
         self._ids: dict[Requester, set[int]] = {}  # of the watches of each client
         self._told = 0  # the revision up to which all others have been told
         self._behind: dict[tuple[Requester, int], int] = {}  # that of watches that lag behind
         self._frames: dict[tuple[Requester, int], Frames] = {}  # what these are yet to be sent
         self._again: asyncio.TimerHandle | None = None
 
-    def add(self, requester: Requester, watch: wire.Watch, machine: StateMachine) -> None:
+    def add(self, requester: Requester, watch: messages.Watch, machine: StateMachine) -> None:
         """Send the changes since `watch.since`, then new ones as they happen. Send all items first
         if the old changes are forgotten, or that revision is of another store."""
         if not self._watches:
@@ -45,7 +47,7 @@ class Watchers:
         self._watches[key] = watch
         self._ids.setdefault(requester, set()).add(watch.id)
         self._frames.pop(key, None)  # the watch starts again
-        known = watch.store in (0, machine.store) and watch.since <= machine.revision
+        known = watch.store_id in (0, machine.store) and watch.since <= machine.revision
         self._behind[key] = watch.since if known else -1
         if not (requester.full or self._turn.is_over):
             self._go_on(key, machine)
@@ -55,7 +57,7 @@ class Watchers:
         """Send a client the next frames, until it stops reading."""
         since = self._behind.pop(key)
         if key not in self._frames:
-            watch = msgspec.structs.replace(self._watches[key], since=since, store=machine.store)
+            watch = msgspec.structs.replace(self._watches[key], since=since, store_id=machine.store)
             self._frames[key], since = _frames(watch, machine), machine.revision
         self._behind[key] = since  # next time, the others come first
         for frame in islice(self._frames[key], AT_ONCE):
@@ -105,7 +107,7 @@ class Watchers:
                 self._tell_later(key, told, machine)
             else:
                 requester.send(
-                    wire.Changes(id, machine.revision, False, mine, False, machine.store)
+                    messages.Changes(id, machine.revision, False, mine, False, machine.store)
                 )
         self._look_again(machine)
 
@@ -113,7 +115,7 @@ class Watchers:
         """Announce changes after revision `told`, which will be sent later: otherwise a client that
         gets the answer to a read before them would think that it knows all changes."""
         self._behind[key] = told
-        key[0].send(wire.Changes(key[1], told, False, [], True, machine.store))
+        key[0].send(messages.Changes(key[1], told, False, [], True, machine.store))
 
     def _look_again(self, machine: StateMachine) -> None:
         if self._behind and self._again is None:
@@ -132,7 +134,9 @@ class Watchers:
     def end(self, leader: str) -> None:
         """End all watches, and refer the clients to the new leader."""
         for requester, id in self._watches:
-            requester.send(wire.Refused("v", id, "not leader", leader))
+            requester.send(
+                messages.Refused(RequestKind.WATCH, id, Code.NOT_LEADER, "not leader", leader)
+            )
         for frames in self._frames.values():
             frames.close()
         self._watches.clear()
@@ -144,11 +148,11 @@ class Watchers:
             self._again = None
 
 
-def _frames(watch: wire.Watch, machine: StateMachine) -> Frames:
+def _frames(watch: messages.Watch, machine: StateMachine) -> Frames:
     """The changes since `watch.since`; or all items if those changes are forgotten or it is of
     another store. All items come from one snapshot, however long it takes to send them."""
     revision, store, changes = machine.revision, machine.store, None
-    if watch.store in (0, store):
+    if watch.store_id in (0, store):
         changes = machine.changes(watch.start, watch.end, watch.since)
     if changes is not None:
         yield from _paged(watch.id, revision, False, changes, store)
@@ -160,13 +164,13 @@ def _frames(watch: wire.Watch, machine: StateMachine) -> Frames:
 
 def _paged(
     id: int, revision: int, reset: bool, news: Iterable[Change], store: int
-) -> Iterator[wire.Changes]:
+) -> Iterator[messages.Changes]:
     events, size = list[Change](), 0
     for change in news:
-        if size > wire.PAGE_BYTES or len(events) == wire.PAGE_MAX:
+        if size > messages.PAGE_BYTES or len(events) == messages.PAGE_MAX:
             until = revision if reset else events[-1][2]
-            yield wire.Changes(id, until, reset, events, True, store)
+            yield messages.Changes(id, until, reset, events, True, store)
             events, size = [], 0
         events.append(change)
         size += len(change[0]) + (len(change[1][0]) if change[1] else 0)
-    yield wire.Changes(id, revision, reset, events, False, store)
+    yield messages.Changes(id, revision, reset, events, False, store)

@@ -19,7 +19,9 @@ from quorate.kernel import Actor
 from quorate.runtime.disk import Disk, free_bytes, open_directory
 from quorate.runtime.event_loop import listen
 from quorate.runtime.node import Node
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, ServiceError
+from quorate.service.api.messages import RequestKind
 from quorate.service.api.paths import SOCKET
 from quorate.service.config import Address, Config, address, client_address
 from quorate.service.replication.backend import Ordering, now_ms
@@ -28,7 +30,7 @@ from quorate.service.server.relay import relay
 
 log = logging.getLogger(__name__)
 
-_request = msgspec.msgpack.Decoder(wire.FromClient)
+_request = msgspec.msgpack.Decoder(messages.FromClient)
 RESERVED_FILES = 128
 """How many open files are reserved for the replica and its peers, but at most half of the limit.
 Clients may use the others."""
@@ -44,7 +46,7 @@ class Connection(asyncio.Protocol):
 
     def __init__(self, server: Server) -> None:
         self._server = server
-        self._frames = wire.Frames()
+        self._frames = messages.FrameReader()
         self._transport: asyncio.Transport | None = None
         self.full = False
 
@@ -66,7 +68,7 @@ class Connection(asyncio.Protocol):
     @property
     def kept_bytes(self) -> int:
         """How much memory the client uses here."""
-        return self._frames.kept_bytes + self.unsent_bytes
+        return self._frames.buffered_bytes + self.unsent_bytes
 
     def pause_writing(self) -> None:
         """Stop reading requests, because the client does not read its answers."""
@@ -87,13 +89,15 @@ class Connection(asyncio.Protocol):
                 self._server.request(self, _request.decode(body), body)
         except (BadMessage, msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
             self._server.warn("a client sent an invalid request and was disconnected")
-            self.send(wire.Refused("f", 0, f"bad frame: {error}"))
+            self.send(
+                messages.Refused(RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, f"bad frame: {error}")
+            )
             self.close()
 
     def send(self, message: Any) -> None:
         """Send a message, unless the client has gone."""
         if self._transport is not None:
-            frame = wire.encode(message)
+            frame = messages.encode(message)
             self._transport.write(frame)
             self._server.passes(len(frame))
 
@@ -252,33 +256,42 @@ class Server:
 
     # Requests.
 
-    def hello(self) -> wire.Hello:
+    def hello(self) -> messages.Hello:
         """The first message to a client."""
         config, leader = self.config, self.ordering.leader()
         leads = self.ordering.status().leader == config.node
-        return wire.Hello(wire.VERSION, config.cluster, config.node, now_ms(), leads, leader)
+        return messages.Hello(
+            messages.VERSION, config.cluster, config.node, now_ms(), leads, leader
+        )
 
-    def request(self, connection: Connection, message: wire.FromClient, body: bytes) -> None:
+    def request(self, connection: Connection, message: messages.FromClient, body: bytes) -> None:
         """Handle one request of a client."""
         kind = type(message)
-        if kind is wire.Write or kind is wire.Query:
+        if kind is messages.Write or kind is messages.Query:
             self.ordering.take(connection, message, body)  # type: ignore[arg-type]
-        elif isinstance(message, wire.Watch):
+        elif isinstance(message, messages.Watch):
             self.ordering.watch(connection, message)
-        elif isinstance(message, wire.Unwatch):
+        elif isinstance(message, messages.Unwatch):
             self.ordering.unwatch(connection, message.id)
-        elif kind is wire.Ping:
-            connection.send(wire.Pong(now_ms()))
-        elif kind is wire.Status:
+        elif kind is messages.Ping:
+            connection.send(messages.Pong(now_ms()))
+        elif kind is messages.Status:
             connection.send(self._report())
-        elif isinstance(message, wire.Reconfigure):
+        elif isinstance(message, messages.Reconfigure):
             self._run(self._reconfigure(connection, message))
-        elif isinstance(message, wire.Hello) and message.version != wire.VERSION:
-            age = "a newer" if message.version > wire.VERSION else "an older"
+        elif isinstance(message, messages.Hello) and message.version != messages.VERSION:
+            age = "a newer" if message.version > messages.VERSION else "an older"
             self.warn(f"a client is not served: it has {age} version of Quorate than this replica")
-            connection.send(wire.Refused("f", 0, f"this replica speaks version {wire.VERSION}"))
+            connection.send(
+                messages.Refused(
+                    RequestKind.FRAME,
+                    0,
+                    Code.INCOMPATIBLE_VERSION,
+                    f"this replica speaks version {messages.VERSION}",
+                )
+            )
             connection.close()
-        elif isinstance(message, wire.Hello) and message.relay:
+        elif isinstance(message, messages.Hello) and message.relay:
             if leader := self.hello().leader:
                 self._run(connection.relay(client_address(leader)))
                 self._make_room()
@@ -289,19 +302,22 @@ class Server:
         self._tasks.add(task := asyncio.get_running_loop().create_task(work))
         task.add_done_callback(self._tasks.discard)
 
-    async def _reconfigure(self, connection: Connection, request: wire.Reconfigure) -> None:
+    async def _reconfigure(self, connection: Connection, request: messages.Reconfigure) -> None:
         try:
-            problem = await self.ordering.reconfigure(request)
-        except UsageError as error:
-            problem = str(error)
-        leader = self.hello().leader
-        connection.send(wire.Refused("m", 0, problem, leader) if problem else wire.Done())
+            await self.ordering.reconfigure(request)
+        except (ServiceError, UsageError) as error:
+            code = error.code if isinstance(error, ServiceError) else Code.INVALID_ARGUMENT
+            connection.send(
+                messages.Refused(RequestKind.RECONFIGURE, 0, code, str(error), self.hello().leader)
+            )
+        else:
+            connection.send(messages.Done())
 
-    def _report(self) -> wire.Report:
+    def _report(self) -> messages.Report:
         import quorate  # here, because type checkers would see a circular import
 
         status, machine = self.ordering.status(), self.ordering.machine
-        return wire.Report(
+        return messages.Report(
             node=self.config.node,
             cluster=self.config.cluster,
             role=status.role,

@@ -8,7 +8,7 @@ import time
 import msgspec
 
 from quorate.errors import StorageError
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 
 COMMAND_BYTES = 100
 """The time to apply a command, whatever its size, as the number of bytes sent in that time."""
@@ -26,7 +26,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
     origin: int
     number: int | str
     now_ms: int
-    batches: list[wire.Write]
+    batches: list[messages.Write]
 
 
 class _RawEntry(msgspec.Struct, frozen=True, array_like=True):
@@ -42,10 +42,12 @@ def new_origin() -> int:
     """A number that no other replica has, which begins with the time. The first one in a log also
     identifies the store."""
     began_ms = max(int(1000 * (time.time() - _2020_S)), 0) % (1 << 40)
-    return (began_ms << wire.CHANCE_BITS) + secrets.randbits(wire.CHANCE_BITS)
+    return (began_ms << messages.STORE_ID_RANDOM_BITS) + secrets.randbits(
+        messages.STORE_ID_RANDOM_BITS
+    )
 
 
-def weight_of(write: wire.Write, body: bytes) -> int:
+def weight_of(write: messages.Write, body: bytes) -> int:
     """How much a write adds to the size of an entry. That is limited, because replicas do not
     answer while they apply an entry."""
     return len(body) + COMMAND_BYTES * len(write.commands)

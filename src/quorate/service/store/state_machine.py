@@ -16,28 +16,28 @@ from typing import Any
 import msgspec
 from sortedcontainers import SortedDict
 
+from quorate.service.api.errors import Code, Overloaded, error_for
 from quorate.service.api.messages import (
-    CHANCE_BITS,
-    FULL,
-    OWN,
     PAGE_BYTES,
     PAGE_MAX,
-    VOID,
+    RESERVED_PREFIX,
+    STORE_ID_RANDOM_BITS,
     CloseSession,
     CompareAndSet,
     Delete,
     Get,
     Grant,
     KeepAlive,
-    Nothing,
+    NoOp,
     OpenSession,
     Put,
     PutLeased,
     Range,
+    Result,
     Revoke,
     Transaction,
     Write,
-    problem_of,
+    WriteResult,
 )
 from quorate.service.store.cursor import Copy, Item, Piece, Pieces, copied
 from quorate.service.store.log_entry import ANEW, CLOSED
@@ -45,7 +45,8 @@ from quorate.service.store.log_entry import ANEW, CLOSED
 SESSION_MS, CLOSED_MS = 600_000, 60_000
 """How long a session must be unused before it may be dropped if there are many sessions; and how
 long ago clients must have closed those that are dropped if there are very many."""
-NUMBER_MAX = 1 << 62
+SUCCEEDED = WriteResult(True)
+FAILED = WriteResult(False)
 SESSIONS_MAX = 10_000
 STORE_BYTES_MAX = 4 << 30
 HISTORY_MAX = 10_000
@@ -58,7 +59,7 @@ class Session(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
 
     used_ms: int
     floor: int = 1
-    results: dict[int, int] = msgspec.field(default_factory=dict)
+    results: dict[int, Result] = msgspec.field(default_factory=dict)
     owner: str = ""
 
 
@@ -107,13 +108,13 @@ class StateMachine:
         self._lease_of: dict[bytes, int] = {}
         self._items: Any = SortedDict()
         self._sessions: dict[int, Session] = {}  # in order of last use, oldest first
-        self._apply: dict[type, Callable[[Any], int]] = {
+        self._apply: dict[type, Callable[[Any], Result]] = {
             Put: self._put,
             Delete: self._delete,
             CompareAndSet: self._compare_and_set,
-            Nothing: lambda _: VOID,
-            OpenSession: lambda _: 0,
-            CloseSession: lambda _: 0,
+            NoOp: lambda _: Code.ABANDONED,
+            OpenSession: lambda _: SUCCEEDED,
+            CloseSession: lambda _: SUCCEEDED,
             Grant: self._grant,
             KeepAlive: self._keep_alive,
             Revoke: lambda command: self._end_lease(command.lease),
@@ -124,24 +125,18 @@ class StateMachine:
     def __len__(self) -> int:
         return len(self._items)
 
-    def problem_of(self, batch: Write) -> str:
-        """What makes a batch invalid, regardless of the store; "" if it is valid."""
-        if not (batch.commands and 0 < batch.first < NUMBER_MAX and 0 <= batch.floor < NUMBER_MAX):
-            return "a write must have commands, numbered from 1"
-        return next(filter(None, map(problem_of, batch.commands)), "")
-
-    def write(self, batch: Write, owner: str = "") -> list[int] | str:
-        """Apply a batch. Returns its results, or why nothing was applied: "session" or "busy"."""
+    def write(self, batch: Write, owner: str = "") -> list[Result]:
+        """Apply a batch. Raises RequestFailed if its session is unknown or cannot begin."""
         session = self._sessions.pop(batch.session, None)
         if session is None:
             if batch.first != 1 or type(batch.commands[0]) is not OpenSession:
-                return "session"
+                raise error_for(Code.SESSION_EXPIRED, "there is no such session")
             if not self._has_room():
-                return "busy"
+                raise Overloaded("there are too many sessions")
             session = Session(self.now_ms, owner=owner)
         self._sessions[batch.session] = session  # now the most recently used
         if session.owner != owner:
-            return "session"
+            raise error_for(Code.SESSION_EXPIRED, "there is no such session")
         session.used_ms = self.now_ms
         known = session.results
         if batch.floor > session.floor:
@@ -150,7 +145,7 @@ class StateMachine:
                 del known[number]
         results = []
         for number, command in enumerate(batch.commands, batch.first):
-            result = known.get(number, VOID if number < session.floor else None)
+            result = known.get(number, Code.ABANDONED if number < session.floor else None)
             if result is None:
                 result = known[number] = self._apply[type(command)](command)
             results.append(result)
@@ -195,40 +190,44 @@ class StateMachine:
             forgotten, value, self.forgotten = self.history.popleft()
             self._history_bytes -= len(forgotten) + (len(value[0]) if value else 0)
 
-    def _put(self, command: Put | CompareAndSet | PutLeased) -> int:
-        room = self.bytes <= self.bytes_max or command.key.startswith(OWN)
-        return self._bind(command) if room else FULL
+    def _put(self, command: Put | CompareAndSet | PutLeased) -> Result:
+        room = self.bytes <= self.bytes_max or command.key.startswith(RESERVED_PREFIX)
+        return self._bind(command) if room else Code.STORE_FULL
 
-    def _bind(self, command: Put | CompareAndSet | PutLeased) -> int:
+    def _bind(self, command: Put | CompareAndSet | PutLeased) -> Result:
         self.revision += 1
         old = self._items.get(command.key)
         created, version = (self.revision, 1) if old is None else (old[1], old[3] + 1)
         self._set(command.key, (command.value, created, self.revision, version))
-        return self.revision
+        return WriteResult(True, self.revision)
 
-    def _delete(self, command: Delete) -> int:
+    def _delete(self, command: Delete) -> Result:
         if command.key not in self._items:
-            return 0
+            return FAILED
         self.revision += 1
         self._set(command.key, None)
-        return self.revision
+        return WriteResult(True, self.revision)
 
-    def _compare_and_set(self, command: CompareAndSet) -> int:
+    def _compare_and_set(self, command: CompareAndSet) -> Result:
         held, *_ = self._items.get(command.key) or (None,)
-        return self._put(command) if held == command.expected else 0
+        return self._put(command) if held == command.expected else FAILED
 
-    def _transact(self, command: Transaction) -> int:
-        if command.store not in (0, self.store):
-            return 0  # the reads were from another store
+    def _transact(self, command: Transaction) -> Result:
+        if command.store_id not in (0, self.store):
+            return FAILED  # the reads were from another store
         for key, revision in command.reads:
             item = self._items.get(key)
             if revision != (0 if item is None else item[2]):
-                return 0
+                return FAILED
         if self.bytes > self.bytes_max and any(type(write) is Put for write in command.writes):
-            return FULL
+            return Code.STORE_FULL
+        before = self.revision
         for write in command.writes:
             self._bind(write) if type(write) is Put else self._delete(write)  # type: ignore[arg-type]
-        return 1
+        return self._result_since(before)
+
+    def _result_since(self, before: int) -> WriteResult:
+        return WriteResult(True, self.revision) if self.revision > before else SUCCEEDED
 
     # Leases. The store's time comes from the log, and stands still while there is no leader.
 
@@ -238,7 +237,9 @@ class StateMachine:
         self.store = self.store or origin
         self.now_ms = max(self.now_ms, now_ms)
         if number == ANEW:
-            least = max(self.store, self.granted) + (1 << CHANCE_BITS)  # if the clock was set back
+            least = max(self.store, self.granted) + (
+                1 << STORE_ID_RANDOM_BITS
+            )  # if the clock was set back
             self.store = self.granted = max(least, origin)
         elif number == CLOSED:  # those that are open have results
             until, all = self.now_ms - CLOSED_MS, self._sessions.items()
@@ -251,38 +252,39 @@ class StateMachine:
     def _find_next_expiry(self) -> None:
         self.next_expiry_ms = min((each.expires_ms for each in self._leases.values()), default=0)
 
-    def _grant(self, command: Grant) -> int:
+    def _grant(self, command: Grant) -> Result:
         self.granted = (self.granted or self.store) + 1  # unique among all stores
         expires_ms = self.now_ms + command.ttl_ms
         self._leases[self.granted] = Lease(command.ttl_ms, expires_ms)
         self.next_expiry_ms = min(self.next_expiry_ms or expires_ms, expires_ms)
-        return self.granted
+        return WriteResult(True, lease=self.granted)
 
-    def _keep_alive(self, command: KeepAlive) -> int:
+    def _keep_alive(self, command: KeepAlive) -> Result:
         lease = self._leases.get(command.lease)
         if lease is None:
-            return 0
+            return FAILED
         lease.expires_ms = self.now_ms + lease.ttl_ms
-        return 1
+        return SUCCEEDED
 
-    def _end_lease(self, number: int) -> int:
+    def _end_lease(self, number: int) -> Result:
         lease = self._leases.pop(number, None)
         if lease is None:
-            return 0
+            return FAILED
+        before = self.revision
         for key in lease.keys:  # removing them from the list one by one would be slow
             del self._lease_of[key]
             self._delete(Delete(key))
-        return 1
+        return self._result_since(before)
 
-    def _put_leased(self, command: PutLeased) -> int:
+    def _put_leased(self, command: PutLeased) -> Result:
         lease = self._leases.get(command.lease)
         if lease is None:
-            return 0
-        revision = self._put(command)
-        if revision > 0:
+            return FAILED
+        result = self._put(command)
+        if result is not Code.STORE_FULL:
             lease.keys.append(command.key)
             self._lease_of[command.key] = command.lease
-        return revision
+        return result
 
     # Reads.
 

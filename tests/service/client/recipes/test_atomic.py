@@ -9,6 +9,7 @@ from unittest import mock
 
 import pytest
 
+from quorate import InvalidArgument, RequestFailed
 from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Model
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
@@ -18,6 +19,7 @@ from quorate.service.client.recipes.atomic import Transaction
 from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
 from service.client.test_async_client import Client
+from service.results import DONE, UNMET
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 ACCOUNTS = ("a", "b", "c")
@@ -71,7 +73,7 @@ async def test_transactions_are_linearizable(world: World) -> None:
                     found = await (transfer(*argument) if argument else balances())
                     recorder.ok(me, found)
                 except ServiceError as error:
-                    (recorder.fail if isinstance(error, Unavailable) else recorder.info)(me)
+                    (recorder.fail if isinstance(error, RequestFailed) else recorder.info)(me)
                 await asyncio.sleep(random.uniform(0, 0.2))
 
     workers = [world.host(name).run(work, name) for name in ("w1", "w2", "w3")]
@@ -131,7 +133,7 @@ async def test_a_transaction_that_is_too_large_is_refused(world: World) -> None:
             for number in range(11):
                 t.put(f"k{number}", "x" * (TRANSACTION_BYTES_MAX // 10))
 
-        with pytest.raises(Unavailable, match="at most"):
+        with pytest.raises(InvalidArgument, match="at most"):
             await fill()
         assert await client.range() == []
 
@@ -168,7 +170,7 @@ def test_tasks_of_one_transaction_read_the_same_value() -> None:
             tasks.create_task(transaction.commit())
             write = await replica.asked.get()
             assert write.commands[1].reads == [(b"key", 1)]
-            client.received(replica, Written(write.session, 1, [0, 0]))
+            client.received(replica, Written(write.session, 1, [DONE, UNMET]))
 
     asyncio.run(body())
 

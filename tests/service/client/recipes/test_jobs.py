@@ -15,7 +15,7 @@ from unittest import mock
 import msgspec
 import pytest
 
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.cron import Schedule
@@ -192,10 +192,10 @@ class Store:
     def __init__(self, progress: Progress) -> None:
         self.value = msgspec.json.encode(progress)
 
-    async def read(self, _: wire.Get) -> tuple[bytes]:
+    async def read(self, _: messages.Get) -> tuple[bytes]:
         return (self.value,)
 
-    async def write(self, change: wire.CompareAndSet, timeout: float) -> int:
+    async def write(self, change: messages.CompareAndSet, timeout: float) -> int:
         if self.away:
             raise Unavailable("no leader")
         if change.expected != self.value:
@@ -339,7 +339,7 @@ async def _run(client: AsyncClient) -> None:
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
     clock, client = Clock(), mock.Mock(_endpoints=[("host1", 1), ("host2", 2), ("host3", 3)])
-    report = mock.Mock(spec=wire.Report, clock=time.time() - 3600)
+    report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
     for answer in (report, Unavailable("it is busy")):
         with mock.patch(
             "quorate.service.client.rpc.admin.status", mock.AsyncMock(side_effect=[answer] * 3)
@@ -352,7 +352,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
     """Each request for the time needs a connection, and every job starts with one."""
     client, open_ones, most = AsyncClient(["host1", "host2", "host3"]), 0, 0
 
-    async def status(*_: object) -> wire.Report:
+    async def status(*_: object) -> messages.Report:
         nonlocal open_ones, most
         open_ones += 1
         most = max(most, open_ones)

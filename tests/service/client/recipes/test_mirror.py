@@ -18,7 +18,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.items import Change, Item
 from quorate.service.api.values import changed, decode, encode
@@ -196,16 +196,16 @@ async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> No
     """A new leader may send a large store in many pieces, and answer reads in between."""
     watch = Watch(1, b"", b"", None)
     client = mock.Mock(begin_watch=lambda *_: watch, read=mock.AsyncMock())
-    watch.take(wire.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1)]))
+    watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1)]))
     numbers = Mirror(client, b"", dict[str, int])
     await numbers.begin()
     await asyncio.sleep(3)
     assert numbers.age < 2
     watch.request()
-    watch.take(wire.Changes(1, 9, True, [(b"a", (b"2", 1, 8, 2), 8)], True))
+    watch.take(messages.Changes(1, 9, True, [(b"a", (b"2", 1, 8, 2), 8)], True))
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age > 2) == ({"a": 1}, True)
-    watch.take(wire.Changes(1, 9, True, [(b"b", (b"3", 9, 9, 1), 9)]))
+    watch.take(messages.Changes(1, 9, True, [(b"b", (b"3", 9, 9, 1), 9)]))
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age < 2) == ({"a": 2, "b": 3}, True)
     awake = time.clock_gettime

@@ -14,6 +14,7 @@ from quorate.service.api.messages import Answer, Written
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.atomic import Transaction
 from service.client.test_async_client import Client, Replica
+from service.results import applied
 
 
 async def _cancel_all_others() -> None:
@@ -38,7 +39,7 @@ def test_a_client_continues_after_all_tasks_were_cancelled(linked: bool) -> None
             write = asyncio.ensure_future(client.put("last", "word"))
             replica = await asyncio.wait_for(client.replicas.get(), 10)
             asked = await replica.asked.get()
-            client.received(replica, Written(asked.session, 1, [0, 1]))
+            client.received(replica, Written(asked.session, 1, applied(0, 1)))
             assert await write == 1
 
     asyncio.run(body())

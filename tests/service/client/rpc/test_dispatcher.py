@@ -17,8 +17,9 @@ from unittest import mock
 
 import pytest
 
+from quorate import IncompatibleVersion
 from quorate._util import net
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Change
 from quorate.service.api.messages import VERSION, Hello, Written, encode
@@ -28,6 +29,7 @@ from quorate.service.client.rpc.watch import Changes, Watch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
 from service.client.test_async_client import Client
+from service.results import applied
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
@@ -133,7 +135,7 @@ async def test_a_resumed_program_does_not_wait_longer_for_a_silent_leader(world:
             leader = await client.replicas.get()
             leader.heard = 0.0
             write = await leader.asked.get()
-            answer = Written(write.session, 1, [0, 1])  # the second put gets no answer
+            answer = Written(write.session, 1, applied(0, 1))  # the second put gets no answer
             asyncio.get_running_loop().call_later(0.1, client.received, leader, answer)
             await client.replicas.get()
             assert first.done()
@@ -408,11 +410,11 @@ def test_who_keeps_how_far_it_has_come_keeps_the_store_of_that_change() -> None:
 
     async def follow() -> None:
         changes = Changes(lambda: watch, lambda _: None)
-        watch.take(wire.Changes(1, 2, False, [(b"a", None, 1), (b"b", None, 2)], False, 7))
+        watch.take(messages.Changes(1, 2, False, [(b"a", None, 1), (b"b", None, 2)], False, 7))
         assert (await anext(changes)).revision == 1
-        watch.take(wire.Changes(1, 1, True, [], True, 8))  # a part of what the new store holds
+        watch.take(messages.Changes(1, 1, True, [], True, 8))  # a part of what the new store holds
         assert changes.store == 7
-        watch.take(wire.Changes(1, 1, True, [], False, 8))
+        watch.take(messages.Changes(1, 1, True, [], False, 8))
         assert (await anext(changes)).items == ()
         assert changes.store == 8
 
@@ -446,7 +448,9 @@ async def test_a_version_mismatch_with_the_leader_is_reported_at_once(
             client.lock("invoices").acquire(),
         ):
             began = loop.time()
-            with pytest.raises(Unavailable, match=f"n1:7001 has {age} version of Quorate than"):
+            with pytest.raises(
+                IncompatibleVersion, match=f"n1:7001 has {age} version of Quorate than"
+            ):
                 await call
             assert loop.time() - began < 2
 

@@ -12,15 +12,16 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from quorate.service.api import messages as wire
+from quorate import Code, RequestFailed, StoreFull, WriteResult
+from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.api.messages import (
-    FULL,
-    VOID,
-    Nothing,
+    NoOp,
     OpenSession,
     Put,
     Refused,
+    RequestKind,
+    Result,
     Write,
     Written,
 )
@@ -32,6 +33,7 @@ from quorate.service.client.rpc.session import (
     Session,
 )
 from quorate.service.store.state_machine import CLOSED_MS, StateMachine
+from service.results import DONE, UNMET, applied, changed
 
 A, B, C = (Put(key, b"") for key in (b"a", b"b", b"c"))
 
@@ -46,26 +48,28 @@ def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., N
     return run
 
 
-def ask(session: Session, *commands: wire.Command, deadline: float = 5.0) -> list[Call]:
+def ask(session: Session, *commands: messages.Command, deadline: float = 5.0) -> list[Call]:
     loop = asyncio.get_running_loop()
     calls = [Call(command, loop.create_future(), deadline) for command in commands]
     session.waiting.extend(calls)
     return calls
 
 
-def sent(session: Session, *commands: wire.Command) -> list[Call]:
+def sent(session: Session, *commands: messages.Command) -> list[Call]:
     """Calls that were sent in one frame."""
     calls = ask(session, *commands)
     assert len(list(session.frames(0.0, 0))) == 1
     return calls
 
 
-def numbered(frames: Any) -> list[tuple[int, list[wire.Command]]]:
+def numbered(frames: Any) -> list[tuple[int, list[messages.Command]]]:
     return [(frame.first, frame.commands) for frame in frames]
 
 
-def refused(first: int, count: int, reason: str = "busy") -> Refused:
-    return Refused("w", first, reason, "", count)
+def refused(
+    first: int, count: int, code: Code = Code.DEADLINE_EXCEEDED, message: str = ""
+) -> Refused:
+    return Refused(RequestKind.WRITE, first, code, message, "", count)
 
 
 @on_a_loop
@@ -96,13 +100,17 @@ async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
     large = Put(b"a", bytes(500_000))
     results = [session.ask(large, loop.create_future(), 5.0) for _ in range(20)]
     frames = list(session.frames(0.0, 0))
-    assert WINDOW_BYTES < sum(map(wire.size_of, frames)) < WINDOW_BYTES + wire.FRAME_BYTES_MAX
-    session.ask(wire.KeepAlive(1), loop.create_future(), 5.0)
+    assert (
+        WINDOW_BYTES
+        < sum(map(messages.encoded_size, frames))
+        < WINDOW_BYTES + messages.FRAME_BYTES_MAX
+    )
+    session.ask(messages.KeepAlive(1), loop.create_future(), 5.0)
     (urgent,) = session.frames(0.0, 0)
-    assert urgent.commands == [wire.KeepAlive(1)]
+    assert urgent.commands == [messages.KeepAlive(1)]
     while frames:
         for frame in frames:
-            session.written(Written(session.id, frame.first, [1] * len(frame.commands)), 0.0)
+            session.written(Written(session.id, frame.first, applied(1) * len(frame.commands)), 0.0)
         frames = list(session.frames(0.0, 0))
     assert all(result.done() for result in results)
 
@@ -115,7 +123,7 @@ async def test_a_cancelled_write_is_not_sent_again() -> None:
     session.refused(refused(1, 3, "late"))
     second.future.cancel()
     (frame,) = session.again(0.0, 0)
-    assert frame.commands == [OpenSession(), first.command, Nothing()]
+    assert frame.commands == [OpenSession(), first.command, NoOp()]
 
 
 @on_a_loop
@@ -125,7 +133,7 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
     session.expire(9.0, "no answer")
     with pytest.raises(OutcomeUnknown) as unknown:
         await call.future
-    session.unfit(refused(2, 1, "the disk is full"))
+    session.unfit(refused(2, 1, Code.STORE_FULL, "the disk is full"))
     assert await unknown.value.resolve(5) is None
 
 
@@ -133,12 +141,12 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
 async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() -> None:
     session = Session(0.0)
     a, b, c = sent(session, A, B, C)
-    session.written(Written(session.id, 3, [7]), 0.0)
-    assert b.future.result() == 7
+    session.written(Written(session.id, 3, applied(7)), 0.0)
+    assert b.future.result() == changed(7)
     assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A]), (4, [C])]
     assert numbered(session.again(0.0, 0, range(4, 5))) == [(4, [C])]
-    session.written(Written(session.id, 1, [0, 8, 7, 9]), 0.0)
-    assert (a.future.result(), c.future.result()) == (8, 9)
+    session.written(Written(session.id, 1, applied(0, 8, 7, 9)), 0.0)
+    assert (a.future.result(), c.future.result()) == (changed(8), changed(9))
     assert not session
 
 
@@ -146,7 +154,7 @@ async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() ->
 async def test_results_of_another_session_are_ignored() -> None:
     session = Session(0.0)
     (a,) = sent(session, A)
-    session.written(Written(session.id + 1, 1, [0, 1]), 0.0)
+    session.written(Written(session.id + 1, 1, applied(0, 1)), 0.0)
     assert not a.future.done()
 
 
@@ -154,7 +162,7 @@ async def test_results_of_another_session_are_ignored() -> None:
 async def test_the_floor_is_the_oldest_number_without_a_result() -> None:
     session = Session(0.0)
     sent(session, A, B)
-    session.written(Written(session.id, 1, [0, 1]), 0.0)
+    session.written(Written(session.id, 1, applied(0, 1)), 0.0)
     ask(session, C)
     assert [frame.floor for frame in session.frames(0.0, 0)] == [3]
 
@@ -195,10 +203,13 @@ async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen
         late.future.result()
 
 
-@pytest.mark.parametrize(("result", "fate"), [(3, 3), (0, 0), (VOID, None), (FULL, None)])
+@pytest.mark.parametrize(
+    ("result", "fate"),
+    [(changed(3), changed(3)), (UNMET, UNMET), (Code.ABANDONED, None), (Code.STORE_FULL, None)],
+)
 @on_a_loop
 async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_reported(
-    result: int, fate: int | None
+    result: Result, fate: WriteResult | None
 ) -> None:
     session = Session(0.0)
     a, _ = sent(session, A, B)
@@ -208,8 +219,8 @@ async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_re
         a.future.result()
     with pytest.raises(OutcomeUnknown, match="still unknown"):
         await caught.value.resolve(0)
-    assert numbered(session.again(2.0, 0)) == [(1, [OpenSession(), Nothing(), B])]
-    session.written(Written(session.id, 1, [0, result]), 2.0)
+    assert numbered(session.again(2.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
+    session.written(Written(session.id, 1, [DONE, result]), 2.0)
     assert await caught.value.resolve() == fate
 
 
@@ -219,7 +230,7 @@ async def test_a_cancelled_call_is_given_up_too() -> None:
     a, _ = sent(session, A, B)
     a.future.cancel()
     session.expire(0.0, "cancelled")
-    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), Nothing(), B])]
+    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
 
 
 @on_a_loop
@@ -239,11 +250,11 @@ async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> N
 async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() -> None:
     session = Session(0.0)
     a, b = sent(session, A, B)
-    session.unfit(refused(3, 1, "the disk is full"))
-    with pytest.raises(Unavailable, match="the disk is full"):
+    session.unfit(refused(3, 1, Code.STORE_FULL, "the disk is full"))
+    with pytest.raises(StoreFull, match="the disk is full"):
         b.future.result()
     assert not a.future.done()
-    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A, Nothing()])]
+    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A, NoOp()])]
 
 
 @on_a_loop
@@ -272,8 +283,8 @@ async def test_resending_one_call_does_not_scan_all_others() -> None:
 async def test_a_full_store_is_reported_as_full() -> None:
     session = Session(0.0)
     (a,) = sent(session, A)
-    session.written(Written(session.id, 2, [FULL]), 0.0)
-    with pytest.raises(Unavailable, match="full: delete something"):
+    session.written(Written(session.id, 2, [Code.STORE_FULL]), 0.0)
+    with pytest.raises(StoreFull, match="full: delete something"):
         a.future.result()
 
 
@@ -291,15 +302,15 @@ async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_agai
         await caught.value.resolve()
     assert numbered(session.frames(0.0, 0)) == [(1, [OpenSession(), B])]
     assert session.id != old
-    session.written(Written(session.id, 1, [0, 1]), 0.0)
-    assert b.future.result() == 1
+    session.written(Written(session.id, 1, applied(0, 1)), 0.0)
+    assert b.future.result() == changed(1)
 
 
 @on_a_loop
 async def test_a_session_that_the_store_may_have_forgotten_is_not_used_again() -> None:
     session = Session(0.0)
     sent(session, A)
-    session.written(Written(session.id, 1, [0, 1]), 1.0)
+    session.written(Written(session.id, 1, applied(0, 1)), 1.0)
     old = session.id
     ask(session, B, deadline=FORGOTTEN_S * 3)
     assert numbered(session.frames(FORGOTTEN_S + 2, 0)) == [(1, [OpenSession(), B])]
@@ -331,11 +342,11 @@ async def test_closing_a_client_still_releases_its_locks() -> None:
     """A task that AnyIO cancels cannot wait for the release before it closes the client."""
     session, link = Session(0.0), mock.Mock()
     link.lost.is_set.return_value = False
-    put, _ = ask(session, A, wire.Revoke(7))
+    put, _ = ask(session, A, messages.Revoke(7))
     session.leave(link)
     session.fail("closed")
     ((frame,),) = [call.args for call in link.write.call_args_list]
-    assert frame.commands == [OpenSession(), wire.Revoke(7)]
+    assert frame.commands == [OpenSession(), messages.Revoke(7)]
     assert frame.expires_ms == 0
     with pytest.raises(Unavailable):
         await put.future
@@ -345,26 +356,28 @@ async def test_closing_a_client_still_releases_its_locks() -> None:
 async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -> None:
     session, link = Session(0.0), mock.Mock()
     link.lost.is_set.return_value = False
-    ask(session, *[Put(b"a", bytes(500_000))] * 6, wire.Revoke(7))
-    assert wire.Revoke(7) not in [
+    ask(session, *[Put(b"a", bytes(500_000))] * 6, messages.Revoke(7))
+    assert messages.Revoke(7) not in [
         each for frame in session.frames(0.0, 0) for each in frame.commands
     ]
     session.leave(link)
     ((frame,),) = [call.args for call in link.write.call_args_list]
-    assert frame.commands == [wire.Revoke(7)]
+    assert frame.commands == [messages.Revoke(7)]
 
 
 @on_a_loop
 async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
     session = Session(0.0)
-    long = wire.CompareAndSet(b"k", bytes(wire.VALUE_BYTES_MAX), bytes(wire.VALUE_BYTES_MAX))
+    long = messages.CompareAndSet(
+        b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
+    )
     ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)
     first, again = list(session.frames(0.0, 0)), list(session.again(0.0, 0))
     for frames in (first, again):
         assert sum(len(frame.commands) for frame in frames) == COMMANDS_PER_FRAME_MAX * 2 + 3
         for frame in frames:
             assert len(frame.commands) <= COMMANDS_PER_FRAME_MAX
-            assert len(wire.encode_body(frame)) <= wire.FRAME_BYTES_MAX
+            assert len(messages.encode_body(frame)) <= messages.FRAME_BYTES_MAX
 
 
 # Against the store, over links that fail.
@@ -393,15 +406,22 @@ class Meeting:
         self.earlier += self.link
         self.link = [*self.session.again(0.0, 0), *self.session.frames(0.0, 0)]
 
+    def apply(self, frame: Write) -> list[Result] | None:
+        """The results of a frame, or None if the store does not know its session."""
+        try:
+            return self.store.write(frame)
+        except RequestFailed:
+            return None
+
     def decide(self, hears: bool = True) -> None:
         """The leader accepts the next frame. Its answer may be lost, and the link with it."""
         if not self.link:
             return
         frame = self.link.pop(0)
-        results = self.store.write(frame)
+        results = self.apply(frame)
         if not hears:
             self.reconnect()
-        elif isinstance(results, str):
+        elif results is None:
             self.session.refused(refused(frame.first, len(frame.commands)))
             self.session.lost(0.0)
             self.reconnect()
@@ -415,13 +435,13 @@ class Meeting:
 
     def decide_earlier(self) -> None:
         if self.earlier:
-            self.store.write(self.earlier.pop())
+            self.apply(self.earlier.pop())
 
     async def judge(self, number: int, call: Call) -> None:
         """Check that the call ended with the store's result."""
-        item: Any = self.store.read(wire.Get(b"%d" % number))
+        item: Any = self.store.read(messages.Get(b"%d" % number))
         assert item is None or item[3] == 1
-        happened = None if item is None else item[1]
+        happened = None if item is None else changed(item[1])
         error = call.future.exception()
         if error is None:
             assert call.future.result() == happened

@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
 from quorate.errors import UsageError
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import as_bytes, encode, seconds, value_or
 from quorate.service.client.rpc.dispatcher import Dispatcher
@@ -45,7 +45,7 @@ class Transaction:
         `default`; if that is None, it is bytes."""
         name = self._named(key)
         if name not in self._writes and name not in self._values:
-            item = await self._client.read(wire.Get(name))
+            item = await self._client.read(messages.Get(name))
             self._store = self._store or self._client.store
             if name not in self._values:  # another task may have read it meanwhile
                 value, revision = (None, 0) if item is None else (item[0], item[2])
@@ -67,14 +67,14 @@ class Transaction:
         """Send the writes. Returns False, without effect, if a key that was read has changed."""
         self._ended = True
         asked = [
-            wire.Delete(key) if raw is None else wire.Put(key, raw)
+            messages.Delete(key) if raw is None else messages.Put(key, raw)
             for key, raw in (self._writes.items() if writes else ())
         ]
         if not writes and len(self._read) < 2:
             return True  # a single read is always consistent
-        change = wire.Transaction(list(self._read.items()), asked, self._store)
+        change = messages.Transaction(list(self._read.items()), asked, self._store)
         try:
-            return bool(await self._client.write(change))
+            return (await self._client.write(change)).succeeded
         except OutcomeUnknown as error:
             if asked:
                 raise

@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.client.recipes.lock import Lease, prefix_of
 from quorate.service.client.rpc.dispatcher import Dispatcher
@@ -52,7 +52,7 @@ async def _join(client: Dispatcher, group: str, value: bytes, ttl: float) -> Lea
     try:
         await lease.begin()
         key = f"{prefix_of(GROUPS, group)}{lease.number:016x}".encode()
-        if not await lease.ask(wire.PutLeased(key, value, lease.number)):
+        if not (await lease.ask(messages.PutLeased(key, value, lease.number))).succeeded:
             raise Unavailable(f"the lease in group {group!r} ran out before it was used")
     except BaseException:
         await lease.end()

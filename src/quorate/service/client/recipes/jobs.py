@@ -20,8 +20,8 @@ from statistics import median_low
 import msgspec
 from msgspec.structs import replace
 
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import LockLost, OutcomeUnknown, Unavailable
+from quorate.service.api import messages
+from quorate.service.api.errors import LockLost, OutcomeUnknown, RequestFailed
 from quorate.service.client.recipes.cron import Schedule
 from quorate.service.client.recipes.lock import Lock
 from quorate.service.client.recipes.singleton import (
@@ -234,28 +234,29 @@ class Record:
 
     async def load(self) -> Progress | None:
         """Read the progress from the key."""
-        item = await self._client.read(wire.Get(self._key))
+        item = await self._client.read(messages.Get(self._key))
         self._held = None if item is None else item[0]
         return None if item is None else msgspec.json.decode(item[0], type=Progress)
 
     async def save(self, progress: Progress) -> Progress:
         """Store `progress`, and return it. Raises LockLost if another process has changed the key
         since this one last read or wrote it."""
-        value, revision = msgspec.json.encode(progress), None
-        while revision is None:
+        value = msgspec.json.encode(progress)
+        result = None
+        while result is None:
             try:
-                change = wire.CompareAndSet(self._key, self._held, value)
+                change = messages.CompareAndSet(self._key, self._held, value)
                 # It must not time out: the release of the lock, which is sent later, could overtake
                 # the next attempt, and another process would run the job again.
-                revision = await self._client.write(change, math.inf)
+                result = await self._client.write(change, math.inf)
             except OutcomeUnknown as error:
                 with contextlib.suppress(OutcomeUnknown):  # nobody knows: try again
-                    revision = await error.resolve(None)
-            except Unavailable:
+                    result = await error.resolve(None)
+            except RequestFailed:
                 if self._client._closed:
                     raise
                 await asyncio.sleep(PAUSE_S)
-        if not revision:
+        if not result.succeeded:
             raise LockLost("another process has taken over the job")
         self._held = value
         return progress

@@ -27,7 +27,7 @@ import msgspec
 
 from quorate._util.clock import now
 from quorate.errors import UsageError
-from quorate.service.api import messages as wire
+from quorate.service.api import messages
 from quorate.service.api.errors import LockLost, OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end, seconds
@@ -44,7 +44,7 @@ PAUSE = 0.01
 fails at once."""
 
 
-NAME_BYTES_MAX = wire.KEY_BYTES_MAX - 100
+NAME_BYTES_MAX = messages.KEY_BYTES_MAX - 100
 """The longest name, as it is encoded in a key that has other parts, too."""
 
 
@@ -95,11 +95,11 @@ class Lease:
     async def begin(self) -> None:
         """Get the lease, and renew it from now on."""
         asked = now()
-        self.number = await self.ask(wire.Grant(int(self._ttl_s * 1000)))
+        self.number = (await self.ask(messages.Grant(int(self._ttl_s * 1000)))).lease
         self.until = asked + SAFE * self._ttl_s
         self.renewing = asyncio.create_task(self._renew())
 
-    async def ask(self, command: wire.Grant | wire.PutLeased) -> int:
+    async def ask(self, command: messages.Grant | messages.PutLeased) -> messages.WriteResult:
         """The result of a command. Raises Unavailable even if the outcome is unknown: the caller
         then ends the lease, which undoes the command."""
         try:
@@ -119,7 +119,7 @@ class Lease:
             asked = now()
             with contextlib.suppress(ServiceError, TimeoutError):
                 async with asyncio.timeout(max(self.until - asked, 0)):
-                    if not await self._client.write(wire.KeepAlive(self.number)):
+                    if not (await self._client.write(messages.KeepAlive(self.number))).succeeded:
                         self.until = asked
                         break
                     self.until = asked + SAFE * self._ttl_s
@@ -147,7 +147,7 @@ class Lease:
 
     async def _revoke(self) -> None:
         self.until = 0.0  # without a leader, the store's time stops, so the lease may last longer
-        client, revoke = self._client, wire.Revoke(self.number)
+        client, revoke = self._client, messages.Revoke(self.number)
         with contextlib.suppress(ServiceError):
             if not client._closed:
                 await client.write(revoke, max(self._ttl_s, client._timeout))
@@ -174,7 +174,9 @@ class Lock:
         wait = None if wait is None else max(seconds(wait), 0)
         if seconds(ttl) < 0.001:
             raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
-        if ttl > (longest := wire.LEASE_MS_MAX // 1000):  # otherwise a singleton would never run
+        if ttl > (
+            longest := messages.LEASE_MS_MAX // 1000
+        ):  # otherwise a singleton would never run
             raise UsageError(f"a lease lasts at most {longest} s, not {ttl} s, but is renewed")
         if index(permits) < 1:
             raise ValueError(f"a semaphore has at least 1 place, not {permits}")
@@ -240,9 +242,12 @@ class Lock:
         await lease.begin()
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), self._permits)
         mine = f"{self._prefix}{lease.number:016x}".encode()
-        token = await lease.ask(wire.PutLeased(mine, msgspec.json.encode(holder), lease.number))
-        if not token:
+        queued = await lease.ask(
+            messages.PutLeased(mine, msgspec.json.encode(holder), lease.number)
+        )
+        if not queued.succeeded:
             return False
+        token = queued.revision
         start = self._prefix.encode()
         end = prefix_end(start)
         with contextlib.suppress(LockLost):
@@ -364,7 +369,7 @@ class Lock:
 def token_of(store: int, revision: int) -> int:
     """The fencing token of a place in the queue. A new store numbers its revisions anew, so the
     token starts with the time when the store began."""
-    return ((store >> wire.CHANCE_BITS) << 12) + revision
+    return ((store >> messages.STORE_ID_RANDOM_BITS) << 12) + revision
 
 
 def queue_entries(store: int, items: Iterable[Item]) -> list[QueueEntry]:

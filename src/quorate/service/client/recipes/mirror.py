@@ -9,8 +9,8 @@ from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, 
 
 from quorate._util.clock import now
 from quorate._util.fork import process
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import ServiceError, Unavailable
+from quorate.service.api import messages
+from quorate.service.api.errors import RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
 from quorate.service.client.recipes.singleton import log
@@ -116,14 +116,14 @@ class Mirror(Generic[T]):
         following = self._tasks[0]
         while not following.done():
             await asyncio.sleep(CHECK_S)
-            with contextlib.suppress(Unavailable):
+            with contextlib.suppress(RequestFailed):
                 await self._check()
 
     async def _check(self) -> None:
         """Make sure that the value is current: the answer to a linearizable read comes after all
         earlier changes, over the same connection."""
         asked_at = now()
-        await self._client.read(wire.Get(self._prefix))
+        await self._client.read(messages.Get(self._prefix))
         if self._watch.changes:
             await self._take_all()
         if not self._watch.resumes:

@@ -12,8 +12,8 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate.errors import QuorateError, UsageError
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import Unavailable
+from quorate.service.api import messages
+from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.rpc.connection import Link, connect, other_version
 from quorate.service.config import Address, Where, check_same_cluster, client_address
 
@@ -26,25 +26,25 @@ class Answer(msgspec.Struct, frozen=True):
     """
 
     endpoint: str
-    report: wire.Report | None = None
+    report: messages.Report | None = None
     why: QuorateError | None = None
     via: str = ""
     ahead_s: float = 0.0
     error_s: float = 0.0
 
 
-async def status(endpoint: str, timeout_s: float = 2.0) -> wire.Report:
+async def status(endpoint: str, timeout_s: float = 2.0) -> messages.Report:
     """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
-    report = await ask(endpoint, wire.Status(), timeout_s)
-    assert isinstance(report, wire.Report)
+    report = await ask(endpoint, messages.Status(), timeout_s)
+    assert isinstance(report, messages.Report)
     return report
 
 
-async def reports_of(endpoints: Iterable[str], timeout_s: float) -> list[wire.Report]:
+async def reports_of(endpoints: Iterable[str], timeout_s: float) -> list[messages.Report]:
     """The status of each of these replicas that answers."""
     asked = (status(endpoint, timeout_s) for endpoint in endpoints)
     answers = await asyncio.gather(*asked, return_exceptions=True)
-    return [answer for answer in answers if isinstance(answer, wire.Report)]
+    return [answer for answer in answers if isinstance(answer, messages.Report)]
 
 
 async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]:
@@ -54,7 +54,7 @@ async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]
     count as not answering. Raises UsageError if an endpoint is not an address.
     """
     found: dict[Address, Answer] = {}
-    reports: list[wire.Report] = []
+    reports: list[messages.Report] = []
     todo = list(endpoints)
     while todo:
         answers = await asyncio.gather(*(_answer(endpoint, named) for endpoint in todo))
@@ -82,7 +82,7 @@ async def _answer(endpoint: str, named: Where) -> Answer:
     try:
         report = await status(endpoint)
         check_same_cluster(named, report.cluster)
-    except (Unavailable, UsageError) as error:
+    except (RequestFailed, UsageError) as error:
         return Answer(endpoint, why=error)
     half_s = (time.monotonic() - asked) / 2
     return Answer(endpoint, report, ahead_s=report.clock - before - half_s, error_s=half_s)
@@ -90,10 +90,10 @@ async def _answer(endpoint: str, named: Where) -> Answer:
 
 async def _leader_through(others: Sequence[str]) -> Answer | None:
     """The answer of a leader that can be reached only through other replicas."""
-    asked = (ask(via, wire.Status(), 2.0, onward=True) for via in others)
+    asked = (ask(via, messages.Status(), 2.0, onward=True) for via in others)
     answers = await asyncio.gather(*asked, return_exceptions=True)
     for via, report in zip(others, answers, strict=True):
-        if isinstance(report, wire.Report) and report.leads:
+        if isinstance(report, messages.Report) and report.leads:
             at = report.endpoints.get(report.node, report.node)  # it may have just been removed
             return Answer(at, report, via=via, error_s=math.inf)
     return None
@@ -101,12 +101,12 @@ async def _leader_through(others: Sequence[str]) -> Answer | None:
 
 async def ask(
     endpoint: str,
-    message: wire.Status | wire.Reconfigure,
+    message: messages.Status | messages.Reconfigure,
     timeout_s: float,
     onward: bool = False,
-) -> wire.Report | wire.Done | wire.Refused:
+) -> messages.Report | messages.Done | messages.Refused:
     """The answer of one replica to a request outside of sessions. With `onward`, the replica relays
-    the connection to the leader, which answers. Raises Unavailable, such as OtherVersion."""
+    the connection to the leader, which answers. Raises Unavailable or IncompatibleVersion."""
     loop = asyncio.get_running_loop()
     answer: asyncio.Future[Any] = loop.create_future()
 

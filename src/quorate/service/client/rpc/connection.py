@@ -14,20 +14,20 @@ import msgspec
 from quorate._util.fork import process
 from quorate._util.net import join, unblocked
 from quorate.errors import BadMessage
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import OtherVersion
+from quorate.service.api import messages
+from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.client.rpc import embedded as folder
 from quorate.service.config import Address, check_same_cluster, client_address, resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
-answers = msgspec.msgpack.Decoder(wire.FromServer)
+answers = msgspec.msgpack.Decoder(messages.FromServer)
 
 
 class Link(Protocol):
     """A way to send requests. `lost` is set when it can no longer be used."""
 
     lost: asyncio.Event
-    hello: wire.Hello
+    hello: messages.Hello
     since: float
     heard: float
 
@@ -47,25 +47,25 @@ class Connection(asyncio.Protocol):
 
     def __init__(self, received: Callable[[Link, Any], None]) -> None:
         self._received = received
-        self._frames = wire.Frames(ANSWER_BYTES_MAX)
+        self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
         self._transport: asyncio.Transport | None = None
         self._pid = process()
         self.greeted: asyncio.Future[bool] = self._loop.create_future()
-        self.hello = wire.Hello()
+        self.hello = messages.Hello()
         self.since = self.heard = self._loop.time()
         self.lost = asyncio.Event()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
-        self._transport.write(wire.encode(wire.Hello()))
+        self._transport.write(messages.encode(messages.Hello()))
 
     def data_received(self, data: bytes) -> None:
         self.heard = self._loop.time()
         try:
             for body in self._frames.feed(data):
                 message = answers.decode(body)
-                if type(message) is not wire.Hello:
+                if type(message) is not messages.Hello:
                     self._received(self, message)
                 elif not self.greeted.done():
                     self.hello, self.since = message, self.heard
@@ -81,10 +81,10 @@ class Connection(asyncio.Protocol):
 
     async def relayed(self, timeout_s: float) -> bool:
         """Ask the replica to relay this connection to the leader. Returns whether that answers."""
-        if self.hello.version != wire.VERSION:
+        if self.hello.version != messages.VERSION:
             return False  # the replica accepts nothing from this client
         self.greeted = self._loop.create_future()
-        self.write(wire.Hello(relay=True))
+        self.write(messages.Hello(relay=True))
         with contextlib.suppress(TimeoutError):
             async with unblocked(timeout_s):
                 return await self.greeted and self.hello.leads
@@ -99,7 +99,7 @@ class Connection(asyncio.Protocol):
     def write(self, message: Any) -> None:
         """Send a message, unless the connection is lost."""
         if (transport := self._usable) is not None and not transport.is_closing():
-            transport.write(wire.encode(message))
+            transport.write(messages.encode(message))
 
     def close(self) -> None:
         """Close the connection. Messages that were written may still arrive."""
@@ -159,20 +159,20 @@ def problem_of(error: Exception, where: Address) -> str:
     return "" if where[1] and isinstance(error, ConnectionError) else f": {error}"
 
 
-def other_version(hello: wire.Hello, where: Address) -> OtherVersion | None:
+def other_version(hello: messages.Hello, where: Address) -> IncompatibleVersion | None:
     """The error for a replica with another version of the protocol, or None."""
-    if hello.version == wire.VERSION:
+    if hello.version == messages.VERSION:
         return None
     import quorate  # here, because it refers to this module for type checkers
 
     place, port = where
     who = f"the replica at {place}:{port}" if port else f"the process that serves {place}"
-    if hello.version > wire.VERSION:
+    if hello.version > messages.VERSION:
         age, advice = "a newer", "upgrade this one"
     elif port:
         age, advice = "an older", "upgrade the replicas first, or use the older one here"
     else:
         age, advice = "an older", "stop all programs that use it, and start them 15 seconds later"
-    return OtherVersion(
+    return IncompatibleVersion(
         f"{who} has {age} version of Quorate than this program ({quorate.__version__})", advice
     )

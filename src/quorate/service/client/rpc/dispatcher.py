@@ -17,8 +17,13 @@ from msgspec.structs import replace
 from quorate._util.fork import present_process, process
 from quorate.errors import UsageError
 from quorate.service import config
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import OtherVersion, Unavailable, Unfit
+from quorate.service.api import messages
+from quorate.service.api.errors import (
+    Code,
+    IncompatibleVersion,
+    RequestFailed,
+    Unavailable,
+)
 from quorate.service.api.values import seconds
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.leader import AVOIDED_S, RETRY_S, LeaderSearch
@@ -103,7 +108,7 @@ class Dispatcher:
             self._session.leave(self._link)
         self._session.fail(why)
         for read in self._reads_under_way():
-            read.fail(why)
+            read.fail(Unavailable(why))
         for watch in self._watches.values():
             watch.fail(Unavailable(why))
         if self._ticking is not None:
@@ -114,18 +119,22 @@ class Dispatcher:
     def _open(self) -> None:
         """Prepare for a call on this event loop."""
         if self._closed:
-            raise Unavailable("the client is closed: make a new one")
+            raise Unavailable("the client is closed: make a new one", retryable=False)
         loop, former = asyncio.get_running_loop(), self._loop
         if former is loop and self._pid == process():
             return
         if self._pid == present_process() and former is not None:
             if former.is_running():
-                raise Unavailable("this client serves another event loop: make one for each loop")
+                raise Unavailable(
+                    "this client serves another event loop: make one for each loop", retryable=False
+                )
             if not former.is_closed():
                 self._end("the client went on to another event loop")
         elif self._pid:
             if former is loop:
-                raise Unavailable("a forked process needs an event loop of its own")
+                raise Unavailable(
+                    "a forked process needs an event loop of its own", retryable=False
+                )
             self._parents = dict(vars(self))  # keep the parent's tasks and sockets as they are
         self._look_again()
         self._loop, self._time, self._pid = loop, loop.time, process()
@@ -142,19 +151,21 @@ class Dispatcher:
         self._wanted = asyncio.Event()
         self._linking = begin_linking(self)
 
-    async def write(self, command: wire.Command, timeout: float | None = None) -> int:
-        """The result of a command, 0 or more. Raises Unavailable and OutcomeUnknown."""
+    async def write(
+        self, command: messages.Command, timeout: float | None = None
+    ) -> messages.WriteResult:
+        """The result of a command. Raises RequestFailed and OutcomeUnknown."""
         self._open()
-        if problem := wire.problem_of(command):
-            raise Unfit(problem)
+        messages.validate(command)
         return await self._session.ask(command, *self._promise(timeout))
 
-    async def read(self, ask: wire.Get | wire.Range, timeout: float | None = None) -> Any:
-        """The answer to a read. Raises Unavailable."""
+    async def read(self, ask: messages.Get | messages.Range, timeout: float | None = None) -> Any:
+        """The answer to a read. Raises RequestFailed."""
         self._open()
-        longest = len(ask.key) if isinstance(ask, wire.Get) else max(len(ask.start), len(ask.end))
-        if problem := wire.problem_of_bound(longest):
-            raise Unfit(problem)
+        longest = (
+            len(ask.key) if isinstance(ask, messages.Get) else max(len(ask.start), len(ask.end))
+        )
+        messages.validate_bound(longest)
         read = Read(ask, *self._promise(timeout))
         self._unasked.append(read)
         return await read.future
@@ -205,7 +216,7 @@ class Dispatcher:
     def _ask(self, link: Link, reads: list[Read]) -> None:
         self._query_id += 1
         self._queries[self._query_id] = reads
-        link.write(wire.Query(self._query_id, [read.ask for read in reads]))
+        link.write(messages.Query(self._query_id, [read.ask for read in reads]))
 
     def _now(self, link: Link) -> tuple[float, int]:
         """The time on this event loop, and the earliest that the replica's clock can show."""
@@ -223,41 +234,42 @@ class Dispatcher:
             return
         kind, now = type(message), self._time()
         self._asked = now
-        if kind is wire.Written:
+        if kind is messages.Written:
             self._session.written(message, now)
             if self._session.is_ready and not self._flushing:
                 self._flush()
-        elif kind is wire.Answer:
-            self.store = message.store
+        elif kind is messages.Answer:
+            self.store = message.store_id
             reads = self._queries.pop(message.id, [])
             if message.first + len(message.results) < len(reads):
                 self._queries[message.id] = reads  # more will come
             for read, result in zip(reads[message.first :], message.results):  # noqa: B905
                 if not read.future.done():
                     read.future.set_result(result)
-        elif kind is wire.Changes:
+        elif kind is messages.Changes:
             if (watch := self._watches.get(message.id)) is not None and watch.take(message):
                 link.write(watch.request())  # too many are unread: begin again
-        elif kind is wire.Refused:
+        elif kind is messages.Refused:
             self._refused(link, message)
-        elif kind is wire.Pong:
+        elif kind is messages.Pong:
             link.hello, link.since = replace(link.hello, now_ms=message.now_ms), now
 
-    def _refused(self, link: Link, refusal: wire.Refused) -> None:
+    def _refused(self, link: Link, refusal: messages.Refused) -> None:
         assert self._loop is not None
-        reason, writes = refusal.reason, refusal.kind == "w"
+        code = refusal.code
+        writes = refusal.kind is messages.RequestKind.WRITE
         numbers = range(refusal.id, refusal.id + refusal.count)
-        if reason in ("not leader", "unknown"):
-            if writes and reason == "not leader":
+        if code in (Code.NOT_LEADER, Code.OUTCOME_UNKNOWN):
+            if writes and code is Code.NOT_LEADER:
                 self._session.refused(refusal)
             self._search.hint = client_address(refusal.leader) if refusal.leader else None
             link.close()
-        elif reason == "session" and not self._session.begins:
+        elif code is Code.SESSION_EXPIRED and not self._session.begins:
             self._session.refused(refusal)
             self._session.lost(self._loop.time())
             self._search.hint = self._search.where
             link.close()  # its other answers belong to the former session
-        elif writes and reason in ("busy", "late", "session"):
+        elif writes and code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
             self._session.refused(refusal)
             self._loop.call_later(RETRY_S, self._again, link, numbers)
         elif writes and refusal.count > 1:  # one of them may be the cause: send each alone
@@ -268,14 +280,14 @@ class Dispatcher:
             self._session.unfit(refusal)
             self._loop.call_later(RETRY_S, self._again, link, numbers)
         elif (watch := self._watches.get(refusal.id)) is not None:
-            watch.fail(Unavailable(reason))
+            watch.fail(refusal.error())
         else:
             reads = self._queries.pop(refusal.id, [])
             for read in reads:
-                if len(reads) > 1 or reason == "busy":
+                if len(reads) > 1 or code is Code.OVERLOADED:
                     self._ask(link, [read])
                 else:
-                    read.fail(reason)
+                    read.fail(refusal.error())
 
     def _again(self, link: Link, numbers: range | None) -> None:
         if link is self._link:
@@ -316,19 +328,19 @@ class Dispatcher:
         """A connection to the leader, or None if the next replica cannot provide one."""
         try:
             return await self._search.ask_next(self)
-        except OtherVersion as error:
-            self._end_calls(str(error))
+        except IncompatibleVersion as error:
+            self._end_calls(str(error), IncompatibleVersion)
             return None
 
-    def _end_calls(self, why: str) -> None:
+    def _end_calls(self, why: str, failure: type[RequestFailed]) -> None:
         """Fail pending calls at once, because no answer will come. Watches that had an answer
         continue with a later leader."""
-        self._session.expire(math.inf, why)
+        self._session.expire(math.inf, why, failure)
         for read in self._reads_under_way():
-            read.fail(why)
+            read.fail(failure(why))
         for watch in self._watches.values():
             if not watch.store:
-                watch.fail(Unavailable(why))
+                watch.fail(failure(why))
 
     def _tick(self) -> None:
         """Check pending calls: end those that timed out, and leave a silent replica."""
@@ -339,7 +351,7 @@ class Dispatcher:
         due = self._session.expire(now, late)
         for read in self._reads_under_way():
             if read.deadline <= now:
-                read.fail(late)
+                read.fail(Unavailable(late))
             else:
                 due = min(due, read.deadline)
         self._unasked = [read for read in self._unasked if not read.future.done()]
@@ -355,7 +367,7 @@ class Dispatcher:
                 self._search.avoid()
                 link.abort()
             elif silent_s >= PING_S or (link.hello.now_ms and now > link.since + CLOCK_S):
-                link.write(wire.Ping())
+                link.write(messages.Ping())
                 next_s = SILENCE_S if silent_s >= PING_S else PING_S
         if waits or self._watches:
             due = max(min(due, news + next_s * patience), now + TICK_S)
@@ -370,8 +382,7 @@ class Dispatcher:
     def begin_watch(self, start: bytes, end: bytes, since: int = -1, of: int = 0) -> Watch:
         """Watch the keys from `start` up to, but not including, `end`."""
         self._open()
-        if problem := wire.problem_of_bound(max(len(start), len(end))):
-            raise Unfit(problem)
+        messages.validate_bound(max(len(start), len(end)))
         self._query_id += 1
         watch = self._watches[self._query_id] = Watch(self._query_id, start, end, since, of)
         if self._link is not None:
@@ -384,7 +395,7 @@ class Dispatcher:
         """End a watch."""
         self._watches.pop(watch.id, None)
         if self._link is not None:
-            self._link.write(wire.Unwatch(watch.id))
+            self._link.write(messages.Unwatch(watch.id))
 
     @contextlib.contextmanager
     def watched(self, start: bytes, end: bytes) -> Iterator[Watch]:

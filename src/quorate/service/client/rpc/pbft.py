@@ -18,38 +18,25 @@ from quorate._util.fork import process
 from quorate.kernel import NodeId, Output
 from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Group, Wish, quorums
-from quorate.runtime import Authenticator, Cluster, Keys, Node
+from quorate.protocols.pbft.messages import Wish
+from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES, public_of
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import Unfit
+from quorate.service.api import messages
+from quorate.service.api.errors import Unsupported
+from quorate.service.api.pbft import Answers, node_credentials, replica_group
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.dispatcher import SILENCE_S
 from quorate.service.client.rpc.watch import Watch
 from quorate.service.config import Members, address, find_cluster, locate
 
-INTERVAL, WINDOW = 256, 512
 OPERATION_BYTES_SOFT = 1 << 20
 LINKS_S = 0.002
 IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
-_told = msgspec.msgpack.Decoder(wire.Told)
-
-
-def group_of(members: Members) -> Group:
-    """The replicas, in the form that PBFT needs. Raises UsageError if there are too few."""
-    names = tuple(sorted(members.replicas))
-    strong, weak = quorums(names)
-    return Group(strong, weak, members.signed, INTERVAL, WINDOW, 0, True, served=True, paced=True)
-
-
-def credentials_of(me: NodeId, private: bytes, members: Members) -> tuple[Cluster, Authenticator]:
-    """The keys with which a replica or a client authenticates itself and its messages."""
-    keys = Keys(private, members.keys())
-    return Cluster(members.cluster, keys=keys), Authenticator(me, members.cluster, "pbft", keys)
+_told = msgspec.msgpack.Decoder(Answers)
 
 
 class _QuorumLink:
@@ -66,10 +53,10 @@ class _QuorumLink:
         self._number: int = former._number if former else 0
         self._busy, self._asked = False, 0.0
         self.lost = asyncio.Event()
-        self.hello, self.since, self.heard = wire.Hello(), 0.0, float("inf")  # never "silent"
+        self.hello, self.since, self.heard = messages.Hello(), 0.0, float("inf")  # never "silent"
         self._private: bytes = former._private if former else secrets.token_bytes(KEY_BYTES)
-        me, self._group = public_of(self._private).hex(), group_of(members)
-        cluster, authenticator = credentials_of(me, self._private, members)
+        me, self._group = public_of(self._private).hex(), replica_group(members)
+        cluster, authenticator = node_credentials(me, self._private, members)
         self.node = Node(
             pbft.Client(me, self._group, 0),
             directory=None,
@@ -97,9 +84,9 @@ class _QuorumLink:
             asyncio.get_running_loop().call_later(IDLE_S, self._rest, self._number)
 
     def write(self, message: Any) -> None:
-        if type(message) is wire.Ping:
+        if type(message) is messages.Ping:
             return  # `hangs` tells whether replicas answer
-        self._unasked.append(wire.encode_body(message))
+        self._unasked.append(messages.encode_body(message))
         if not self._busy:
             self._ask()
 
@@ -115,7 +102,7 @@ class _QuorumLink:
             size += len(taken[-1])
         self._busy, self._asked = True, time.monotonic()
         self._number += 1
-        self.node.submit(self.node.actor.me, Wish(self._number, wire.encode_body(taken)))
+        self.node.submit(self.node.actor.me, Wish(self._number, messages.encode_body(taken)))
 
     def _on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Accepted:
@@ -174,7 +161,7 @@ class PbftClient(AsyncClient):
             self._tick_at(self._due)
 
     def begin_watch(self, start: bytes, end: bytes, since: int = -1, of: int = 0) -> Watch:
-        raise Unfit("PBFT clusters do not support watches, and so no mirrors")
+        raise Unsupported("PBFT clusters do not support watches, and so no mirrors")
 
     async def _dismiss(self) -> None:
         if self._quorum is not None:

@@ -7,20 +7,20 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import Unavailable
+from quorate.service.api import messages
+from quorate.service.api.errors import ServiceError
 
-READS_PER_FRAME_MAX = wire.FRAME_BYTES_MAX // (2 * wire.KEY_BYTES_MAX + 32)
+READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
 
 
 class Read(msgspec.Struct, eq=False):
     """A read, and the future of its answer."""
 
-    ask: wire.Get | wire.Range
+    ask: messages.Get | messages.Range
     future: asyncio.Future[Any]
     deadline: float
 
-    def fail(self, why: str) -> None:
+    def fail(self, error: ServiceError) -> None:
         """End the read, because there will be no answer."""
         if not self.future.done():
-            self.future.set_exception(Unavailable(why))
+            self.future.set_exception(error)

@@ -1,7 +1,7 @@
 """The session of a client: its writes are numbered, and each takes effect at most once.
 
 A number belongs to one command, and is never reused. If a call ends before its result is known,
-`Nothing` takes the place of its command. So when the client sends everything again, over any
+`NoOp` takes the place of its command. So when the client sends everything again, over any
 connection, it may get more results, but causes no late effects. Source: Ongaro, Consensus (thesis)
 2014, section 6.3.
 """
@@ -16,8 +16,17 @@ from collections.abc import Iterator
 
 import msgspec
 
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api import messages
+from quorate.service.api.errors import (
+    Code,
+    OutcomeUnknown,
+    Overloaded,
+    RequestFailed,
+    ServiceError,
+    Unavailable,
+    error_for,
+)
+from quorate.service.api.messages import WriteResult
 from quorate.service.client.rpc.connection import Link
 
 COMMANDS_PER_FRAME_MAX = 512
@@ -41,42 +50,46 @@ class Call(msgspec.Struct, eq=False):
 
     `flights` counts how often it was sent without being refused: at 0, it certainly has not
     happened. `outcome` is the result of a call that was given up. `frame_size` is of the frame in
-    which it was last sent; sizes are in bytes.
+    which it was last sent; sizes are in bytes. `refused` is the code of its latest refusal.
     """
 
-    command: wire.Command
-    future: asyncio.Future[int]
+    command: messages.Command
+    future: asyncio.Future[WriteResult]
     deadline: float
     flights: int = 0
-    outcome: asyncio.Future[int | None] | None = None
+    outcome: asyncio.Future[WriteResult | None] | None = None
     size: int = 0
     frame_size: int = 0
+    refused: Code | None = None
 
     def __post_init__(self) -> None:
-        self.size = wire.size_of(self.command)
+        self.size = messages.encoded_size(self.command)
 
-    def settle(self, result: int) -> None:
+    def settle(self, result: messages.Result) -> None:
         """Take the result."""
         if self.outcome is not None:
             if not self.outcome.done():
-                self.outcome.set_result(result if result >= 0 else None)
+                self.outcome.set_result(None if isinstance(result, Code) else result)
         elif not self.future.done():
-            if result >= 0:
+            if not isinstance(result, Code):
                 self.future.set_result(result)
             else:
                 full = "the store is full: delete something first"
-                why = full if result == wire.FULL else "it was given up"
-                self.future.set_exception(Unavailable(why))
+                why = full if result is Code.STORE_FULL else "it was given up"
+                self.future.set_exception(error_for(result, why))
 
-    def give_up(self, why: str) -> None:
+    def give_up(self, why: str, failure: type[RequestFailed] = Unavailable) -> None:
         """End a call that timed out or was cancelled: its command must not take effect later."""
         if self.outcome is None:
-            self.command = wire.Nothing()
+            self.command = messages.NoOp()
             self.outcome = self.future.get_loop().create_future()
             if not self.future.done():
-                uncertain = self.flights > 0
-                error = OutcomeUnknown(why, self.resolve) if uncertain else Unavailable(why)
-                self.future.set_exception(error)
+                if self.flights > 0:
+                    self.future.set_exception(OutcomeUnknown(why, self.resolve))
+                elif self.refused is Code.OVERLOADED:
+                    self.future.set_exception(Overloaded("the leader is overloaded: try later"))
+                else:
+                    self.future.set_exception(failure(why))
 
     def fail(self, error: ServiceError) -> None:
         """End the call for good: no result will come."""
@@ -85,7 +98,7 @@ class Call(msgspec.Struct, eq=False):
         if not self.future.done():
             self.future.set_exception(error)
 
-    async def resolve(self, timeout: float | None) -> int | None:
+    async def resolve(self, timeout: float | None) -> WriteResult | None:
         """Wait for the outcome of a call that was given up."""
         assert self.outcome is not None
         if not self.outcome.done() and self.outcome.get_loop() is not asyncio.get_running_loop():
@@ -119,11 +132,11 @@ class Session:
         self.contact = now
 
     def ask(
-        self, command: wire.Command, future: asyncio.Future[int], deadline: float
-    ) -> asyncio.Future[int]:
+        self, command: messages.Command, future: asyncio.Future[WriteResult], deadline: float
+    ) -> asyncio.Future[WriteResult]:
         """Queue a command: the renewal of a lease goes first, and all others in order."""
         call = Call(command, future, deadline)
-        if type(command) is wire.KeepAlive:
+        if type(command) is messages.KeepAlive:
             self.waiting.appendleft(call)
         else:
             self.waiting.append(call)
@@ -140,7 +153,9 @@ class Session:
         """Whether the next command can be sent."""
         if not self.waiting:
             return False
-        return self._unanswered < WINDOW_BYTES or type(self.waiting[0].command) is wire.KeepAlive
+        return (
+            self._unanswered < WINDOW_BYTES or type(self.waiting[0].command) is messages.KeepAlive
+        )
 
     def __bool__(self) -> bool:
         """Whether anything waits for a result."""
@@ -161,7 +176,7 @@ class Session:
         """Whether the command that opens the session has no answer yet."""
         return 1 in self._sent
 
-    def frames(self, now: float, clock_ms: int) -> Iterator[wire.Write]:
+    def frames(self, now: float, clock_ms: int) -> Iterator[messages.Write]:
         """Frames with the commands that were not sent yet. `clock_ms`: the leader's clock now."""
         if now - self.contact > FORGOTTEN_S and not self._sent:
             self._begin(now)
@@ -176,15 +191,17 @@ class Session:
                     call.fail(Unavailable("it was not sent in time"))
                     continue
                 if self._next == 1:
-                    opened: asyncio.Future[int] = asyncio.get_running_loop().create_future()
-                    opened.set_result(0)  # nobody waits for it
-                    calls.append(self._add(Call(wire.OpenSession(), opened, 0.0)))
+                    opened: asyncio.Future[WriteResult] = asyncio.get_running_loop().create_future()
+                    opened.set_result(WriteResult(True))  # nobody waits for it
+                    calls.append(self._add(Call(messages.OpenSession(), opened, 0.0)))
                 calls.append(self._add(call))
                 size += call.size
             if calls:
                 yield self._frame(first, calls, size, now, clock_ms)
 
-    def again(self, now: float, clock_ms: int, among: range | None = None) -> Iterator[wire.Write]:
+    def again(
+        self, now: float, clock_ms: int, among: range | None = None
+    ) -> Iterator[messages.Write]:
         """Frames with the commands that were sent but have no result: all, or those `among`."""
         if now - self.contact > FORGOTTEN_S:
             self.lost(now)
@@ -202,11 +219,11 @@ class Session:
                 calls, size = [], 0
             first = first if calls else number
             calls.append(call)
-            size += wire.size_of(call.command)
+            size += messages.encoded_size(call.command)
         if calls:
             yield self._frame(first, calls, size, now, clock_ms)
 
-    def send(self, link: Link, frames: Iterator[wire.Write]) -> None:
+    def send(self, link: Link, frames: Iterator[messages.Write]) -> None:
         """Send frames, with pings in between: a frame may have arrived long before the replicas
         agree on it, and only the answer to a ping shows that the leader is there."""
         for frame in frames:
@@ -214,7 +231,7 @@ class Session:
             self._since_ping += self._sent[frame.first].frame_size
             if self._since_ping >= FRAME_BYTES:
                 self._since_ping = 0
-                link.write(wire.Ping())
+                link.write(messages.Ping())
 
     def leave(self, link: Link) -> None:
         """Close the connection, and end the session unless a call is pending. Leases whose release
@@ -222,7 +239,7 @@ class Session:
         if link.lost.is_set():
             return
         waiting = self.waiting
-        self.waiting = deque(call for call in waiting if type(call.command) is wire.Revoke)
+        self.waiting = deque(call for call in waiting if type(call.command) is messages.Revoke)
         for call in self.waiting:
             call.deadline = 0.0
         self._unanswered = 0  # nothing will have to wait behind them, so ignore the window
@@ -230,10 +247,12 @@ class Session:
             link.write(frame)
         self.waiting = waiting
         if self.is_open and not self:
-            link.write(wire.Write(self.id, self._next, self._next, 0, [wire.CloseSession()]))
+            link.write(
+                messages.Write(self.id, self._next, self._next, 0, [messages.CloseSession()])
+            )
         link.close()
 
-    def written(self, message: wire.Written, now: float) -> None:
+    def written(self, message: messages.Written, now: float) -> None:
         """Take results."""
         if message.session == self.id:
             self.contact = now
@@ -243,7 +262,7 @@ class Session:
                     self._unanswered -= call.size
                     call.settle(result)
 
-    def refused(self, message: wire.Refused) -> list[Call]:
+    def refused(self, message: messages.Refused) -> list[Call]:
         """Note that a frame was refused and had no effect. Returns its calls."""
         calls = [
             self._sent[number]
@@ -252,17 +271,18 @@ class Session:
         ]
         for call in calls:
             call.flights -= 1
+            call.refused = message.code
         return calls
 
-    def unfit(self, message: wire.Refused) -> None:
-        """End calls whose commands the leader will never accept. `Nothing` takes their place."""
+    def unfit(self, message: messages.Refused) -> None:
+        """End calls whose commands the leader will never accept. `NoOp` takes their place."""
         for call in self.refused(message):
-            if call.flights <= 0 and type(call.command) is not wire.OpenSession:
+            if call.flights <= 0 and type(call.command) is not messages.OpenSession:
                 if call.outcome is None:
-                    call.fail(Unavailable(message.reason))
+                    call.fail(message.error())
                 else:
-                    call.settle(wire.VOID)
-                call.command = wire.Nothing()
+                    call.settle(Code.ABANDONED)
+                call.command = messages.NoOp()
 
     def lost(self, now: float) -> None:
         """Begin a new session, because replicas have forgotten this one. It takes over the calls
@@ -270,7 +290,7 @@ class Session:
         unknown = "the session expired before an answer came"
         certain = []
         for call in self._sent.values():
-            if type(call.command) is wire.OpenSession:
+            if type(call.command) is messages.OpenSession:
                 continue
             if call.flights <= 0 and call.outcome is None and not call.future.done():
                 certain.append(call)
@@ -280,21 +300,21 @@ class Session:
         self.waiting.extendleft(reversed(certain))
         self._begin(now)
 
-    def expire(self, now: float, why: str) -> float:
+    def expire(self, now: float, why: str, failure: type[RequestFailed] = Unavailable) -> float:
         """End the calls that timed out or were cancelled. Returns the next deadline."""
         calls, self.waiting = self.waiting, deque()
         earliest = math.inf
         for call in calls:
             if call.deadline <= now or call.future.done():
                 known = "it was not sent yet" if self._sent else "no leader was reached"
-                call.fail(Unavailable(f"{known}: {why}"))
+                call.fail(failure(f"{known}: {why}"))
             else:
                 self.waiting.append(call)
                 earliest = min(earliest, call.deadline)
         for call in self._sent.values():
             if call.outcome is None and call.deadline:
                 if call.deadline <= now or call.future.done():
-                    call.give_up(why)
+                    call.give_up(why, failure)
                 else:
                     earliest = min(earliest, call.deadline)
         return earliest
@@ -316,9 +336,9 @@ class Session:
 
     def _frame(
         self, first: int, calls: list[Call], size: int, now: float, clock_ms: int
-    ) -> wire.Write:
+    ) -> messages.Write:
         earliest = math.inf
-        commands: list[wire.Command] = []
+        commands: list[messages.Command] = []
         for call in calls:
             call.flights += 1
             call.frame_size = size
@@ -327,7 +347,7 @@ class Session:
                 earliest = call.deadline
         fresh_s = min(earliest - now, FRESH_S)
         expires_ms = 0 if earliest == math.inf else clock_ms + int(fresh_s * 1000)
-        return wire.Write(self.id, first, next(iter(self._sent)), expires_ms, commands)
+        return messages.Write(self.id, first, next(iter(self._sent)), expires_ms, commands)
 
 
 def _lost(call: Call, why: str) -> ServiceError:

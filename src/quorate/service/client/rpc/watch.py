@@ -9,8 +9,8 @@ from collections import deque
 from collections.abc import AsyncGenerator, Callable
 from typing import Any
 
-from quorate.service.api import messages as wire
-from quorate.service.api.errors import Unavailable
+from quorate.service.api import messages
+from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.api.items import Change, Item
 
 WAITING_MAX, WAITING_BYTES_MAX = 100_000, 64 << 20
@@ -32,15 +32,15 @@ class Watch:
         self._news = asyncio.Event()
         self._error: Exception | None = None
 
-    def request(self) -> wire.Watch:
+    def request(self) -> messages.Watch:
         """The request that resumes the watch from here."""
         self._items.clear()
         self.resumes = True
-        return wire.Watch(self.id, self._start, self._end, self._since, self.store or self._of)
+        return messages.Watch(self.id, self._start, self._end, self._since, self.store or self._of)
 
-    def take(self, message: wire.Changes) -> bool:
+    def take(self, message: messages.Changes) -> bool:
         """Take changes. Returns whether too many are unread, so that the watch must begin again."""
-        self.store, self.deadline = message.store, math.inf
+        self.store, self.deadline = message.store_id, math.inf
         if message.reset:
             self._since = -1
             self.changes.clear()
@@ -112,7 +112,7 @@ class Changes(AsyncGenerator[Change, None]):
             change = await watch.next()
             self.store = watch.store  # which may go on meanwhile to what is yet to be told
             return change
-        except Unavailable:
+        except RequestFailed:
             if watch is self._watch and not watch.store:  # no replica has answered: begin anew
                 self._end(watch)
                 self._watch = None

@@ -1,0 +1,38 @@
+"""What the clients and the replicas of a PBFT cluster must agree on.
+
+It loads the protocol, so it is imported only for such a cluster.
+"""
+
+from __future__ import annotations
+
+from quorate.kernel import NodeId
+from quorate.protocols.pbft.messages import Group, quorums
+from quorate.runtime import Authenticator, Cluster, Keys
+from quorate.service.api.messages import Answer, Query, Refused, Write, Written
+from quorate.service.config import Members
+
+CHECKPOINT_INTERVAL = 256
+"""How many sequence numbers lie between two checkpoints."""
+WINDOW = 512
+"""How far sequence numbers may run ahead of the last stable checkpoint."""
+
+Requests = list[Write | Query]
+"""The content of one operation of the protocol."""
+Answers = list[Written | Answer | Refused]
+"""The result of one operation: an answer to each of its requests."""
+
+
+def replica_group(members: Members) -> Group:
+    """The replicas, in the form that PBFT needs. Raises UsageError if there are too few."""
+    strong, weak = quorums(tuple(sorted(members.replicas)))
+    return Group(
+        strong, weak, members.signed, CHECKPOINT_INTERVAL, WINDOW, 0, True, served=True, paced=True
+    )
+
+
+def node_credentials(
+    node: NodeId, private_key: bytes, members: Members
+) -> tuple[Cluster, Authenticator]:
+    """The keys with which a replica or a client authenticates itself and its messages."""
+    keys = Keys(private_key, members.keys())
+    return Cluster(members.cluster, keys=keys), Authenticator(node, members.cluster, "pbft", keys)
