@@ -38,7 +38,7 @@ from quorate.kernel import (
     brief,
     digest,
 )
-from quorate.workbench.traces.reading import read, read_header
+from quorate.workbench.traces.reader import read, read_header
 
 
 class Vote(Message, frozen=True):

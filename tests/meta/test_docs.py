@@ -101,7 +101,7 @@ def defined(path: Path) -> set[str]:
 
 @pytest.mark.parametrize("name", pages_by_hand())
 def test_every_function_that_a_page_names_with_its_file_exists(name: str) -> None:
-    """Such as `workbench/modelcheck/run.py:check`, relative to the package."""
+    """Such as `workbench/modelcheck/checker.py:check`, relative to the package."""
     named = re.findall(r"`([\w/]+\.py):([\w.]+)`", (ROOT / name).read_text())
     assert not [f"{file}:{what}" for file, what in named if what not in defined(PACKAGE / file)]
 

@@ -14,7 +14,7 @@ from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Says
 from quorate.protocols.interactive_consistency import Collector
 from quorate.workbench.modelcheck import check
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, Task, campaign, simulate
 from quorate.workbench.studies.lockstep import Lockstep, Seat
 

@@ -34,7 +34,7 @@ from quorate.protocols.pbft.messages import (
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.cost import cost_rows, expected
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 NODES = ("r1", "r2", "r3", "r4")
 

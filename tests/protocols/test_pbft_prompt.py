@@ -23,7 +23,7 @@ from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.network import Links
 from quorate.workbench.sim.node import SimNode
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 # Tentative execution.
 

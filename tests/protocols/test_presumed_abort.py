@@ -21,7 +21,7 @@ from quorate.protocols.presumed_abort import (
 from quorate.protocols.two_phase_commit import Inquire, Prepare
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 BOTH = frozenset({"rm1", "rm2"})
 COMMITTED, ABORTED = Outcome.COMMITTED, Outcome.ABORTED

@@ -14,7 +14,7 @@ from quorate.protocols.presumed_commit import Coordinator, Participant, Prepare
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 BOTH = frozenset({"rm1", "rm2"})
 COMMITTED, ABORTED = Outcome.COMMITTED, Outcome.ABORTED

@@ -15,7 +15,7 @@ from quorate.protocols import build_world
 from quorate.protocols.views import Agree, Join, Log, Wedge, Welcome
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.spacetime import retell
 
 

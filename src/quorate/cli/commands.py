@@ -42,7 +42,7 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
         ),
         "replay": (f"{CLI}.workbench.replay:replay_command", "Run a recorded trace again."),
         "check-history": (
-            f"{CLI}.workbench.history:history_command",
+            f"{CLI}.workbench.check_history:history_command",
             "Check a recorded history for linearizability or isolation.",
         ),
     },

@@ -24,8 +24,8 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Message, Property, World, WorldMaker, plan_of
+from quorate.kernel.cost import Pricing
 from quorate.kernel.parameters import typed
-from quorate.properties.cost import Pricing
 
 __all__ = [
     "Actor", "Message", "Pricing", "Property", "Protocol", "UsageError", "World", "WorldMaker",

@@ -24,8 +24,8 @@ from quorate.kernel import (
     World,
     instance,
 )
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import Decided
-from quorate.properties.cost import Cost
 from quorate.properties.delivery import (
     Delivered,
     Multicast,

@@ -15,7 +15,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Context, Message, NodeId, Property, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.delivery import (
     delivered,
     delivery,

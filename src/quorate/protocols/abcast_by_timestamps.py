@@ -15,7 +15,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Context, Map, Message, NodeId
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.protocols import Protocol
 from quorate.protocols.abcast_by_sequencer import PROPERTIES
 from quorate.protocols.views import Ack, Data, Payload, Settled, Speaker, View, worlds

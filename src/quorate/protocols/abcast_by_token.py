@@ -13,7 +13,7 @@ more to send.
 from __future__ import annotations
 
 from quorate.kernel import Context, NodeId
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.protocols import Protocol, views
 from quorate.protocols.abcast_by_sequencer import PROPERTIES, Member, Next
 from quorate.protocols.views import Ack, Data, Payload, Settled, worlds

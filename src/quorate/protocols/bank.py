@@ -12,6 +12,7 @@ from __future__ import annotations
 import enum
 
 from quorate.kernel import Actor, Context, Message, Network, NodeId, Stable, World
+from quorate.kernel.cost import Cost
 from quorate.properties.bank import (
     AMOUNT,
     Deducted,
@@ -22,7 +23,6 @@ from quorate.properties.bank import (
     withdrawal,
 )
 from quorate.properties.commit import Outcome, termination
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 from quorate.protocols.two_phase_commit import (
     Coordinator,

@@ -16,6 +16,7 @@ from __future__ import annotations
 import enum
 
 from quorate.kernel import Actor, Context, Message, NodeId, Stable, World
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Decided,
     Proposed,
@@ -24,7 +25,6 @@ from quorate.properties.consensus import (
     termination,
     validity,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 
 COIN = ("0", "1")

@@ -16,6 +16,7 @@ from math import perm
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Map, Message, Network, NodeId, World
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Commanded,
     Decided,
@@ -24,7 +25,6 @@ from quorate.properties.consensus import (
     full_termination,
     obedience,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 
 ROUND_MS = (200, 200)

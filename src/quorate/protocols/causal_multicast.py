@@ -12,7 +12,7 @@ the messages of each sender in FIFO order.
 from __future__ import annotations
 
 from quorate.kernel import Context, Message, NodeId, Property
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.delivery import (
     agreement,
     causal_order,

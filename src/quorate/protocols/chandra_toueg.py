@@ -14,6 +14,7 @@ paper uses reliable broadcast; nodes recover from crashes.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Majority, Message, NodeId, Stable, World
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Decided,
     Proposed,
@@ -22,7 +23,6 @@ from quorate.properties.consensus import (
     termination,
     validity,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 
 SUSPECT_MS = (100, 200)

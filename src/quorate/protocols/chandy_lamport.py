@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Map, NodeId, Output, Process, World, instance, runner_of
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.link import Delivered
 from quorate.properties.snapshot import (
     Arrived,

@@ -20,6 +20,7 @@ from quorate.kernel import (
     World,
     instance,
 )
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Commanded,
     Decided,
@@ -30,7 +31,6 @@ from quorate.properties.consensus import (
     obedience,
     plain_agreement,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 from quorate.protocols.flooding_consensus import SUSPECT_MS, Back, Node, Wish
 

@@ -19,6 +19,7 @@ from quorate.kernel import (
     World,
     instance,
 )
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Decided,
     Proposed,
@@ -27,7 +28,6 @@ from quorate.properties.consensus import (
     termination,
     validity,
 )
-from quorate.properties.cost import Cost
 from quorate.properties.delivery import Delivered, Entered
 from quorate.protocols import Protocol
 from quorate.protocols.abcast_by_sequencer import Member

@@ -14,8 +14,8 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Actor, Context, NodeId, Stable, World, placed
+from quorate.kernel.cost import Cost
 from quorate.properties.commit import Decided, Outcome, informed, nonblocking
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, two_phase_commit
 from quorate.protocols.two_phase_commit import (
     NEWS,

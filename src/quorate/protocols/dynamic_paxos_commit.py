@@ -12,8 +12,8 @@ covers all instances; a participant that cannot tell whether it joined before a 
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Majority, Message, NodeId, Stable, World
+from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Outcome
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, paxos_commit, two_phase_commit
 from quorate.protocols.paxos_commit import Accepted, Acceptor, Values, Vote
 from quorate.protocols.two_phase_commit import INQUIRE_MS, Abort, Commit, Inquire, Prepare

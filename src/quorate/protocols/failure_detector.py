@@ -18,7 +18,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Context, Map, Message, NodeId, Stable, Threshold, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.detection import (
     ACCURATE,
     LIVE,

@@ -14,6 +14,7 @@ from __future__ import annotations
 from typing import Any
 
 from quorate.kernel import Actor, Context, Message, Network, NodeId, Threshold, World
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Decided,
     Failed,
@@ -24,7 +25,6 @@ from quorate.properties.consensus import (
     plain_agreement,
     validity,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 
 SUSPECT_MS = 200

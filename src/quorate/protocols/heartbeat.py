@@ -15,7 +15,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Context, Message, NodeId, Threshold, Timer, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.detection import ACCURATE, LIVE, PROMISES
 from quorate.protocols import Protocol
 from quorate.protocols.failure_detector import Back, Monitor, Patience

@@ -22,6 +22,7 @@ from quorate.kernel import (
     World,
     instance,
 )
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import (
     Collected,
     Decided,
@@ -36,7 +37,6 @@ from quorate.properties.consensus import (
     unanimity,
     validity,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, command_consensus
 from quorate.protocols.command_consensus import DEFAULT, SUSPECT_MS, Commander, Lieutenant, Node
 

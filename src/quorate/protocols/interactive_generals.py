@@ -15,8 +15,8 @@ from functools import partial
 
 from quorate.errors import UsageError
 from quorate.kernel import Network, NodeId, Process, World, instance
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import agreement, completeness, decision, full_termination
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, byzantine_generals
 from quorate.protocols.byzantine_generals import (  # noqa: F401 - roles are found by name
     ATTACK,

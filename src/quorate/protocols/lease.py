@@ -26,7 +26,7 @@ from quorate.kernel import (
     Timed,
     World,
 )
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.lease import PROMISES, Acquired, Ledger, Used, Wanted, Written, lease_ms
 from quorate.protocols import Protocol
 

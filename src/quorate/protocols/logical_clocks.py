@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Message, Network, NodeId, World
+from quorate.kernel.cost import Cost
 from quorate.properties.causality import (
     Happened,
     Past,
@@ -24,7 +25,6 @@ from quorate.properties.causality import (
     heard_by_all,
     needless_order,
 )
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 
 PAUSE_MS = (0, 2_000)

@@ -19,7 +19,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Clocks, Context, Map, NodeId, Threshold, Timed, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.detection import LIVE, PROMISES
 from quorate.protocols import Protocol, heartbeat
 from quorate.protocols.failure_detector import Patience

@@ -15,8 +15,8 @@ from typing import ClassVar
 
 from quorate.errors import UsageError
 from quorate.kernel import Context, Lazy, Message, NodeId, Stable, World
+from quorate.kernel.cost import Cost
 from quorate.properties.commit import Began, Decided, Forgotten, Outcome, Released, forgetting
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, two_phase_commit
 from quorate.protocols.two_phase_commit import NEWS, Abort, Commit, Prepared
 

@@ -16,8 +16,8 @@ from typing import ClassVar
 
 from quorate.errors import UsageError
 from quorate.kernel import Context, NodeId, Stable, World
+from quorate.kernel.cost import Cost
 from quorate.properties.commit import Outcome
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, presumed_abort
 from quorate.protocols.two_phase_commit import Prepare
 

@@ -14,7 +14,7 @@ may not know it.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Map, Message, NodeId, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import (
     Called,
     History,

@@ -18,7 +18,7 @@ import enum
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, QuorumSystem, Stable, Weighted, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import Called, History, Returned
 from quorate.properties.register import atomic, finished, seen
 from quorate.protocols import Protocol

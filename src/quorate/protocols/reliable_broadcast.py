@@ -23,7 +23,7 @@ from quorate.kernel import (
     Threshold,
     World,
 )
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.reliable_broadcast import (
     Broadcast,
     Delivered,

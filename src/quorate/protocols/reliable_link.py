@@ -12,7 +12,7 @@ receiver does not buffer items that arrive out of order.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Map, Message, NodeId, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.link import (
     Delivered,
     Sent,

@@ -13,8 +13,8 @@ decision to a leader.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Majority, NodeId, World
+from quorate.kernel.cost import Cost
 from quorate.properties.commit import Outcome
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, paxos_commit, two_phase_commit
 from quorate.protocols.paxos_commit import Acceptor, Leader, Vote
 from quorate.protocols.two_phase_commit import (

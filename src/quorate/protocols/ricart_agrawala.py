@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.exclusion import (
     Asked,
     Door,

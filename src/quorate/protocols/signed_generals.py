@@ -16,8 +16,8 @@ from __future__ import annotations
 from itertools import permutations
 
 from quorate.kernel import Context, Message, Network, NodeId, Signed, World
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import Commanded, Decided
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol, byzantine_generals
 from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Path, names
 

@@ -19,7 +19,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Context, Map, Message, NodeId, Threshold, Timer, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.detection import PROMISES
 from quorate.protocols import Protocol
 from quorate.protocols.failure_detector import Back, Monitor, Patience

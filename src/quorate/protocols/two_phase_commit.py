@@ -13,9 +13,9 @@ outcome in a crash inquires again, so that the coordinator never forgets it.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Message, NodeId, Stable, World, placed
+from quorate.kernel.cost import Cost
 from quorate.properties import commit
 from quorate.properties.commit import Began, Decided, Outcome
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 
 AT_ONCE = (0, 0)

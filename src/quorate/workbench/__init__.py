@@ -32,12 +32,12 @@ if TYPE_CHECKING:
     from quorate.kernel.world import Clocks as Clocks
     from quorate.kernel.world import Network as Network
     from quorate.kernel.world import World as World
-    from quorate.workbench.modelcheck.run import check as check
+    from quorate.workbench.modelcheck.checker import check as check
     from quorate.workbench.sim.faults import Faults as Faults
     from quorate.workbench.sim.run import simulate as simulate
 
 _EXPORTS = {
-    "quorate.workbench.modelcheck.run": ("check",),
+    "quorate.workbench.modelcheck.checker": ("check",),
     "quorate.errors": ("ProtocolBug",),
     "quorate.kernel.actor": ("Actor", "Context"),
     "quorate.kernel.property": (

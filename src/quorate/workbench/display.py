@@ -118,7 +118,7 @@ def world_of(header: Header) -> World:
 def draw(trace: Trace, lines_max: int = 0) -> None:
     """Print a space-time diagram on stdout; with `lines_max`, only its first and last lines."""
     from quorate.workbench.traces.spacetime import retell
-    from quorate.workbench.traces.text import text_diagram
+    from quorate.workbench.traces.text_diagram import text_diagram
 
     diagram = retell(trace, world_of(trace.header).processes)
     print(text_diagram(diagram, width(), lines_max))
@@ -127,12 +127,12 @@ def draw(trace: Trace, lines_max: int = 0) -> None:
 def write_trace(trace: Trace, path: Path) -> None:
     """Write a trace file in the format that its name sets. Warns if it cannot be replayed."""
     from quorate.kernel import messages_of
-    from quorate.workbench.traces import export, reading
+    from quorate.workbench.traces import export, reader
 
     processes = world_of(trace.header).processes
     export.write_trace(trace, processes, path)
     if export.is_own(path):
         try:
-            reading.any_of(messages_of(processes))
+            reader.message_union(messages_of(processes))
         except UsageError as error:
             warn(f"quorate: {path} cannot be replayed, because {error}")

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 
-import quorate.cli.workbench.mutants as mutants_module
+import quorate.cli.workbench.check_mutants as mutants_module
 from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
 from quorate.protocols import build_world, names
@@ -85,7 +85,7 @@ def test_the_network_and_crashes_of_a_check_can_be_chosen(quorate: Quorate) -> N
 def test_a_trace_that_cannot_be_written_is_refused_before_the_search(
     quorate: Quorate, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.delattr("quorate.cli.workbench.worlds.check")
+    monkeypatch.delattr("quorate.cli.workbench.check_world.check")
     for path in (tmp_path / "no" / "trace.json", tmp_path):
         code, _, err = quorate("check", "paxos", "--mutant", "quorum_too_small", "--trace", path)
         assert code == BAD_ARGUMENTS
@@ -110,7 +110,7 @@ def only(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
 def test_mutants_of_every_protocol_are_in_one_table(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.cli.workbench.mutants.SEEDS_MAX", 1)
+    monkeypatch.setattr("quorate.cli.workbench.check_mutants.SEEDS_MAX", 1)
     code, out, _ = quorate("check", "--mutants", "--depth-max", 2, "--json")
     listed = {(row["protocol"], row["mutant"]) for row in msgspec.json.decode(out)}
     assert listed == {(m.protocol, m.name) for name in names() for m in find_mutants(name)}

@@ -16,9 +16,9 @@ import pytest
 
 from meta.source import ROOT
 from pins import pin
-from quorate.cli.workbench.specs import spec_in
+from quorate.cli.workbench.check_spec import spec_in
 from quorate.protocols import configured
-from quorate.workbench.modelcheck.specs.run import check_spec
+from quorate.workbench.modelcheck.specs.checker import check_spec
 
 GALLERY = ROOT / "examples" / "gallery"
 

@@ -28,8 +28,8 @@ from quorate.kernel import (
 )
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import Verdict, check
-from quorate.workbench.modelcheck.liveness.graph import OFF, Graph
 from quorate.workbench.modelcheck.liveness.scc import Components
+from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.shrink import shrink_in
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.specs.run import Found, check_spec
+from quorate.workbench.modelcheck.specs.checker import Found, check_spec
 from quorate.workbench.spec import Map, Spec, action, always, at_rest, eventually, leads_to
 
 

@@ -10,13 +10,13 @@ from typing import Any, NamedTuple
 import pytest
 
 from quorate.cli import run
-from quorate.cli.workbench.specs import spec_in
+from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.kernel import VoteStatus
 from quorate.protocols import configured
 from quorate.workbench.modelcheck.specs import memo
 from quorate.workbench.modelcheck.specs import successors as successors_of_many
-from quorate.workbench.modelcheck.specs.run import check_spec
+from quorate.workbench.modelcheck.specs.checker import check_spec
 from quorate.workbench.spec import (
     Action,
     Map,

@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 
 from quorate.cli import run
-from quorate.cli.workbench.specs import spec_in
+from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.specs.trace_validation import Followed, follow, unlike
 from quorate.workbench.spec import Map, Spec, action, always

@@ -9,11 +9,11 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.kernel import Crash, Header, Network, Trace, World
-from quorate.workbench.modelcheck.coverage import Reachable
+from quorate.workbench.modelcheck.state_coverage import Reachable
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Faults, Task, simulate
 from quorate.workbench.sim.scenario import Act, Deed
-from quorate.workbench.traces.coverage import FAULTS, SEEN, Pair, pairs_of
+from quorate.workbench.traces.fault_coverage import FAULTS, SEEN, Pair, pairs_of
 from quorate.workbench.traces.spacetime import SpaceTime, retell
 
 LOSSY = {"loss": "0.2", "duplicate": "0.2", "slow": "0.3"}

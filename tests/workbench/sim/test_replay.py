@@ -29,7 +29,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.execution import Execution, Impossible
-from quorate.workbench.traces.reading import read
+from quorate.workbench.traces.reader import read
 from workbench.sim.toys import (
     HEADER,
     Clock,

@@ -13,7 +13,7 @@ from functools import cache
 import pytest
 
 from meta.source import ROOT
-from quorate.properties.cost import Cost, formulas, sentence
+from quorate.kernel.cost import Cost, formulas, sentence
 from quorate.protocols import Protocol, all_protocols, find, settings_of
 from quorate.workbench.studies.cost import SIZES, CostFigure, cost_rows, expected, size_rows
 

@@ -24,7 +24,7 @@ from quorate.workbench.studies.three_generals import (
     protocols,
     refuted,
 )
-from quorate.workbench.traces.reading import read
+from quorate.workbench.traces.reader import read
 
 TRUST = '''
 """Lieutenants who trust the commander."""

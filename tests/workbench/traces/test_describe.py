@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from quorate.kernel import Actor, Ballot, Map, Start
-from quorate.workbench.traces.describe import describe
+from quorate.workbench.traces.step_descriptions import describe
 
 
 class Keeper(Actor):

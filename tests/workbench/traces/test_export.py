@@ -18,7 +18,7 @@ from quorate.workbench.history import read_history
 from quorate.workbench.sim.scripted import Down, Moment, run_exactly
 from quorate.workbench.traces.export import FORMATS, OWN, check_name, is_own, write_trace
 from quorate.workbench.traces.jepsen import edn, history, json_lines
-from quorate.workbench.traces.reading import read
+from quorate.workbench.traces.reader import read
 from quorate.workbench.traces.shiviz import shiviz
 from quorate.workbench.traces.spacetime import retell
 from workbench.sim.toys import Counter, Sender, run, world

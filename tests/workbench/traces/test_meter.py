@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Message, NodeId, Process, Stable, World
-from quorate.properties.cost import Cost
-from quorate.workbench.traces.meter import measure
+from quorate.kernel.cost import Cost
+from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.spacetime import retell
 from workbench.sim.toys import run, world
 

@@ -31,7 +31,7 @@ from quorate.kernel import (
     Start,
     Timeout,
 )
-from quorate.workbench.traces.describe import describe
+from quorate.workbench.traces.step_descriptions import describe
 
 
 def test_a_step_is_described_by_its_event_changes_and_effects() -> None:

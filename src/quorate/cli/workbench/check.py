@@ -7,12 +7,12 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
-from quorate.cli.workbench.specs import check_file, spec_in
+from quorate.cli.workbench.check_spec import check_file, spec_in
 from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.protocols import find, names
 from quorate.workbench import display
-from quorate.workbench.modelcheck.run import STATES_MAX
+from quorate.workbench.modelcheck.checker import STATES_MAX
 
 MEMORY_MAX_MB = 4_096
 
@@ -77,7 +77,7 @@ def check_command(
         others = (mutant, world, given, trace, network, everything, symmetry)
         if any(others) or crashes is not None:
             raise UsageError("--mutants checks each mutant in its own world: leave out the others")
-        from quorate.cli.workbench.mutants import check_mutants
+        from quorate.cli.workbench.check_mutants import check_mutants
 
         return check_mutants((find(protocol).name,) if protocol else names(), how, json)
     if protocol is None:
@@ -85,6 +85,6 @@ def check_command(
     how |= {"network": network, "crashes": crashes, "go_on": everything, "symmetry": symmetry}
     if (spec := spec_in(protocol)) is not None:
         return check_file(protocol, spec, given, how, any((world, mutant, trace)), json)
-    from quorate.cli.workbench.worlds import check_world, header_of  # these load the simulator
+    from quorate.cli.workbench.check_world import check_world, header_of  # these load the simulator
 
     return check_world(header_of(protocol, world, mutant, given), how, trace, json)

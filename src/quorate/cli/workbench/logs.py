@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.cli.workbench.specs import changes, spec_in
+from quorate.cli.workbench.check_spec import changes, spec_in
 from quorate.errors import UsageError
 from quorate.protocols import configured
 from quorate.workbench import display

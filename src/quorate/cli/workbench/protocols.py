@@ -10,7 +10,7 @@ import typer
 from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.kernel import Kind, WorldMaker
-from quorate.properties.cost import QUANTITIES, formulas, sentence
+from quorate.kernel.cost import QUANTITIES, formulas, sentence
 from quorate.protocols import (
     Protocol,
     all_protocols,
@@ -23,9 +23,9 @@ from quorate.workbench import display
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.cost import expected
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.spacetime import SpaceTime
-from quorate.workbench.traces.text import text_diagram
+from quorate.workbench.traces.text_diagram import text_diagram
 
 
 def protocols(json: terminal.Json = False) -> None:

@@ -15,12 +15,12 @@ from quorate.kernel import Header, messages_of
 from quorate.workbench import display
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.replay import load, replay
-from quorate.workbench.traces.describe import headline
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge
-from quorate.workbench.traces.reading import read, read_header
+from quorate.workbench.traces.reader import read, read_header
 from quorate.workbench.traces.spacetime import retell
-from quorate.workbench.traces.text import text_diagram
+from quorate.workbench.traces.step_descriptions import headline
+from quorate.workbench.traces.text_diagram import text_diagram
 
 STEPS_SHOWN = 60
 LINES_DRAWN = 40

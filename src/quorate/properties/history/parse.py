@@ -21,7 +21,7 @@ from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.models import Operation
 from quorate.properties.history.recorder import Entry, operations_of, pair, written
-from quorate.properties.history.times import seconds
+from quorate.properties.history.timestamps import seconds
 
 NEMESIS = ":nemesis"
 _NO_CLIENTS = (NEMESIS, "nemesis")

@@ -25,7 +25,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Operation
-from quorate.properties.history.times import moments
+from quorate.properties.history.timestamps import moments
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):

@@ -21,6 +21,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId, World
+from quorate.kernel.cost import Cost
 from quorate.properties.convergence import (
     Dot,
     converged,
@@ -32,7 +33,6 @@ from quorate.properties.convergence import (
     reordered,
     same,
 )
-from quorate.properties.cost import Cost
 from quorate.properties.linearizable import History
 from quorate.properties.register import atomic, finished, seen
 from quorate.properties.sessions import (

@@ -24,7 +24,7 @@ from quorate.kernel import (
     Threshold,
     World,
 )
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.lease import Ledger, exclusion, held
 from quorate.properties.linearizable import (
     Called,

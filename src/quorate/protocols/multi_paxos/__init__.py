@@ -22,7 +22,7 @@ from quorate.kernel import (
     Threshold,
     World,
 )
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.log import (
     Appended,
     Offered,

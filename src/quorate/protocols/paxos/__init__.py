@@ -23,8 +23,8 @@ from quorate.kernel import (
     World,
     always,
 )
+from quorate.kernel.cost import Cost
 from quorate.properties.consensus import Decided, agreement, decision, termination, validity
-from quorate.properties.cost import Cost
 from quorate.protocols import Protocol
 from quorate.protocols.paxos.roles import (
     RETRY_MS,

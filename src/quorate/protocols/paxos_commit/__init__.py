@@ -13,7 +13,7 @@ from __future__ import annotations
 from string import ascii_lowercase
 
 from quorate.kernel import Actor, Majority, NodeId, World, placed
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.protocols import Protocol, two_phase_commit
 from quorate.protocols.paxos_commit.roles import (
     LEAD_MS,

@@ -17,7 +17,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Message, NodeId, Signed, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import History, linearizable_counter
 from quorate.properties.replication import (
     exactly_once,

@@ -20,7 +20,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Network, Threshold, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.linearizable import History
 from quorate.properties.register import atomic, finished, seen, undisputed
 from quorate.protocols import Protocol

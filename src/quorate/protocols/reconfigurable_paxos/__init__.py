@@ -15,7 +15,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import Ballot, Flexible, Majority, Map, NodeId, Process, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.log import log_agreement, log_growth, log_progress, log_validity
 from quorate.protocols import Protocol
 from quorate.protocols.multi_paxos import Accept, Accepted, Client, Snapshot, Vote

@@ -14,7 +14,7 @@ acknowledged, so that they need not wait for it.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Network, World, placed
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.protocols import Protocol, two_phase_commit
 from quorate.protocols.three_phase_commit.roles import (
     Ack,

@@ -15,7 +15,7 @@ removed by mistake join again, as do those of one side when a partition heals.
 from __future__ import annotations
 
 from quorate.kernel import Context, NodeId, Property, World
-from quorate.properties.cost import Cost
+from quorate.kernel.cost import Cost
 from quorate.properties.delivery import (
     agreement,
     delivered,

@@ -31,7 +31,7 @@ from quorate.kernel import (
     roles_of,
     truth,
 )
-from quorate.workbench.lint.bytecode import LOOKUPS, first_arguments, looked_up, operations
+from quorate.workbench.lint.introspection import LOOKUPS, first_arguments, looked_up, operations
 from quorate.workbench.lint.own import is_own
 from quorate.workbench.lint.shared_state import remembered
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import World, roles_of
-from quorate.workbench.lint.bytecode import looked_up
+from quorate.workbench.lint.introspection import looked_up
 from quorate.workbench.lint.own import is_own
 
 Place = tuple[type | CodeType, str]

@@ -16,10 +16,10 @@ from quorate.kernel import (
     digest,
 )
 from quorate.workbench.lint.own import line_of
-from quorate.workbench.modelcheck.local import Local
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.state_vector import Path
-from quorate.workbench.traces.describe import arrival_of, describe, handled
+from quorate.workbench.modelcheck.world_model import Model
+from quorate.workbench.traces.step_descriptions import arrival_of, describe, handled
 
 
 def retrace(model: Model, path: Path) -> tuple[Record, ...]:

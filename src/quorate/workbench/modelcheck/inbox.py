@@ -11,7 +11,7 @@ from functools import reduce
 from typing import Any, Protocol
 
 from quorate.kernel import Network, NodeId
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.world_model import Model
 
 COPIES_MAX = 128
 

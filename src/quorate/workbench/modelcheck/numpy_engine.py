@@ -8,12 +8,12 @@ from typing import Any
 
 import numpy as np
 
+from quorate.workbench.modelcheck.evaluator import Locals
+from quorate.workbench.modelcheck.numpy_successors import Successors, Wider
 from quorate.workbench.modelcheck.search import Reached, Search
 from quorate.workbench.modelcheck.state_table import Fields, Numbers, RowSet, Words
 from quorate.workbench.modelcheck.state_vector import Row, Views
-from quorate.workbench.modelcheck.successors import Successors, Wider
 from quorate.workbench.modelcheck.symmetry.canonical import Folding
-from quorate.workbench.modelcheck.verdict import Locals
 
 Look = Callable[[Reached, Locals, int], None]
 

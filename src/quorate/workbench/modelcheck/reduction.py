@@ -24,9 +24,9 @@ from typing import Any
 
 from quorate.kernel import TraceEvent
 from quorate.workbench.modelcheck.inbox import bits_of
-from quorate.workbench.modelcheck.local import Move
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.local_state import Move
 from quorate.workbench.modelcheck.state_vector import Arrival, Transition, View, Views
+from quorate.workbench.modelcheck.world_model import Model
 
 INVISIBLE_MAX = 1_000
 """The most views that a search follows through invisible transitions, which may be endless."""

@@ -20,12 +20,12 @@ from typing import Any, NamedTuple
 import msgspec
 
 from quorate.kernel import TraceEvent
-from quorate.workbench.modelcheck.growth import PARTS, SAMPLED, growing, of_locals, risen
+from quorate.workbench.modelcheck.evaluator import Judge
 from quorate.workbench.modelcheck.inbox import Full
 from quorate.workbench.modelcheck.state_vector import Path, Row, Views
 from quorate.workbench.modelcheck.symmetry.group import Element
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
-from quorate.workbench.modelcheck.verdict import Judge
+from quorate.workbench.modelcheck.unbounded_growth import PARTS, SAMPLED, growing, of_locals, risen
 
 FIRST_VIOLATION = "the first violation"
 EFFORT_MIN = 10_000

@@ -14,10 +14,10 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from quorate.kernel import TraceEvent
+from quorate.workbench.modelcheck.evaluator import Locals
 from quorate.workbench.modelcheck.inbox import INBOXES, Inbox
-from quorate.workbench.modelcheck.local import Move
-from quorate.workbench.modelcheck.model import Model
-from quorate.workbench.modelcheck.verdict import Locals
+from quorate.workbench.modelcheck.local_state import Move
+from quorate.workbench.modelcheck.world_model import Model
 
 Row = tuple[int, ...]
 Path = list[tuple[int, tuple[TraceEvent, ...]]]

@@ -38,8 +38,8 @@ from quorate.workbench.sim.execution import (
     Execution,
     Impossible,
 )
-from quorate.workbench.traces.describe import arrival_of, handled, role_of
-from quorate.workbench.traces.reading import final, unheard
+from quorate.workbench.traces.reader import final, unheard
+from quorate.workbench.traces.step_descriptions import arrival_of, handled, role_of
 
 Ref = tuple[int, NodeId, NodeId, str, int]
 """A message by its origin: number of the entry, sender, receiver, class, and index among those."""

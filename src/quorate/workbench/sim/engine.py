@@ -56,7 +56,7 @@ from quorate.workbench.sim.nemesis import Nemesis
 from quorate.workbench.sim.node import ENDLESS, SimNode
 from quorate.workbench.sim.recorder import TraceRecorder
 from quorate.workbench.sim.scheduling import links_for
-from quorate.workbench.traces.describe import describe
+from quorate.workbench.traces.step_descriptions import describe
 
 JUDGE_EVERY = 64
 

@@ -25,7 +25,7 @@ from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.event_queue import DELIVER
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.liveness import STEPS_MIN, settle
-from quorate.workbench.traces.describe import role_of
+from quorate.workbench.traces.step_descriptions import role_of
 
 
 class Lost(NamedTuple):

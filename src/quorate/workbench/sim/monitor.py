@@ -20,7 +20,7 @@ from quorate.kernel import (
     truth,
     unwrapped,
 )
-from quorate.workbench.lint.predicates import ActorsRead, Present, Withheld, noticed
+from quorate.workbench.lint.actor_access import ActorsRead, Present, Withheld, noticed
 from quorate.workbench.lint.rules import restated
 
 WHOLE = ""

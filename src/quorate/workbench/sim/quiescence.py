@@ -27,7 +27,7 @@ from quorate.kernel import (
     core,
     roles_of,
 )
-from quorate.workbench.traces.describe import role_of
+from quorate.workbench.traces.step_descriptions import role_of
 
 AGAIN_MAX = 1_000  # messages that only cause more messages; beyond this, assume no end
 Envelope = tuple[NodeId, NodeId, Any]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from quorate.kernel import Effect, Message, NodeId, Receive, Record, core, digest
-from quorate.workbench.traces.describe import handled
+from quorate.workbench.traces.step_descriptions import handled
 
 
 class TraceRecorder:

@@ -10,13 +10,13 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Crash, Header, Kind, Record, Trace, World, messages_of
-from quorate.properties.ballot_cycles import repeats
+from quorate.kernel.ballot_cycles import repeats
 from quorate.protocols import class_at
 from quorate.runtime import boot
 from quorate.runtime.state_codec import Image
 from quorate.workbench.sim.execution import Execution, Impossible
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.traces.reading import final, read, read_header, unheard
+from quorate.workbench.traces.reader import final, read, read_header, unheard
 
 
 class Replay(msgspec.Struct, frozen=True):

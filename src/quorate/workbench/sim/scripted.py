@@ -47,7 +47,7 @@ from quorate.workbench.sim.execution import (
     Impossible,
 )
 from quorate.workbench.sim.monitor import RunJudge
-from quorate.workbench.traces.describe import role_of
+from quorate.workbench.traces.step_descriptions import role_of
 
 DELAY_MS = 1
 UNTIL_MS = 60_000

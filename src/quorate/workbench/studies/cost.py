@@ -1,7 +1,7 @@
 """What does each protocol cost without failures, and is that what its formula says?
 
 The cost of a run is the number of messages, message delays, forced writes (fsync) and write delays,
-counted as in `quorate.properties.cost`. Every protocol states its cost as a formula of the numbers
+counted as in `quorate.kernel.cost`. Every protocol states its cost as a formula of the numbers
 of its nodes; here failure-free runs of many sizes are measured and compared with it.
 
 Source: Gray and Lamport, Consensus on Transaction Commit, TODS 31(1) 2006, sections 1 and 4.3.
@@ -20,10 +20,10 @@ import typer
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.properties.cost import QUANTITIES, Cost
+from quorate.kernel.cost import QUANTITIES, Cost
 from quorate.protocols import Protocol, all_protocols, find, settings_of
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 SIZES = (-1, 0, 1, 2, 4)
 """What is added to the default of a size that is not in RANGES."""

@@ -21,9 +21,9 @@ import msgspec
 from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.kernel import Kind
-from quorate.workbench.modelcheck.coverage import Reachable
+from quorate.workbench.modelcheck.state_coverage import Reachable
 from quorate.workbench.sim import Task, spread
-from quorate.workbench.traces.coverage import FAULTS, SEEN, Pair, pairs_of
+from quorate.workbench.traces.fault_coverage import FAULTS, SEEN, Pair, pairs_of
 
 CHUNK = 20
 STATES_MAX = 500_000

@@ -40,13 +40,13 @@ from quorate.kernel import (
     roles_of,
 )
 from quorate.kernel.values import encode_hook
-from quorate.workbench.lint.predicates import beginning_anew
+from quorate.workbench.lint.actor_access import beginning_anew
 from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.local import Local
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.evaluator import Judge
+from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.state_vector import Path
-from quorate.workbench.modelcheck.verdict import Judge
-from quorate.workbench.traces.describe import arrival_of, role_of
+from quorate.workbench.modelcheck.world_model import Model
+from quorate.workbench.traces.step_descriptions import arrival_of, role_of
 
 DELAY_MS = 100
 """The delay of every message, which is the most that the synchronous model allows."""

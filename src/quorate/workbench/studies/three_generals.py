@@ -29,7 +29,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, Network, NodeId, World, brief
 from quorate.protocols import build_world, settings_of, worlds_of
 from quorate.workbench import display
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.studies.lockstep import Lockstep, Seat, Staged, staged
 
 # All protocols of two rounds.

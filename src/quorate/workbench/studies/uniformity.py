@@ -29,7 +29,7 @@ from quorate.workbench.sim.faults import Faults
 from quorate.workbench.studies.cost import expected, size_rows
 from quorate.workbench.studies.detectors.quality import recorded
 from quorate.workbench.studies.plots import picture
-from quorate.workbench.traces.meter import loads
+from quorate.workbench.traces.cost import loads
 
 NODES = 5
 MESSAGES = 20

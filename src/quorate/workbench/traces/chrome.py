@@ -13,7 +13,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Crash, brief, core
-from quorate.workbench.traces.clocks import lamport_clocks, vector_clocks
+from quorate.workbench.traces.logical_clocks import lamport_clocks, vector_clocks
 from quorate.workbench.traces.spacetime import SpaceTime, Step
 
 STEP_US = 1

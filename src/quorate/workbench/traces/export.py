@@ -13,7 +13,7 @@ from quorate.workbench.traces.jepsen import edn, json_lines
 from quorate.workbench.traces.mermaid import mermaid
 from quorate.workbench.traces.shiviz import shiviz
 from quorate.workbench.traces.spacetime import SpaceTime, retell
-from quorate.workbench.traces.text import text_diagram
+from quorate.workbench.traces.text_diagram import text_diagram
 
 TEXT_WIDTH = 120
 OWN = (".json", ".jsonl", ".trace", "")

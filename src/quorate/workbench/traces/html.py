@@ -24,8 +24,8 @@ from quorate.kernel import (
     core,
     unwrapped,
 )
-from quorate.workbench.traces.describe import told
 from quorate.workbench.traces.spacetime import SpaceTime, Step
+from quorate.workbench.traces.step_descriptions import told
 
 KINDS = ("start", "restart", "receive", "timeout", "choice", "crash")
 """The kinds of steps; the page has a symbol for each."""

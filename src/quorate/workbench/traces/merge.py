@@ -29,7 +29,7 @@ from quorate.kernel import (
     digest,
     roles_of,
 )
-from quorate.workbench.traces.describe import Link, arrival_of, role_of
+from quorate.workbench.traces.step_descriptions import Link, arrival_of, role_of
 
 
 class Departure(NamedTuple):

@@ -11,7 +11,7 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import core
-from quorate.workbench.traces.clocks import vector_clocks
+from quorate.workbench.traces.logical_clocks import vector_clocks
 from quorate.workbench.traces.spacetime import SpaceTime
 
 REGEX = r"(?<host>\S+) (?<clock>\{[^}]*\}) t=(?<time>\S+) kind=(?<kind>\S+) (?<event>.*)"

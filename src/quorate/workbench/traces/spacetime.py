@@ -32,7 +32,8 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.traces.describe import (
+from quorate.workbench.traces.reader import unheard
+from quorate.workbench.traces.step_descriptions import (
     Link,
     all_told,
     arrival_of,
@@ -41,7 +42,6 @@ from quorate.workbench.traces.describe import (
     headline,
     role_of,
 )
-from quorate.workbench.traces.reading import unheard
 
 OUTSIDE = "outside"
 

@@ -8,17 +8,17 @@ Source: Adya, Weak Consistency, MIT 1999 (the levels and their cycles); Kingsbur
 VLDB 14(3) 2020 (inference from reads, and the names).
 """
 
-from quorate.properties.history.isolation.history import (
-    Transaction,
-    read_transactions,
-    transactions_of,
-)
-from quorate.properties.history.isolation.levels import LEVELS, STRICTEST
-from quorate.properties.history.isolation.verdict import (
+from quorate.properties.history.isolation.checker import (
     MODELS,
     SHOWN_MAX,
     Anomaly,
     Judgement,
     check_transactions,
     explain,
+)
+from quorate.properties.history.isolation.levels import LEVELS, STRICTEST
+from quorate.properties.history.isolation.transactions import (
+    Transaction,
+    read_transactions,
+    transactions_of,
 )

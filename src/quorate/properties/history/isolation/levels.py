@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import msgspec
 
-from quorate.properties.history.isolation.graph import PROCESS, REALTIME, RW, WR, WW
+from quorate.properties.history.isolation.dependency_graph import PROCESS, REALTIME, RW, WR, WW
 
 SURE = ("duplicate-elements",)
 COMMITTED = (

@@ -20,19 +20,19 @@ import msgspec
 import numpy as np
 
 from quorate.kernel import Header, Property, Trace
-from quorate.workbench.lint.predicates import ActorsRead
+from quorate.workbench.lint.actor_access import ActorsRead
 from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.liveness.ballots import Ballots
-from quorate.workbench.modelcheck.liveness.graph import Graph
+from quorate.workbench.modelcheck.evaluator import Judge, Verdict
+from quorate.workbench.modelcheck.liveness.ballot_folding import Ballots
 from quorate.workbench.modelcheck.liveness.scc import Components, Lasso
-from quorate.workbench.modelcheck.local import Local
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.liveness.state_graph import Graph
+from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.numpy_engine import ArraySearch
 from quorate.workbench.modelcheck.python_engine import PlainSearch
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.modelcheck.state_vector import Path, Views
-from quorate.workbench.modelcheck.verdict import Judge, Verdict
+from quorate.workbench.modelcheck.world_model import Model
 
 FOLDED = ((15_000, (2, 4, 6)), (120_000, (4, 6, 8)))
 """For growing ballots: the most states to explore, with several limits on messages in flight."""

@@ -17,8 +17,8 @@ import numpy as np
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components
 
-from quorate.workbench.modelcheck.liveness.ballots import Ballots
-from quorate.workbench.modelcheck.liveness.graph import OFF, Graph, Mask, Short
+from quorate.workbench.modelcheck.liveness.ballot_folding import Ballots
+from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph, Mask, Short
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers
 
 FOLDED_SEARCH_MAX = 100_000  # pairs (state, obligations) for each part of a lap

@@ -9,8 +9,8 @@ import numpy.typing as npt
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order
 
-from quorate.workbench.modelcheck.liveness.graph import OFF, Graph
 from quorate.workbench.modelcheck.liveness.scc import Components
+from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph
 from quorate.workbench.modelcheck.search import BEYOND
 from quorate.workbench.modelcheck.state_table import Numbers
 

@@ -11,10 +11,10 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from quorate.errors import UsageError
+from quorate.workbench.modelcheck.numpy_successors import Wider
 from quorate.workbench.modelcheck.specs.memo import Growing, Narrow, Rows, Table
 from quorate.workbench.modelcheck.specs.variables import Reading, Row, Variables, Writes
 from quorate.workbench.modelcheck.state_table import Fields, Numbers, Words
-from quorate.workbench.modelcheck.successors import Wider
 from quorate.workbench.spec import Action, Spec, members, named
 
 SPARE = 8  # the fewest columns kept free for new entries

@@ -25,9 +25,9 @@ from itertools import product
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, brief, roles_of
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.evaluator import Locals
 from quorate.workbench.modelcheck.symmetry.renaming import Lists, Renaming
-from quorate.workbench.modelcheck.verdict import Locals
+from quorate.workbench.modelcheck.world_model import Model
 
 Element = tuple[tuple[int, ...], ...]
 """A permutation: for each group, the new place of each of its blocks."""

@@ -18,7 +18,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Map, NodeId, Process, Timer, World, plan_of, roles_of
-from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.local_state import Local
 
 
 class Declared:

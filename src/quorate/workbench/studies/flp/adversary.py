@@ -35,8 +35,8 @@ from quorate.kernel import (
 )
 from quorate.workbench import display
 from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.local import Local
-from quorate.workbench.modelcheck.model import Envelope, Model
+from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.modelcheck.world_model import Envelope, Model
 from quorate.workbench.studies.flp.theorem import Decision, decision_of
 
 RUN_MAX = 300  # steps of a run that shows a reachable decision

@@ -23,10 +23,10 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, Network, Receive, Trace, TraceEvent, View, World, core
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.fairness import Runs, explore
-from quorate.workbench.modelcheck.liveness.graph import Mask, Short
 from quorate.workbench.modelcheck.liveness.scc import Lasso
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.liveness.state_graph import Mask, Short
 from quorate.workbench.modelcheck.search import Limits, Progress
+from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.studies.flp.theorem import STATES_MAX, Decision, decision_of
 
 

@@ -21,12 +21,12 @@ from quorate.errors import UsageError
 from quorate.kernel import Crash, Header, Kind, Network, NodeId, Output, Trace, View, World
 from quorate.properties import commit, consensus
 from quorate.workbench import display
-from quorate.workbench.modelcheck.liveness.ballots import ballots_grow
+from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
 from quorate.workbench.modelcheck.liveness.fairness import Runs, explore, explore_folded
 from quorate.workbench.modelcheck.liveness.scc import Lasso
-from quorate.workbench.modelcheck.local import Local, Way
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.local_state import Local, Way
 from quorate.workbench.modelcheck.search import Limits, Progress
+from quorate.workbench.modelcheck.world_model import Model
 
 STATES_MAX = 500_000
 DISAGREES = "nodes disagree"

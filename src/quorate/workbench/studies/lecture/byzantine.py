@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from quorate.kernel import Header, Network, NodeId, Trace
 from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import Says, paths
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.studies.lecture.behaviours import withstands
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked

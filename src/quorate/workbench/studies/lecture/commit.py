@@ -9,7 +9,7 @@ from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.scripted import Down, Fate, Moment, Split
 from quorate.workbench.studies.cost import cost_rows
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated, staged
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 TWO, THREE, PAXOS = "two_phase_commit", "three_phase_commit", "paxos_commit"
 REPLICATED, DYNAMIC = "replicated_commit", "dynamic_paxos_commit"

@@ -13,7 +13,7 @@ from quorate.workbench.studies.detectors.quality import NODES, PING_MS, WATCHED_
 from quorate.workbench.studies.flp.theorem import BLOCKS
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
 from quorate.workbench.studies.lecture.impossibility import gives_up
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 DETECTORS = "Chandra and Toueg, Unreliable Failure Detectors, JACM 1996"
 DETECTOR, HEARTBEAT, PHI, SWIM = DETECTING = (

@@ -9,7 +9,7 @@ from quorate.protocols import build_world, find
 from quorate.protocols.quorum_register import Client
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 SECTION = "Coordination"
 CLOCKS, MUTEX, SNAPSHOT = "logical_clocks", "ricart_agrawala", "chandy_lamport"

@@ -8,7 +8,7 @@ from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.scenario import Act, Deed
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.spacetime import SpaceTime, retell
 
 VIEWS = "views"

@@ -17,7 +17,7 @@ from quorate.workbench.sim.scripted import Down, Fault, run_exactly
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
 from quorate.workbench.studies.lecture.impossibility import NEVER, gives_up
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 SIMPLE = "Lamport, Paxos Made Simple, 2001, section 2.2"
 

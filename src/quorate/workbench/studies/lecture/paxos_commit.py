@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from quorate.properties.cost import QUANTITIES, Cost
+from quorate.kernel.cost import QUANTITIES, Cost
 from quorate.protocols import find
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated, staged
@@ -20,7 +20,7 @@ from quorate.workbench.studies.lecture.commit import (
     as_the_formula_says,
     down,
 )
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 LOSSES = (
     ("the leader fails for good before it asks anybody", (down("l1", "Inquire", before=True),)),

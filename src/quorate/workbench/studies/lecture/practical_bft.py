@@ -9,7 +9,7 @@ from quorate.protocols import build_world, find
 from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
 from quorate.workbench.sim.scripted import Down, Fate, Fault, Growing, Moment, run_exactly
 from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
-from quorate.workbench.traces.meter import measure
+from quorate.workbench.traces.cost import measure
 
 PBFT = "pbft"
 CASTRO = "Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002"

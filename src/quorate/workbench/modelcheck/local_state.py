@@ -21,7 +21,7 @@ from quorate.kernel import (
     core,
     roles_of,
 )
-from quorate.workbench.modelcheck.observers import Emitted
+from quorate.workbench.modelcheck.observer_states import Emitted
 
 Offer = tuple[NodeId, str, tuple[int | str, ...]]
 Outputs = tuple[tuple[NodeId, Output], ...]

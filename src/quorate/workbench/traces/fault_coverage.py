@@ -26,8 +26,8 @@ from quorate.kernel import (
     roles_of,
     until_send,
 )
-from quorate.workbench.traces.describe import arrival_of
-from quorate.workbench.traces.reading import unheard
+from quorate.workbench.traces.reader import unheard
+from quorate.workbench.traces.step_descriptions import arrival_of
 
 FAULTS = (
     "crash",

@@ -16,11 +16,11 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.kernel import Network
-from quorate.properties.ballot_cycles import round_range, with_rounds
-from quorate.workbench.modelcheck.liveness.graph import Graph
-from quorate.workbench.modelcheck.local import Local
-from quorate.workbench.modelcheck.model import Model
+from quorate.kernel.ballot_cycles import round_range, with_rounds
+from quorate.workbench.modelcheck.liveness.state_graph import Graph
+from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.state_vector import Row, Views
+from quorate.workbench.modelcheck.world_model import Model
 
 SPREAD_MAX = 2
 LAPS_AHEAD = (1, 1_000_000)

@@ -34,7 +34,7 @@ from quorate.properties.history.parse import of_their_keys, read_entries
 from quorate.properties.history.recorder import Entry, operations_of, written
 from quorate.properties.history.report import LAST
 from quorate.properties.history.sequential import check_sequential
-from quorate.properties.history.times import moments, passed_over
+from quorate.properties.history.timestamps import moments, passed_over
 from quorate.protocols import load_module, unknown
 from quorate.workbench.history import (
     MODELS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from quorate.properties.history.isolation.findings import (
+from quorate.properties.history.isolation.anomalies import (
     Findings,
     Key,
     Version,
@@ -13,8 +13,8 @@ from quorate.properties.history.isolation.findings import (
     reads_of,
     writers_of,
 )
-from quorate.properties.history.isolation.graph import RW, WR, WW, Edge, Graph
-from quorate.properties.history.isolation.history import Transaction
+from quorate.properties.history.isolation.dependency_graph import RW, WR, WW, Edge, Graph
+from quorate.properties.history.isolation.transactions import Transaction
 from quorate.properties.history.models import shown
 
 Versions = tuple[Version, ...]

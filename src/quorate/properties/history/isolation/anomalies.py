@@ -8,8 +8,8 @@ from typing import Any
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.isolation.graph import Graph
-from quorate.properties.history.isolation.history import Transaction
+from quorate.properties.history.isolation.dependency_graph import Graph
+from quorate.properties.history.isolation.transactions import Transaction
 from quorate.properties.history.models import shown
 
 Key = Any

@@ -12,7 +12,7 @@ from quorate.errors import UsageError
 from quorate.properties.history.models import shown
 from quorate.properties.history.parse import read_entries
 from quorate.properties.history.recorder import Entry, frozen, pair
-from quorate.properties.history.times import moments
+from quorate.properties.history.timestamps import moments
 
 VERBS: dict[str | None, Literal["read", "write", "append"]] = {
     "r": "read",

@@ -9,9 +9,9 @@ from typing import Any, TypeVar, cast
 import msgspec
 
 from quorate.kernel import Kind, NodeId, Property, Trace, View, grouped, noted, roles_of
-from quorate.workbench.lint.predicates import Present, Withheld
-from quorate.workbench.modelcheck.model import Model
-from quorate.workbench.modelcheck.observers import Emitted
+from quorate.workbench.lint.actor_access import Present, Withheld
+from quorate.workbench.modelcheck.observer_states import Emitted
+from quorate.workbench.modelcheck.world_model import Model
 
 Locals = tuple[int, ...]
 """A global state without its network: the number of each process's local state."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from quorate.properties.history.isolation.findings import (
+from quorate.properties.history.isolation.anomalies import (
     Findings,
     Key,
     Version,
@@ -19,9 +19,16 @@ from quorate.properties.history.isolation.findings import (
     reads_of,
     writers_of,
 )
-from quorate.properties.history.isolation.graph import RW, WR, WW, Edge, Graph, precedence
-from quorate.properties.history.isolation.history import Transaction
+from quorate.properties.history.isolation.dependency_graph import (
+    RW,
+    WR,
+    WW,
+    Edge,
+    Graph,
+    precedence,
+)
 from quorate.properties.history.isolation.levels import Level
+from quorate.properties.history.isolation.transactions import Transaction
 from quorate.properties.history.models import shown
 
 Readers = dict[Version, list[Transaction]]

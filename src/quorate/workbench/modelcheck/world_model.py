@@ -57,7 +57,7 @@ from quorate.kernel import (
 )
 from quorate.workbench.adversary import embodied
 from quorate.workbench.lint.rules import stated
-from quorate.workbench.modelcheck.local import (
+from quorate.workbench.modelcheck.local_state import (
     Clock,
     Envelope,
     Local,
@@ -67,8 +67,8 @@ from quorate.workbench.modelcheck.local import (
     ends_round,
     taken,
 )
-from quorate.workbench.modelcheck.observers import Emitted, Observers
-from quorate.workbench.traces.describe import role_of
+from quorate.workbench.modelcheck.observer_states import Emitted, Observers
+from quorate.workbench.traces.step_descriptions import role_of
 
 
 class Model:

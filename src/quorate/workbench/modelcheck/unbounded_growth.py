@@ -16,7 +16,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Map, roles_of
-from quorate.workbench.modelcheck.local import Local
+from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.state_vector import View, Views
 
 PARTS = 16

@@ -17,7 +17,7 @@ from quorate.workbench.spec import Spec
 
 if TYPE_CHECKING:
     from quorate.workbench.modelcheck import Result
-    from quorate.workbench.modelcheck.specs.run import Found, Judged
+    from quorate.workbench.modelcheck.specs.checker import Found, Judged
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -68,7 +68,7 @@ def check_file(
         name: how[name]
         for name in ("states_max", "depth_max", "memory_max_bytes", "go_on", "symmetry")
     }
-    from quorate.workbench.modelcheck.specs.run import check_spec  # which loads numpy
+    from quorate.workbench.modelcheck.specs.checker import check_spec  # which loads numpy
 
     state: Any = configured(spec, settings)  # type: ignore[arg-type]
     with terminal.ticker() as tick:

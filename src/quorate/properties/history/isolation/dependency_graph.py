@@ -8,7 +8,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from quorate.properties.history.isolation.history import Transaction
+from quorate.properties.history.isolation.transactions import Transaction
 from quorate.properties.history.models import shown
 
 WW, WR, RW, PROCESS, REALTIME = "ww", "wr", "rw", "process", "realtime"

@@ -7,13 +7,13 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.kernel import Network, World, brief
-from quorate.workbench.modelcheck.local import Local, Move
-from quorate.workbench.modelcheck.model import Model
-from quorate.workbench.modelcheck.observers import Observers
+from quorate.workbench.modelcheck.evaluator import Judge, Locals
+from quorate.workbench.modelcheck.local_state import Local, Move
+from quorate.workbench.modelcheck.observer_states import Observers
 from quorate.workbench.modelcheck.symmetry.group import NOT_ALIKE, Permutation, Symmetry, compose
 from quorate.workbench.modelcheck.symmetry.renaming import settled
-from quorate.workbench.modelcheck.verdict import Judge, Locals
-from quorate.workbench.traces.describe import describe
+from quorate.workbench.modelcheck.world_model import Model
+from quorate.workbench.traces.step_descriptions import describe
 
 Question = tuple[str, int, int]
 """A function of the model, and the two numbers with which to call it."""

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterator
 
 from quorate.kernel import By, Message, NodeId, Persist, forces, unwrapped
-from quorate.properties.cost import Cost
-from quorate.workbench.traces.clocks import precedes, vector_clocks
+from quorate.kernel.cost import Cost
+from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
 from quorate.workbench.traces.spacetime import SpaceTime, Step
 
 

@@ -12,9 +12,9 @@ import numpy as np
 
 from quorate.errors import UsageError
 from quorate.kernel import Kind, truth
-from quorate.workbench.modelcheck.growth import fields_of, risen, rising
+from quorate.workbench.modelcheck.checker import GRAPH_MAX, STATES_MAX, _no_collecting
+from quorate.workbench.modelcheck.evaluator import fared
 from quorate.workbench.modelcheck.numpy_engine import ArraySearch
-from quorate.workbench.modelcheck.run import GRAPH_MAX, STATES_MAX, _no_collecting
 from quorate.workbench.modelcheck.search import BEYOND, Limits, Progress, Reached
 from quorate.workbench.modelcheck.specs.lint import oversights
 from quorate.workbench.modelcheck.specs.memo import asking
@@ -22,7 +22,7 @@ from quorate.workbench.modelcheck.specs.successors import Actions, Successors
 from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Folding, shortened
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, Words
-from quorate.workbench.modelcheck.verdict import fared
+from quorate.workbench.modelcheck.unbounded_growth import fields_of, risen, rising
 from quorate.workbench.spec import Promise, Spec, initials, members
 
 OF_RUNS = ("eventually", "leads to")

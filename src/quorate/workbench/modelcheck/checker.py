@@ -13,18 +13,18 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind, Network, Trace, World, forget, messages_of, noted
-from quorate.workbench.lint.predicates import beginning_anew
+from quorate.workbench.lint.actor_access import beginning_anew
 from quorate.workbench.lint.rules import oversights
 from quorate.workbench.lint.shared_state import unshared
 from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.model import Model
+from quorate.workbench.modelcheck.evaluator import Judge, Verdict, fared
 from quorate.workbench.modelcheck.python_engine import PlainSearch
 from quorate.workbench.modelcheck.reduction import ReducedViews, Reduction
 from quorate.workbench.modelcheck.search import Extent, Limits, Progress, Search
 from quorate.workbench.modelcheck.state_vector import Views
-from quorate.workbench.modelcheck.symmetry.model import OrbitJudge, SymmetricModel
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
-from quorate.workbench.modelcheck.verdict import Judge, Verdict, fared
+from quorate.workbench.modelcheck.symmetry.soundness import OrbitJudge, SymmetricModel
+from quorate.workbench.modelcheck.world_model import Model
 
 STATES_MAX = 20_000_000
 FIRST_LOOK = 4_096
@@ -222,7 +222,7 @@ def _judge_runs(
     awaited = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
     if awaited and not why_not:
         # Imported here, because scipy takes a while to load and no other property needs it.
-        from quorate.workbench.modelcheck.liveness.ballots import ballots_grow
+        from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
         from quorate.workbench.modelcheck.liveness.fairness import (
             explore_folded,
             judge_runs,

@@ -8,9 +8,9 @@ from typing import Literal
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.isolation import lists, registers
-from quorate.properties.history.isolation.findings import Anomaly, Findings
-from quorate.properties.history.isolation.graph import (
+from quorate.properties.history.isolation import list_append, rw_register
+from quorate.properties.history.isolation.anomalies import Anomaly, Findings
+from quorate.properties.history.isolation.dependency_graph import (
     PROCESS,
     REALTIME,
     RW,
@@ -20,8 +20,8 @@ from quorate.properties.history.isolation.graph import (
     precedence,
     precedes,
 )
-from quorate.properties.history.isolation.history import Transaction
 from quorate.properties.history.isolation.levels import LEVELS, STRICTEST, Level
+from quorate.properties.history.isolation.transactions import Transaction
 from quorate.properties.history.report import wrapped
 
 MODELS = ("list-append", "rw-register")
@@ -60,9 +60,9 @@ def check_transactions(
     demanded = LEVELS[level]
     _refuse_others(transactions, model)
     if model == "list-append":
-        findings = lists.infer(transactions)
+        findings = list_append.infer(transactions)
     else:
-        findings = registers.infer(transactions, demanded)
+        findings = rw_register.infer(transactions, demanded)
     told = bool(findings.graph.edges)
     anomalies = [each for each in findings.anomalies.values() if each.name in demanded.forbids]
     _add_order(findings, transactions, demanded)

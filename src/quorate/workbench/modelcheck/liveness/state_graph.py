@@ -15,11 +15,11 @@ import numpy as np
 import numpy.typing as npt
 
 from quorate.kernel import Choice, Receive, Timeout, TraceEvent, View, address, core
-from quorate.workbench.lint.predicates import Withheld
+from quorate.workbench.lint.actor_access import Withheld
+from quorate.workbench.modelcheck.evaluator import view_of
 from quorate.workbench.modelcheck.search import BEYOND, Search
 from quorate.workbench.modelcheck.state_table import BLOCK, Fields, Numbers, RowSet
 from quorate.workbench.modelcheck.state_vector import Path, Row, Transition
-from quorate.workbench.modelcheck.verdict import view_of
 
 OFF = -1
 Mask = npt.NDArray[np.bool_]

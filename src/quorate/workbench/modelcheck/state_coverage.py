@@ -12,12 +12,12 @@ from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import Crash, Effect, Network, Record, Trace, World, forces
-from quorate.workbench.modelcheck.model import Envelope, Local, Model
+from quorate.workbench.modelcheck.evaluator import Judge
 from quorate.workbench.modelcheck.numpy_engine import ArraySearch
 from quorate.workbench.modelcheck.search import Limits
 from quorate.workbench.modelcheck.state_vector import Row, Views
-from quorate.workbench.modelcheck.verdict import Judge
-from quorate.workbench.traces.reading import unheard
+from quorate.workbench.modelcheck.world_model import Envelope, Local, Model
+from quorate.workbench.traces.reader import unheard
 
 
 class Visited(NamedTuple):
