@@ -1,22 +1,23 @@
-"""Linearizability: each operation takes effect at one moment between its call and its return.
+"""Linearizability as a property of a world.
 
-Source: Herlihy and Wing, Linearizability, TOPLAS 12(3) 1990. The checker searches depth first for a
-sequential order that respects real time (Wing and Gong, JPDC 17, 1993), and remembers the pairs of
-placed operations and state that it has tried (Lowe, Testing for linearizability, Concurrency and
-Computation 29(4) 2017). Each object is checked separately, in growing turns, so that a hard object
-does not hide a violation of another one.
+Clients output `Called` and `Returned`, the observer `History` records their operations, and
+`linearizable(model)` checks that history.
+
+Source: Herlihy and Wing, Linearizability, TOPLAS 12(3) 1990.
 """
 
 from __future__ import annotations
 
 import functools
-from collections.abc import Iterable, Sequence
-from typing import Literal, Self
+from typing import Self
 
 import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId, Observer, Output, Property, Request, View, always, eventually
+from quorate.properties.history.linearizability import (
+    check_history,
+)
 from quorate.properties.history.models import (
     UNKNOWN,
     Counter,
@@ -24,13 +25,7 @@ from quorate.properties.history.models import (
     Operation,
     Register,
     Value,
-    fields_of,
-    refuse_model,
 )
-from quorate.properties.history.wgl import Budget, Search, Spent, Stuck
-
-STEPS_MAX = 2_000_000  # each takes about 200 bytes
-TURN = 256  # steps of the search for one object before the next one's turn
 
 
 class Called(Request, frozen=True):
@@ -117,80 +112,3 @@ def _answered(view: View) -> bool:
 
 answered = eventually("every client is answered", _answered, reads_actors=True)
 """Once faults have ceased, the last operation of each client has returned."""
-
-
-class Outcome(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a check. `parts`: checked separately; `steps`: orders tried; `reason`: why the
-    verdict is unknown."""
-
-    verdict: Literal["holds", "violated", "unknown"]
-    model: str
-    operations: int
-    indefinite: int
-    parts: int
-    steps: int
-    reason: str = ""
-    stuck: Stuck | None = None
-
-
-def check_history(
-    history: Sequence[Operation],
-    model: Model,
-    *,
-    steps_max: int = STEPS_MAX,
-    timeout_s: float | None = None,
-) -> Outcome:
-    """Check whether `history` is linearizable as an object of `model`.
-
-    The verdict is unknown after more than `steps_max` steps of the search, or `timeout_s` seconds.
-    Raises UsageError for an operation that the model does not know.
-    """
-    for operation in history:
-        if operation.name not in model.operations:
-            raise UsageError(
-                f"{model.name} has no operation {operation.name!r}; it has: "
-                + ", ".join(model.operations)
-            )
-    refuse_model(model)
-    before = fields_of(model)
-    budget = Budget(steps_max, timeout_s)
-    parts = model.parts(history)
-    stuck: Stuck | None = None
-    reason = ""
-    try:
-        stuck = _in_turns(Search(model, key, part, budget) for key, part in parts.items())
-    except Spent as spent:
-        reason = str(spent)
-    if fields_of(model) != before:
-        raise UsageError(f"{model.name}.step changes the model: it must return the new state")
-    return Outcome(
-        verdict="violated" if stuck else "unknown" if reason else "holds",
-        model=model.name,
-        operations=len(history),
-        indefinite=sum(operation.returned is None for operation in history),
-        parts=len(parts),
-        steps=budget.steps,
-        reason=reason,
-        stuck=stuck,
-    )
-
-
-def _in_turns(searches: Iterable[Search]) -> Stuck | None:
-    """The first violation found, if any. Raises Spent.
-
-    Each search has a turn. Those that have not ended get longer turns, and are simplified first if
-    possible.
-    """
-    turn = TURN
-    while True:
-        unfinished = []
-        for search in searches:
-            if not search.run(turn):
-                unfinished.append(search)
-            elif search.stuck is not None:
-                return search.stuck
-        if not unfinished:
-            return None
-        if turn == TURN:
-            unfinished = [eased for each in unfinished if (eased := each.eased())]
-        searches, turn = unfinished, 4 * turn

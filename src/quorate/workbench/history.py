@@ -7,31 +7,28 @@ output `Called` and `Returned`, the observer `History` records them, and `linear
 judges them.
 """
 
-from quorate.properties.history.containers import FifoQueue, Set, UnorderedQueue
-from quorate.properties.history.locks import Lock, Mutex
+from quorate.properties.history.entries import Entry, operations_of
+from quorate.properties.history.linearizability import STEPS_MAX, Outcome, check_history
 from quorate.properties.history.models import (
     UNKNOWN,
     CasRegister,
     Counter,
+    FifoQueue,
     KeyValue,
+    Lock,
     Model,
+    Mutex,
     Operation,
     Register,
+    Set,
     TextRegister,
+    UnorderedQueue,
 )
 from quorate.properties.history.parse import read_history
-from quorate.properties.history.recorder import Entry, Recorder, operations_of
+from quorate.properties.history.recorder import Recorder
 from quorate.properties.history.report import report
-from quorate.properties.linearizable import (
-    STEPS_MAX,
-    Called,
-    History,
-    Outcome,
-    Returned,
-    Stuck,
-    check_history,
-    linearizable,
-)
+from quorate.properties.history.wgl import Stuck
+from quorate.properties.linearizable import Called, History, Returned, linearizable
 
 MODELS: dict[str, Model] = {
     model.name: model

@@ -10,9 +10,9 @@ import pytest
 from msgspec import structs
 
 from quorate.errors import UsageError
+from quorate.properties.history.linearizability import check_history
 from quorate.properties.history.models import UNKNOWN, Operation, Register
 from quorate.properties.history.sequential import check_sequential
-from quorate.properties.linearizable import check_history
 
 
 def history(*lines: str) -> list[Operation]:

@@ -9,7 +9,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.specs.checker import Found, check_spec
+from quorate.workbench.modelcheck.specs.checker import check_spec
+from quorate.workbench.modelcheck.specs.result import Found
 from quorate.workbench.spec import Map, Spec, action, always, at_rest, eventually, leads_to
 
 

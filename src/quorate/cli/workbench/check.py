@@ -12,7 +12,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.protocols import find, names
 from quorate.workbench import display
-from quorate.workbench.modelcheck.checker import STATES_MAX
+from quorate.workbench.modelcheck.search import STATES_MAX
 
 MEMORY_MAX_MB = 4_096
 

@@ -18,6 +18,7 @@ from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.kernel import brief
 from quorate.properties.history.edn import Symbol, read_edn
+from quorate.properties.history.entries import Entry, operations_of
 from quorate.properties.history.isolation import (
     LEVELS,
     SHOWN_MAX,
@@ -29,12 +30,11 @@ from quorate.properties.history.isolation import (
     transactions_of,
 )
 from quorate.properties.history.isolation import MODELS as TRANSACTIONS
-from quorate.properties.history.models import marked
 from quorate.properties.history.parse import of_their_keys, read_entries
-from quorate.properties.history.recorder import Entry, operations_of, written
 from quorate.properties.history.report import LAST
 from quorate.properties.history.sequential import check_sequential
 from quorate.properties.history.timestamps import moments, passed_over
+from quorate.properties.history.values import marked, written
 from quorate.protocols import load_module, unknown
 from quorate.workbench.history import (
     MODELS,

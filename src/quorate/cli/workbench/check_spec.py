@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import terminal
+from quorate.cli.workbench.check_output import shown_on, tell_doubts
 from quorate.errors import UsageError
 from quorate.kernel import Map, brief
 from quorate.protocols import configured, load_module, unknown
 from quorate.workbench import display
-from quorate.workbench.modelcheck.search import Progress, resident_bytes
 from quorate.workbench.spec import Spec
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck import Result
-    from quorate.workbench.modelcheck.specs.checker import Found, Judged
+    from quorate.workbench.modelcheck.specs.result import Found, Judged
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -94,35 +92,6 @@ def check_file(
     if broken is not None and broken.steps:
         _show(broken, result)
     return result.exit_code
-
-
-def tell_doubts(result: Result | Found) -> None:
-    """Print what keeps a search from ending, and likely mistakes."""
-    if result.growing:
-        names = " and ".join(result.growing)
-        piles = any(name.startswith("the messages on") for name in result.growing)
-        grow = "keeps" if len(result.growing) == 1 and not piles else "keep"
-        print()
-        terminal.say(
-            f"{names} {grow} growing. Without a bound, the search never ends: set one. If there "
-            "is one, --depth-max N searches N steps deep."
-            + (" --network set keeps only one copy of repeated messages." if piles else "")
-        )
-    display.caution(result.oversights)
-
-
-def shown_on(tick: terminal.Ticker) -> Progress:
-    """A function that shows the progress of a search."""
-    began = time.monotonic()
-
-    def progress(distinct: int, transitions: int, depth: int, frontier: int) -> None:
-        rate = transitions / (time.monotonic() - began + 1e-9)
-        tick.show(
-            f"{distinct:,} states, {rate:,.0f} transitions/s, depth {depth} with {frontier:,}, "
-            f"{resident_bytes() / 1e6:,.0f} MB"
-        )
-
-    return progress
 
 
 def _show(broken: Judged, result: Found) -> None:

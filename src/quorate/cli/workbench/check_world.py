@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_spec import shown_on, tell_doubts
+from quorate.cli.workbench.check_output import shown_on, tell_doubts
 from quorate.cli.workbench.determinism import repeated
 from quorate.kernel import Header, Kind, Trace
 from quorate.protocols import worlds_of

@@ -19,9 +19,10 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
+from quorate.properties.history.entries import Entry, operations_of, pair
 from quorate.properties.history.models import Operation
-from quorate.properties.history.recorder import Entry, operations_of, pair, written
 from quorate.properties.history.timestamps import seconds
+from quorate.properties.history.values import written
 
 NEMESIS = ":nemesis"
 _NO_CLIENTS = (NEMESIS, "nemesis")

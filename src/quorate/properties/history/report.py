@@ -6,8 +6,10 @@ import textwrap
 from collections.abc import Iterable, Iterator
 
 from quorate.kernel import brief
-from quorate.properties.history.models import UNKNOWN, Operation, shown
-from quorate.properties.linearizable import Outcome, Stuck
+from quorate.properties.history.linearizability import Outcome
+from quorate.properties.history.models import UNKNOWN, Operation
+from quorate.properties.history.values import shown
+from quorate.properties.history.wgl import Stuck
 
 LAST = 12
 

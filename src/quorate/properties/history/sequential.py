@@ -22,9 +22,10 @@ from typing import Any, Literal, NamedTuple
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.models import Operation, Register, marked
+from quorate.properties.history.linearizability import STEPS_MAX, Outcome, check_history
+from quorate.properties.history.models import Operation, Register
+from quorate.properties.history.values import marked
 from quorate.properties.history.wgl import Budget, Spent
-from quorate.properties.linearizable import STEPS_MAX, Outcome, check_history
 
 NAME = "sequentially consistent registers"
 ALONE = 1_000  # steps for each register, before the search for an order of all

@@ -13,15 +13,15 @@ from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from quorate.properties.history.containers import FifoQueue
 from quorate.properties.history.models import (
     CasRegister,
+    FifoQueue,
     Model,
     Operation,
     Register,
     TextRegister,
-    marked,
 )
+from quorate.properties.history.values import marked
 
 REGISTERS = (Register, CasRegister, TextRegister)
 

@@ -20,8 +20,9 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import brief
-from quorate.properties.history.models import UNKNOWN, Model, Operation, marked
+from quorate.properties.history.models import UNKNOWN, Model, Operation
 from quorate.properties.history.unique_writes import culprits
+from quorate.properties.history.values import marked
 
 CLOCK_EVERY = 1_024
 COMPARED_MAX = 50  # for each step: sets of operations that never returned

@@ -6,17 +6,15 @@ answers without such an access, the answer holds for these outputs in any state.
 
 from __future__ import annotations
 
-import dis
 import functools
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from itertools import pairwise
-from types import CodeType
 from typing import Any, NoReturn, TypeVar, cast
 
 import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, Observer, Property, View, World
+from quorate.workbench.lint.introspection import returns_nothing
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -67,18 +65,6 @@ def noticed(properties: Iterable[Property]) -> tuple[Property, ...]:
                 f"`per` of {prop.name!r} returns nothing, and so leaves out all outputs"
             )
     return tuple(p if p.reads_actors else _noticed(p) for p in properties)
-
-
-@functools.cache
-def returns_nothing(code: CodeType | None) -> bool:
-    """Whether a function has no `return` with a value, for example because it uses asserts."""
-    for before, end in pairwise(dis.get_instructions(code) if code else ()):
-        nothing = before.opname.startswith("LOAD_CO") and before.argrepr == "None"
-        if end.opname == "RETURN_VALUE" and (end.is_jump_target or not nothing):
-            return False  # a jump target, as in `return found or None`
-        if end.opname == "RETURN_CONST" and end.argval is not None:
-            return False
-    return code is not None
 
 
 def _noticed(prop: Property) -> Property:

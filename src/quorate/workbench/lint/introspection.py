@@ -1,11 +1,13 @@
-"""Finds out from a function's bytecode what it calls and reads."""
+"""Inspects a user's code: which modules are theirs, and what a function's bytecode does."""
 
 from __future__ import annotations
 
 import dis
 import functools
+import traceback
 from collections.abc import Iterator
 from itertools import pairwise
+from pathlib import Path
 from types import CodeType
 
 LOOKUPS = ("LOAD_ATTR", "LOAD_METHOD")
@@ -31,3 +33,35 @@ def first_arguments(code: CodeType, method: str) -> Iterator[str | None]:
         if kind in LOOKUPS and name == method:
             first = value[0] if isinstance(value, tuple) and value else value
             yield first if next_kind == "LOAD_CONST" and isinstance(first, str) else None
+
+
+def is_own(module: str | None) -> bool:
+    """Whether a module is the user's own.
+
+    Files are loaded under names with a colon. Worlds of this package are not judged for oversights,
+    because they leave out parts of some protocols on purpose.
+    """
+    return module is not None and (not module.startswith("quorate.") or ":" in module)
+
+
+def line_of(error: BaseException) -> str:
+    """The place of an error in the user's own file, such as " in bank.py, line 7"; "" if none."""
+    lines = [
+        (frame.f_code.co_filename, number)
+        for frame, number in traceback.walk_tb(error.__traceback__)
+        if is_own(frame.f_globals.get("__name__"))
+    ]
+    lines = [(file, number) for file, number in lines if file == lines[0][0]]
+    return f" in {Path(lines[-1][0]).name}, line {lines[-1][1]}" if lines else ""
+
+
+@functools.cache
+def returns_nothing(code: CodeType | None) -> bool:
+    """Whether a function has no `return` with a value, for example because it uses asserts."""
+    for before, end in pairwise(dis.get_instructions(code) if code else ()):
+        nothing = before.opname.startswith("LOAD_CO") and before.argrepr == "None"
+        if end.opname == "RETURN_VALUE" and (end.is_jump_target or not nothing):
+            return False  # a jump target, as in `return found or None`
+        if end.opname == "RETURN_CONST" and end.argval is not None:
+            return False
+    return code is not None

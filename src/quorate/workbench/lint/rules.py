@@ -31,8 +31,13 @@ from quorate.kernel import (
     roles_of,
     truth,
 )
-from quorate.workbench.lint.introspection import LOOKUPS, first_arguments, looked_up, operations
-from quorate.workbench.lint.own import is_own
+from quorate.workbench.lint.introspection import (
+    LOOKUPS,
+    first_arguments,
+    is_own,
+    looked_up,
+    operations,
+)
 from quorate.workbench.lint.shared_state import remembered
 
 _CLOCKS = (

@@ -11,8 +11,7 @@ from typing import Any
 
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import World, roles_of
-from quorate.workbench.lint.introspection import looked_up
-from quorate.workbench.lint.own import is_own
+from quorate.workbench.lint.introspection import is_own, looked_up
 
 Place = tuple[type | CodeType, str]
 """A role class and one of its attributes, or a function and a variable from outside of it."""

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
 import gc
 import time
-from collections.abc import Iterator
 from importlib.util import find_spec
-from typing import Any
 
 import msgspec
 
@@ -17,79 +14,29 @@ from quorate.workbench.lint.actor_access import beginning_anew
 from quorate.workbench.lint.rules import oversights
 from quorate.workbench.lint.shared_state import unshared
 from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.evaluator import Judge, Verdict, fared
+from quorate.workbench.modelcheck.evaluator import Judge, fared
 from quorate.workbench.modelcheck.python_engine import PlainSearch
 from quorate.workbench.modelcheck.reduction import ReducedViews, Reduction
-from quorate.workbench.modelcheck.search import Extent, Limits, Progress, Search
+from quorate.workbench.modelcheck.result import Result, Verdict
+from quorate.workbench.modelcheck.search import (
+    GRAPH_MAX,
+    STATES_MAX,
+    Extent,
+    Limits,
+    Progress,
+    Search,
+    _no_collecting,
+)
 from quorate.workbench.modelcheck.state_vector import Views
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.symmetry.soundness import OrbitJudge, SymmetricModel
 from quorate.workbench.modelcheck.world_model import Model
 
-STATES_MAX = 20_000_000
 FIRST_LOOK = 4_096
 """The size of the first reduced search, in states; each further one is four times as large."""
 ENGINES = ("auto", "numpy", "plain")
 HEADER = Header(protocol="", executor="check")
-GRAPH_MAX = 10_000_000
 CRASHES_MAX = 255
-
-
-class Result(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a search.
-
-    `bounds`: the limits of the world's own actors, on which the verdicts depend. `cut`: what ended
-    the search early, if anything did. `steps`: how often a handler ran. With `symmetry`, states are
-    counted once for each orbit, and transitions from one state of each.
-    """
-
-    distinct: int
-    transitions: int
-    depth: int
-    seconds: float
-    steps: int
-    engine: str
-    network: str
-    crashes: int
-    symmetry: bool
-    reduced: bool
-    bounds: tuple[str, ...]
-    cut: str | None
-    growing: tuple[str, ...]
-    verdicts: tuple[Verdict, ...]
-    oversights: tuple[str, ...] = ()
-
-    @property
-    def violation(self) -> Verdict | None:
-        """The first violated property."""
-        return next((v for v in self.verdicts if v.verdict == "violated"), None)
-
-    @property
-    def exit_code(self) -> int:
-        """0: all hold; 1: one is violated; 2: one is unknown.
-
-        An unknown Eventually property counts only if a limit is the reason.
-        """
-        if self.violation is not None:
-            return 1
-        judged = [v for v in self.verdicts if v.limited or v.kind != Kind.EVENTUALLY.value]
-        unknown = any(v.verdict == "unknown" for v in judged)
-        return 2 if unknown or (self.cut and not judged) else 0
-
-    def to_json(self) -> dict[str, Any]:
-        """The result as plain data."""
-        data = msgspec.structs.asdict(self)
-        data["properties"] = [
-            {
-                "name": v.name,
-                "kind": v.kind,
-                "verdict": v.verdict,
-                "reason": v.reason,
-                "trace_length": len(v.trace.records) if v.trace else None,
-            }
-            for v in data.pop("verdicts")
-        ]
-        return data
 
 
 @beginning_anew
@@ -246,18 +193,6 @@ def _bounds(world: World) -> tuple[str, ...]:
     if world.clocks is None:
         return world.bounds
     return (*world.bounds, f"time ends after {world.clocks.ticks * world.clocks.tick_ms:,} ms")
-
-
-@contextlib.contextmanager
-def _no_collecting() -> Iterator[None]:
-    """Turn off garbage collection: a search makes millions of objects, but no cycles."""
-    collecting = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        if collecting:
-            gc.enable()
 
 
 def _verdicts(

@@ -15,7 +15,7 @@ from quorate.kernel import (
     address,
     digest,
 )
-from quorate.workbench.lint.own import line_of
+from quorate.workbench.lint.introspection import line_of
 from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.state_vector import Path
 from quorate.workbench.modelcheck.world_model import Model

@@ -6,9 +6,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Any, TypeVar, cast
 
-import msgspec
-
-from quorate.kernel import Kind, NodeId, Property, Trace, View, grouped, noted, roles_of
+from quorate.kernel import Kind, NodeId, Property, View, grouped, noted, roles_of
 from quorate.workbench.lint.actor_access import Present, Withheld
 from quorate.workbench.modelcheck.observer_states import Emitted
 from quorate.workbench.modelcheck.world_model import Model
@@ -18,20 +16,6 @@ Locals = tuple[int, ...]
 
 
 A = TypeVar("A")
-
-
-class Verdict(msgspec.Struct, frozen=True):
-    """The verdict on a property: "holds", "violated", or "unknown" with the reason.
-
-    `limited`: the reason is a limit of the search.
-    """
-
-    name: str
-    kind: str
-    verdict: str
-    reason: str = ""
-    trace: Trace | None = None
-    limited: bool = False
 
 
 def fared(name: str, kind: Kind, judge: Any, cut: str | None) -> tuple[str, str]:

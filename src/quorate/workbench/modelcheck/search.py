@@ -9,6 +9,8 @@ initial states are the first.
 
 from __future__ import annotations
 
+import contextlib
+import gc
 import os
 import sys
 from abc import ABC, abstractmethod
@@ -19,7 +21,9 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from quorate.kernel import TraceEvent
+from quorate.kernel import (
+    TraceEvent,
+)
 from quorate.workbench.modelcheck.evaluator import Judge
 from quorate.workbench.modelcheck.inbox import Full
 from quorate.workbench.modelcheck.state_vector import Path, Row, Views
@@ -275,3 +279,20 @@ def resident_bytes() -> int:
         return 0
     peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     return peak if sys.platform == "darwin" else peak * 1024
+
+
+STATES_MAX = 20_000_000
+
+GRAPH_MAX = 10_000_000
+
+
+@contextlib.contextmanager
+def _no_collecting() -> Iterator[None]:
+    """Turn off garbage collection: a search makes millions of objects, but no cycles."""
+    collecting = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if collecting:
+            gc.enable()

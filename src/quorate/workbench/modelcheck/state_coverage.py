@@ -17,7 +17,7 @@ from quorate.workbench.modelcheck.numpy_engine import ArraySearch
 from quorate.workbench.modelcheck.search import Limits
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.world_model import Envelope, Local, Model
-from quorate.workbench.traces.reader import unheard
+from quorate.workbench.traces.crashes import unheard
 
 
 class Visited(NamedTuple):

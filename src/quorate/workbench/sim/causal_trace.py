@@ -38,7 +38,7 @@ from quorate.workbench.sim.execution import (
     Execution,
     Impossible,
 )
-from quorate.workbench.traces.reader import final, unheard
+from quorate.workbench.traces.crashes import final, unheard
 from quorate.workbench.traces.step_descriptions import arrival_of, handled, role_of
 
 Ref = tuple[int, NodeId, NodeId, str, int]

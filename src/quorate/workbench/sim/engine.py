@@ -39,7 +39,7 @@ from quorate.kernel import (
 )
 from quorate.kernel.events import At, For
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
-from quorate.workbench.lint.own import line_of
+from quorate.workbench.lint.introspection import line_of
 from quorate.workbench.sim.disk import SimDisk
 from quorate.workbench.sim.event_queue import (
     CALL,

@@ -32,7 +32,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.workbench.adversary import embodied, is_faithful
-from quorate.workbench.lint.own import line_of
+from quorate.workbench.lint.introspection import line_of
 from quorate.workbench.sim.monitor import RunJudge
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
 from quorate.workbench.traces.step_descriptions import arrival_of, describe, role_of

@@ -16,7 +16,8 @@ from quorate.runtime import boot
 from quorate.runtime.state_codec import Image
 from quorate.workbench.sim.execution import Execution, Impossible
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.traces.reader import final, read, read_header, unheard
+from quorate.workbench.traces.crashes import final, unheard
+from quorate.workbench.traces.reader import read, read_header
 
 
 class Replay(msgspec.Struct, frozen=True):

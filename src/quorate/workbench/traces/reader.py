@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from functools import reduce
 from operator import or_
 from pathlib import Path
@@ -18,7 +17,6 @@ from quorate.kernel import (
     For,
     Header,
     Message,
-    NodeId,
     Note,
     Receive,
     Record,
@@ -70,26 +68,6 @@ def read(path: Path, messages: tuple[type, ...]) -> Trace:
         except (msgspec.DecodeError, UnicodeDecodeError, KeyError, TypeError) as error:
             raise UsageError(f"{path}, line {number}: not a trace record ({error})") from error
     return Trace(header, tuple(records), tuple(notes))
-
-
-def unheard(records: tuple[Record, ...]) -> set[int]:
-    """The indices of steps whose sends and outputs never left the node, because of a crash."""
-    silent: set[int] = set()
-    pending: Counter[NodeId] = Counter()
-    for index in range(len(records) - 1, -1, -1):
-        node, event = records[index].node, records[index].event
-        if isinstance(event, Crash):
-            pending[node] = event.unheard
-        elif pending[node]:
-            pending[node] -= 1
-            silent.add(index)
-    return silent
-
-
-def final(records: tuple[Record, ...]) -> set[int]:
-    """The indices of crashes after which the node never returns."""
-    last = {record.node: index for index, record in enumerate(records)}
-    return {index for index in last.values() if isinstance(records[index].event, Crash)}
 
 
 def _event(raw: Any, messages: Any) -> Any:

@@ -32,7 +32,7 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.traces.reader import unheard
+from quorate.workbench.traces.crashes import unheard
 from quorate.workbench.traces.step_descriptions import (
     Link,
     all_told,

@@ -10,7 +10,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.properties.history.isolation.dependency_graph import Graph
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.models import shown
+from quorate.properties.history.values import shown
 
 Key = Any
 Version = Any

@@ -1,8 +1,8 @@
-"""Judges a history of transactions, and reports the verdict."""
+"""Checks a history of transactions against an isolation level."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Literal
 
 import msgspec
@@ -22,20 +22,8 @@ from quorate.properties.history.isolation.dependency_graph import (
 )
 from quorate.properties.history.isolation.levels import LEVELS, STRICTEST, Level
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.report import wrapped
 
 MODELS = ("list-append", "rw-register")
-SHOWN_MAX = 5
-MEANT = {
-    "G0": "write cycle",
-    "G1a": "aborted read",
-    "G1b": "intermediate read",
-    "G1c": "circular information flow",
-    "G-single-item": "read skew",
-    "G-nonadjacent-item": "long fork",
-    "G2-item": "write skew",
-}
-"""Other names in the literature."""
 
 
 class Judgement(msgspec.Struct, frozen=True, kw_only=True):
@@ -152,30 +140,3 @@ def _anomaly(cycle: Sequence[Edge], transactions: Sequence[Transaction]) -> Anom
         for edge in cycle
     )
     return Anomaly(name, why, tuple(transactions[edge.before] for edge in cycle))
-
-
-def explain(outcome: Judgement, width: int = 80, most: int | None = SHOWN_MAX) -> str:
-    """Describe an outcome, with at most `most` anomalies (None: all).
-
-    Lines have at most `width` columns, unless a word is longer.
-    """
-    return wrapped(_lines(outcome, most), width, 8)
-
-
-def _lines(outcome: Judgement, most: int | None) -> Iterable[str]:
-    count = f"{outcome.transactions:,} transactions"
-    yield f"{outcome.model}, {outcome.level}: {outcome.verdict}; {count}"
-    if outcome.reason:
-        yield f"unknown, because {outcome.reason}"
-    if outcome.verdict == "holds" and outcome.model == "rw-register":
-        yield "register reads show only part of the order of writes; list reads show all of it"
-    for anomaly in outcome.anomalies[:most]:
-        base = anomaly.name.removesuffix("-process").removesuffix("-realtime")
-        yield ""
-        yield anomaly.name + (f" ({MEANT[base]})" if base in MEANT else "")
-        for number, each in enumerate(anomaly.transactions, start=1):
-            yield f"    T{number}  {each}"
-        yield from (f"    {why}" for why in anomaly.why)
-    if most is not None and len(outcome.anomalies) > most:
-        yield ""
-        yield f"… {len(outcome.anomalies) - most:,} more; --all shows them"

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.models import shown
+from quorate.properties.history.values import shown
 
 WW, WR, RW, PROCESS, REALTIME = "ww", "wr", "rw", "process", "realtime"
 STARTS_MAX = 64

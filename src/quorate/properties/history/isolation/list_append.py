@@ -15,7 +15,7 @@ from quorate.properties.history.isolation.anomalies import (
 )
 from quorate.properties.history.isolation.dependency_graph import RW, WR, WW, Edge, Graph
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.models import shown
+from quorate.properties.history.values import shown
 
 Versions = tuple[Version, ...]
 

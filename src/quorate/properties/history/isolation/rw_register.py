@@ -29,7 +29,7 @@ from quorate.properties.history.isolation.dependency_graph import (
 )
 from quorate.properties.history.isolation.levels import Level
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.models import shown
+from quorate.properties.history.values import shown
 
 Readers = dict[Version, list[Transaction]]
 Touch = tuple[Transaction, Version, Version]

@@ -9,10 +9,10 @@ from typing import Any, Literal
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.models import shown
+from quorate.properties.history.entries import Entry, pair
 from quorate.properties.history.parse import read_entries
-from quorate.properties.history.recorder import Entry, frozen, pair
 from quorate.properties.history.timestamps import moments
+from quorate.properties.history.values import frozen, shown
 
 VERBS: dict[str | None, Literal["read", "write", "append"]] = {
     "r": "read",

@@ -22,13 +22,14 @@ import numpy as np
 from quorate.kernel import Header, Property, Trace
 from quorate.workbench.lint.actor_access import ActorsRead
 from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.evaluator import Judge, Verdict
+from quorate.workbench.modelcheck.evaluator import Judge
 from quorate.workbench.modelcheck.liveness.ballot_folding import Ballots
 from quorate.workbench.modelcheck.liveness.scc import Components, Lasso
 from quorate.workbench.modelcheck.liveness.state_graph import Graph
 from quorate.workbench.modelcheck.local_state import Local
 from quorate.workbench.modelcheck.numpy_engine import ArraySearch
 from quorate.workbench.modelcheck.python_engine import PlainSearch
+from quorate.workbench.modelcheck.result import Verdict
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.modelcheck.state_vector import Path, Views

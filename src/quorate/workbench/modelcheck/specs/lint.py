@@ -9,7 +9,7 @@ import sys
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
-from quorate.workbench.lint.actor_access import returns_nothing
+from quorate.workbench.lint.introspection import returns_nothing
 from quorate.workbench.spec import Action, Promise, Spec, members
 
 

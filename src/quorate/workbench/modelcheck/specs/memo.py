@@ -16,7 +16,7 @@ import numpy as np
 
 from quorate.errors import UsageError
 from quorate.kernel import truth
-from quorate.workbench.lint.actor_access import returns_nothing
+from quorate.workbench.lint.introspection import returns_nothing
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import Fields, Numbers, RowSet, Words
 

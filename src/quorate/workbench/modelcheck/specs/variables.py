@@ -15,7 +15,7 @@ from msgspec import Struct, structs
 
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
-from quorate.properties.history.models import marked
+from quorate.properties.history.values import marked
 from quorate.workbench.spec import Spec, named
 
 Row = tuple[int, ...]

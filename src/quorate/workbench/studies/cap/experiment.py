@@ -15,9 +15,10 @@ import msgspec
 
 from quorate.kernel import NodeId, Observer, Output, World
 from quorate.properties.convergence import Dot, Held
+from quorate.properties.history.linearizability import check_history
 from quorate.properties.history.models import Operation, Register, Value
 from quorate.properties.history.sequential import check_sequential
-from quorate.properties.linearizable import Called, History, Returned, check_history
+from quorate.properties.linearizable import Called, History, Returned
 from quorate.properties.register import Conflict
 from quorate.properties.sessions import Sessions
 from quorate.protocols import bayou

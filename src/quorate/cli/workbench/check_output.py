@@ -1,0 +1,42 @@
+"""Output that `quorate check` has for both worlds and specifications: progress and warnings."""
+
+from __future__ import annotations
+
+import time
+from typing import TYPE_CHECKING
+
+from quorate._util import terminal
+from quorate.workbench import display
+from quorate.workbench.modelcheck.search import Progress, resident_bytes
+
+if TYPE_CHECKING:
+    from quorate.workbench.modelcheck import Result, specs
+
+
+def tell_doubts(result: Result | specs.Result) -> None:
+    """Print what keeps a search from ending, and likely mistakes."""
+    if result.growing:
+        names = " and ".join(result.growing)
+        piles = any(name.startswith("the messages on") for name in result.growing)
+        grow = "keeps" if len(result.growing) == 1 and not piles else "keep"
+        print()
+        terminal.say(
+            f"{names} {grow} growing. Without a bound, the search never ends: set one. If there "
+            "is one, --depth-max N searches N steps deep."
+            + (" --network set keeps only one copy of repeated messages." if piles else "")
+        )
+    display.caution(result.oversights)
+
+
+def shown_on(tick: terminal.Ticker) -> Progress:
+    """A function that shows the progress of a search."""
+    began = time.monotonic()
+
+    def progress(distinct: int, transitions: int, depth: int, frontier: int) -> None:
+        rate = transitions / (time.monotonic() - began + 1e-9)
+        tick.show(
+            f"{distinct:,} states, {rate:,.0f} transitions/s, depth {depth} with {frontier:,}, "
+            f"{resident_bytes() / 1e6:,.0f} MB"
+        )
+
+    return progress

@@ -1,0 +1,104 @@
+"""The entries of a history's log, and how they pair up into operations.
+
+A history has a line of JSON for each call and for each end of a call, in Jepsen's terms:
+
+    {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 3}
+    {"process": 0, "type": "ok", "f": "write", "key": "x", "value": null}
+
+`invoke` begins an operation, and `ok` ends it with a result. `fail` says that it certainly did not
+happen. `info` says that the outcome is unknown: it may take effect at any later time, or never. An
+operation that never ends counts as `info`. A process has one open operation at a time. An `info`
+that ends no operation, perhaps with process null, is about something else, such as a fault.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any, Literal
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.properties.history.models import UNKNOWN, Operation
+from quorate.properties.history.timestamps import moments
+from quorate.properties.history.values import frozen
+
+
+class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """A line of a log.
+
+    `value`: the argument of a call, or the result at its end. `time`: a number in any unit, or text
+    in ISO 8601.
+    """
+
+    process: int | str | None
+    type: Literal["invoke", "ok", "fail", "info"]
+    f: str = ""
+    key: Any = None
+    value: Any = None
+    time: Any = None
+
+
+def operations_of(entries: Sequence[Entry]) -> tuple[Operation, ...]:
+    """The operations of a log, in order of their calls; those that failed are left out.
+
+    Raises UsageError if a process ends an operation that it did not begin, or begins two at once.
+    """
+    found, at = [], moments([(entry.process, entry.time) for entry in entries])
+    for called, returned in pair(entries):
+        call, end = entries[called - 1], entries[returned - 1] if returned else None
+        if end is None or end.type == "info":
+            found.append(_operation(call, at[called - 1], None, UNKNOWN))
+        elif returned and end.type == "ok":
+            found.append(_operation(call, at[called - 1], at[returned - 1], frozen(end.value)))
+    return tuple(sorted(found, key=lambda operation: operation.called))
+
+
+def pair(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
+    """The call and the end of each operation, as positions counted from 1, in order of the calls.
+
+    Raises UsageError as `operations_of` does.
+    """
+    open_at: dict[Any, int] = {}
+    ends: dict[int, int | None] = {}
+    for at, entry in enumerate(entries, start=1):
+        begun = open_at.pop(entry.process, None)
+        if entry.type == "invoke":
+            if begun is not None:
+                raise UsageError(
+                    f"entry {at}: process {entry.process} calls {entry.f} while its "
+                    f"{entries[begun - 1].f} is open; concurrent callers need a process each, "
+                    "and a call whose client crashed ends with info"
+                )
+            open_at[entry.process] = at
+            ends[at] = None
+        elif begun is not None:
+            _refuse_other(entries[begun - 1], entry, at)
+            ends[begun] = at
+        elif entry.type != "info":  # an info may be about a fault instead
+            raise UsageError(
+                f"entry {at}: process {entry.process} ends an operation ({entry.type}) "
+                "that it did not begin"
+            )
+    return ends.items()
+
+
+def _refuse_other(call: Entry, end: Entry, at: int) -> None:
+    """Raise UsageError if a process ends another operation than it called."""
+    for began, ended in ((call.f, end.f), (call.key, end.key)):
+        if ended not in ("", None, began) and end.type != "info":
+            raise UsageError(
+                f"entry {at}: process {end.process} ends {ended!r}, but it had begun {began!r}"
+            )
+
+
+def _operation(call: Entry, called: int, returned: int | None, result: Any) -> Operation:
+    return Operation(
+        process=call.process,
+        name=call.f,
+        argument=frozen(call.value),
+        result=result,
+        key=frozen(call.key),
+        called=called,
+        returned=returned,
+    )

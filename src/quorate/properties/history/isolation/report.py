@@ -1,0 +1,48 @@
+"""Reports the result of an isolation check as text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from quorate.properties.history.isolation.checker import Judgement
+from quorate.properties.history.report import wrapped
+
+SHOWN_MAX = 5
+
+MEANT = {
+    "G0": "write cycle",
+    "G1a": "aborted read",
+    "G1b": "intermediate read",
+    "G1c": "circular information flow",
+    "G-single-item": "read skew",
+    "G-nonadjacent-item": "long fork",
+    "G2-item": "write skew",
+}
+"""Other names in the literature."""
+
+
+def explain(outcome: Judgement, width: int = 80, most: int | None = SHOWN_MAX) -> str:
+    """Describe an outcome, with at most `most` anomalies (None: all).
+
+    Lines have at most `width` columns, unless a word is longer.
+    """
+    return wrapped(_lines(outcome, most), width, 8)
+
+
+def _lines(outcome: Judgement, most: int | None) -> Iterable[str]:
+    count = f"{outcome.transactions:,} transactions"
+    yield f"{outcome.model}, {outcome.level}: {outcome.verdict}; {count}"
+    if outcome.reason:
+        yield f"unknown, because {outcome.reason}"
+    if outcome.verdict == "holds" and outcome.model == "rw-register":
+        yield "register reads show only part of the order of writes; list reads show all of it"
+    for anomaly in outcome.anomalies[:most]:
+        base = anomaly.name.removesuffix("-process").removesuffix("-realtime")
+        yield ""
+        yield anomaly.name + (f" ({MEANT[base]})" if base in MEANT else "")
+        for number, each in enumerate(anomaly.transactions, start=1):
+            yield f"    T{number}  {each}"
+        yield from (f"    {why}" for why in anomaly.why)
+    if most is not None and len(outcome.anomalies) > most:
+        yield ""
+        yield f"… {len(outcome.anomalies) - most:,} more; --all shows them"

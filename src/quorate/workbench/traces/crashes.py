@@ -1,0 +1,31 @@
+"""The consequences of the crashes in a trace: steps that had no effect, and nodes that stop."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from quorate.kernel import (
+    Crash,
+    NodeId,
+    Record,
+)
+
+
+def unheard(records: tuple[Record, ...]) -> set[int]:
+    """The indices of steps whose sends and outputs never left the node, because of a crash."""
+    silent: set[int] = set()
+    pending: Counter[NodeId] = Counter()
+    for index in range(len(records) - 1, -1, -1):
+        node, event = records[index].node, records[index].event
+        if isinstance(event, Crash):
+            pending[node] = event.unheard
+        elif pending[node]:
+            pending[node] -= 1
+            silent.add(index)
+    return silent
+
+
+def final(records: tuple[Record, ...]) -> set[int]:
+    """The indices of crashes after which the node never returns."""
+    last = {record.node: index for index, record in enumerate(records)}
+    return {index for index in last.values() if isinstance(records[index].event, Crash)}
