@@ -19,7 +19,7 @@ from quorate.kernel import Header, Trace
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.html import html
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 
 STEPS = 100_000
 SETTINGS = {"nodes": 5, "clients": 4, "values": 100_000}
@@ -45,7 +45,7 @@ def page(steps: int) -> tuple[str, int]:
     run = simulate(world, seed=0, faults=Faults(), header=header, steps_max=steps)
     assert run.trace is not None
     trace = Trace(header, run.trace.records, run.trace.notes)
-    return html(retell(trace, world.processes)), run.steps
+    return html(build_diagram(trace, world.processes)), run.steps
 
 
 def opening_s(browser: Browser, path: Path) -> float:

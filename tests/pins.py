@@ -12,8 +12,8 @@ from quorate.workbench.modelcheck import Result
 def counts(*results: Result) -> dict[str, int]:
     """The counts of a search; of several, which share no state, those of all together."""
     for result in results:
-        if result.cut is not None:
-            pytest.fail(f"the search was cut off at {result.cut}: its counts mean nothing")
+        if result.stop_reason is not None:
+            pytest.fail(f"the search was cut off at {result.stop_reason}: its counts mean nothing")
     return {
         "distinct": sum(result.distinct for result in results),
         "transitions": sum(result.transitions for result in results),

@@ -177,7 +177,7 @@ def _measured(
         "engine": engine,
         "distinct": result.distinct,
         "transitions": result.transitions,
-        "cut": result.cut,
+        "stop_reason": result.stop_reason,
         "seconds": seconds,
         "transitions_per_second": result.transitions / seconds,
         "peak_mb": resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1_000,

@@ -38,7 +38,7 @@ from quorate.kernel import (
     brief,
     digest,
 )
-from quorate.workbench.traces.reader import read, read_header
+from quorate.workbench.traces.reader import read_header, read_trace
 
 
 class Vote(Message, frozen=True):
@@ -94,7 +94,7 @@ def test_every_kind_of_event_reads_back_as_it_was_written(tmp_path: Path) -> Non
     path = tmp_path / "trace.json"
     sample().write(path)
     assert read_header(path) == sample().header
-    assert read(path, (Vote, Other)) == sample()
+    assert read_trace(path, (Vote, Other)) == sample()
 
 
 class Known(Message, frozen=True):
@@ -113,14 +113,14 @@ def test_a_trace_can_be_read_back_with_any_messages(
         Trace(Header(protocol="p", executor="sim"), (Record(0, "b", event, ""),)),
     )
     trace.write(path)
-    assert read(path, messages) == trace
+    assert read_trace(path, messages) == trace
 
 
 def test_a_truncated_recording_can_be_read(tmp_path: Path) -> None:
     path, trace = tmp_path / "trace", sample()
     Trace(trace.header, trace.records).write(path)
     path.write_bytes(path.read_bytes()[:-9])
-    assert read(path, (Vote, Other)).records == trace.records[:-1]
+    assert read_trace(path, (Vote, Other)).records == trace.records[:-1]
 
 
 def test_the_hash_covers_time_node_event_and_effects_but_not_the_text() -> None:
@@ -216,7 +216,7 @@ def test_a_damaged_record_is_refused_by_its_line(tmp_path: Path, line: str) -> N
     lines[3] = line
     path.write_text("\n".join(lines), "utf-8", "surrogateescape")
     with pytest.raises(UsageError, match=r"trace\.json, line 4: not a trace record"):
-        read(path, (Vote, Other))
+        read_trace(path, (Vote, Other))
 
 
 @pytest.mark.parametrize(
@@ -253,7 +253,7 @@ def test_infinity_is_written_and_read(tmp_path: Path) -> None:
         (Record(0, "b", event, ""), Record(1, "b", event, "", cause=0)),
     )
     trace.write(tmp_path / "trace.json")
-    assert read(tmp_path / "trace.json", (Distance,)) == trace
+    assert read_trace(tmp_path / "trace.json", (Distance,)) == trace
 
 
 def test_a_message_that_breaks_its_own_annotations_is_named(tmp_path: Path) -> None:
@@ -262,4 +262,4 @@ def test_a_message_that_breaks_its_own_annotations_is_named(tmp_path: Path) -> N
         tmp_path / "trace.json"
     )
     with pytest.raises(UsageError, match="a sent Distance, but not as declared: Expected"):
-        read(tmp_path / "trace.json", (Distance,))
+        read_trace(tmp_path / "trace.json", (Distance,))

@@ -69,7 +69,7 @@ def test_a_cash_machine_may_issue_before_it_asks() -> None:
 
 
 def judged(name: str, **settings: Any) -> Verdict:
-    result = check(build_world("bank", "naive", settings), go_on=True)
+    result = check(build_world("bank", "naive", settings), keep_going=True)
     return next(verdict for verdict in result.verdicts if verdict.name == name)
 
 

@@ -136,7 +136,7 @@ def executions(**settings: Any) -> dict[frozenset[tuple[str, Any]], set[str]]:
 
     world = build_world("byzantine_generals", "main", settings)
     over = at_rest("over", look, reads_actors=True)
-    assert check(msgspec.structs.replace(world, properties=(over,))).cut is None
+    assert check(msgspec.structs.replace(world, properties=(over,))).stop_reason is None
     return seen
 
 

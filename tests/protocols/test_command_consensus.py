@@ -97,7 +97,7 @@ def test_the_construction_solves_it_for_four_generals() -> None:
 
 def test_agreement_is_not_uniform_if_failure_notices_overtake_messages() -> None:
     world = build_world("command_consensus", "small")
-    result = check(world, network=Network.MULTISET, go_on=True)
+    result = check(world, network=Network.MULTISET, keep_going=True)
     fared = {verdict.name: verdict.verdict for verdict in result.verdicts}
     assert fared.pop("agreement") == "violated"
     assert set(fared.values()) == {"holds"}  # including agreement of the correct nodes

@@ -62,6 +62,6 @@ def test_no_participant_waits_for_what_another_knows_despite_crashes() -> None:
 
 
 def test_uncertain_participants_may_still_be_blocked() -> None:
-    result = check(build_world("cooperative_termination", "blocking"), go_on=True)
+    result = check(build_world("cooperative_termination", "blocking"), keep_going=True)
     fared = {verdict.name: verdict.verdict for verdict in result.verdicts}
     assert (fared["no participant is blocked"], fared[WAITS]) == ("violated", "holds")

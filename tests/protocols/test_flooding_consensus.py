@@ -161,7 +161,7 @@ def test_a_node_decides_once_it_has_heard_from_enough() -> None:
 
 def fared(world: str, **how: object) -> set[str]:
     result = check(build_world("flooding_consensus", world), **how)  # type: ignore[arg-type]
-    assert result.cut is None
+    assert result.stop_reason is None
     return {verdict.verdict for verdict in result.verdicts}
 
 

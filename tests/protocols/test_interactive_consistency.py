@@ -42,7 +42,7 @@ COLLECTOR = Collector("n1", Map({"n1.1": "n1", "n1.2": "n2"}), "a")
 
 
 def fared(result: Result) -> dict[str, str]:
-    assert result.cut is None
+    assert result.stop_reason is None
     return {verdict.name: verdict.verdict for verdict in result.verdicts}
 
 
@@ -116,7 +116,7 @@ def test_a_world_without_crashes_is_small() -> None:
 
 
 def test_consensus_by_majority_needs_a_correct_majority() -> None:
-    result = check(build_world("interactive_consistency", "outvoted"), go_on=True)
+    result = check(build_world("interactive_consistency", "outvoted"), keep_going=True)
     found = fared(result)
     assert found.pop("unanimity") == "violated"
     assert set(found.values()) == {"holds"}
@@ -124,7 +124,7 @@ def test_consensus_by_majority_needs_a_correct_majority() -> None:
 
 def test_vectors_are_not_uniform_if_failure_notices_overtake_messages() -> None:
     world = build_world("interactive_consistency", "small", {"nodes": 2})
-    found = fared(check(world, network=Network.MULTISET, go_on=True))
+    found = fared(check(world, network=Network.MULTISET, keep_going=True))
     assert found.pop("agreement") == "violated"
     assert set(found.values()) == {"holds"}
 

@@ -15,7 +15,7 @@ from quorate.protocols.logical_clocks import Node, Word
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 
 NODES = ("n1", "n2", "n3")
 
@@ -94,7 +94,7 @@ def test_vector_clocks_give_exactly_the_order_of_the_trace() -> None:
         faults = Faults.swarm(seed, unsafe_ms=20_000)
         trace = simulate(world, seed=seed, faults=faults, header=header).trace
         assert trace is not None
-        diagram = retell(trace, world.processes)
+        diagram = build_diagram(trace, world.processes)
         clocks = vector_clocks(diagram)
         stamps = [
             (index, output)

@@ -99,5 +99,5 @@ def test_two_possible_leaders_agree_on_the_log_in_every_schedule(
     crashes: int, distinct: int, transitions: int, depth: int
 ) -> None:
     result = check(build_world("multi_paxos", "small", {"crashes": crashes}))
-    assert (result.exit_code, result.cut) == (0, None)
+    assert (result.exit_code, result.stop_reason) == (0, None)
     pin("two leaders", result, distinct=distinct, transitions=transitions, depth=depth)

@@ -131,7 +131,7 @@ def test_a_lying_receiver_changes_nothing() -> None:
     world = build_world("reliable_broadcast", settings={"traitors": "p4"})
     promised = tuple(p for p in world.properties if p.name in ("consistency", "integrity"))
     result = check(msgspec.structs.replace(world, properties=promised))
-    assert (result.exit_code, result.cut) == (0, None)
+    assert (result.exit_code, result.stop_reason) == (0, None)
     pin("four nodes, p4 a traitor", result, distinct=1_233_873)
 
 

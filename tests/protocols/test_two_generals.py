@@ -50,7 +50,7 @@ def test_at_dawn_a_general_attacks_if_it_has_enough_letters(who: General, attack
 @pytest.mark.parametrize("letters", range(1, 7))
 def test_with_any_number_of_letters_one_general_may_attack_alone(letters: int) -> None:
     result = check(build_world("two_generals", "small", {"letters": letters}))
-    assert (result.exit_code, result.cut) == (0, None)
+    assert (result.exit_code, result.stop_reason) == (0, None)
     assert {v.name: v.verdict for v in result.verdicts} == {
         "nobody attacks unless ordered": "holds",
         "both attack": "holds",

@@ -206,4 +206,4 @@ def test_a_stopped_coordinator_blocks_prepared_participants() -> None:
 
 def test_nobody_is_blocked_while_the_coordinator_runs() -> None:
     result = check(build_world("two_phase_commit", "blocking"), crashes=0)
-    assert (result.exit_code, result.cut) == (0, None)
+    assert (result.exit_code, result.stop_reason) == (0, None)

@@ -16,7 +16,7 @@ from quorate.protocols.views import Agree, Join, Log, Wedge, Welcome
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 
 
 def cast(**settings: object) -> Cast:
@@ -194,7 +194,7 @@ def test_a_change_costs_a_round_of_paxos_and_the_messages_of_the_join(
     faults = Faults(unsafe_ms=100, delay_us=(1_000, 1_000))
     run = simulate(world, seed=0, faults=faults, header=Header(protocol="", executor="sim"))
     assert run.trace is not None
-    cost = measure(retell(run.trace, world.processes))
+    cost = measure(build_diagram(run.trace, world.processes))
     join, welcome = members, 1
     assert cost.messages == 5 * (members - 1) + join + welcome
     assert (cost.delays, cost.forced_writes, cost.write_delays) == (5 + 1, 2 * members, 4)

@@ -29,7 +29,7 @@ class Key(Model):
     operations: ClassVar[tuple[str, ...]] = ("get", "put", "delete", "cas")
     initial = (None, 0, 0)
 
-    def parts(self, operations: Sequence[Operation]) -> Mapping[Any, Sequence[Operation]]:
+    def partition(self, operations: Sequence[Operation]) -> Mapping[Any, Sequence[Operation]]:
         """Each key by itself."""
         parts: dict[Any, list[Operation]] = {}
         for each in operations:
@@ -37,7 +37,7 @@ class Key(Model):
             parts.setdefault(key, []).append(each)
         return parts
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "get" or result == 0
 

@@ -33,7 +33,7 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
         "protocols": (f"{CLI}.workbench.protocols:protocols", "List the protocols."),
         "show": (
             f"{CLI}.workbench.protocols:show",
-            "Describe a protocol: messages, promises, cost.",
+            "Describe a protocol: messages, properties, cost.",
         ),
         "check": (f"{CLI}.workbench.check:check_command", "Explore every schedule of a protocol."),
         "simulate": (

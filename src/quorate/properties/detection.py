@@ -149,7 +149,7 @@ honesty = always("only started incarnations are trusted", _honest)
 noticed = sometimes("a failure is noticed", lambda view: any(view.outputs(Suspected)))
 """A node is suspected in some run, so that the other properties are not vacuous."""
 
-PROMISES = (completeness, eventual_accuracy, notification, honesty, noticed)
+EVENTUALLY_PERFECT = (completeness, eventual_accuracy, notification, honesty, noticed)
 """The properties of an eventually perfect detector (◇P)."""
 
 ACCURATE = (strong_accuracy, notification, honesty, noticed, completeness)

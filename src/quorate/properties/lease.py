@@ -99,5 +99,5 @@ held = sometimes("the lease is held", lambda view: any(view.outputs(Used)))
 progress = eventually("every client gets its turn", _served)
 """Once faults have ceased, every client that wants the lease has acquired it."""
 
-PROMISES = (exclusion, fencing, held, progress)
+FENCED_LEASE = (exclusion, fencing, held, progress)
 """The properties of a lease whose tokens are checked by the resource."""

@@ -46,7 +46,7 @@ class Rule(msgspec.Struct, frozen=True, cache_hash=True):
     """A rule: a replica that holds the write `dot` also holds those of `before`, ordered before
     it."""
 
-    promise: str
+    guarantee: str
     dot: Dot
     before: frozenset[Dot]
 
@@ -86,7 +86,7 @@ class Sessions(Replicas, frozen=True):
     def _wrote(self, past: Past, dot: Dot) -> Self:
         rules = (Rule(WRITES_FOLLOW_READS, dot, past.read), Rule(MONOTONIC_WRITES, dot, past.wrote))
         after = msgspec.structs.replace(past, wrote=past.wrote | {dot})
-        inorder = sorted({*self.rules, *rules}, key=lambda rule: (rule.dot, rule.promise))
+        inorder = sorted({*self.rules, *rules}, key=lambda rule: (rule.dot, rule.guarantee))
         new = msgspec.structs.replace(self, pasts=self._with(after), rules=tuple(inorder))
         return new._judged(rules, self.states)
 
@@ -95,7 +95,7 @@ class Sessions(Replicas, frozen=True):
         return tuple(sorted((*others, past), key=lambda each: each.session))
 
     def _judged(self, rules: Iterable[Rule], states: Sequence[State]) -> Self:
-        broken = {r.promise for r in rules if not all(r.holds(state) for state in states)}
+        broken = {r.guarantee for r in rules if not all(r.holds(state) for state in states)}
         return msgspec.structs.replace(self, broken=self.broken | broken)
 
 
@@ -117,10 +117,10 @@ monotonic_writes = unbroken(MONOTONIC_WRITES)
 """A write is ordered, at every replica, after all earlier writes of its session."""
 
 
-def anomaly(promise: Property) -> Property:
+def anomaly(guarantee: Property) -> Property:
     """The property that a session guarantee is violated in some run, because none was requested."""
     return sometimes(
-        f"not {promise.name}",
-        lambda view: any(promise.name in seen.broken for seen in view.roles(Replicas)),
+        f"not {guarantee.name}",
+        lambda view: any(guarantee.name in seen.broken for seen in view.roles(Replicas)),
         reads_actors=True,
     )

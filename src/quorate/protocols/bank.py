@@ -144,8 +144,8 @@ class CashMachine(Actor):
             ctx.output(Issued(self.issued))
 
 
-PROMISES = (charged_once, issued_once, balance, withdrawal)
-PROPERTIES = (*PROMISES, termination)
+WITHDRAWAL = (charged_once, issued_once, balance, withdrawal)
+PROPERTIES = (*WITHDRAWAL, termination)
 
 
 def world(crashes: int = 0, inquires: bool = True) -> World:
@@ -170,7 +170,7 @@ def naive(tries: int = 1, first: First = First.DEDUCT, crashes: int = 1) -> Worl
     """A request and a reply, without two-phase commit."""
     return World(
         processes=(Bank("bank"), CashMachine("machine", "bank", tries, first)),
-        properties=PROMISES,
+        properties=WITHDRAWAL,
         network=Network.FIFO,
         crashes=crashes,
     )

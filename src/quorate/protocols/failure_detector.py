@@ -21,8 +21,8 @@ from quorate.kernel import Context, Map, Message, NodeId, Stable, Threshold, Wor
 from quorate.kernel.cost import Cost
 from quorate.properties.detection import (
     ACCURATE,
+    EVENTUALLY_PERFECT,
     LIVE,
-    PROMISES,
     Began,
     Detector,
     Suspected,
@@ -209,7 +209,7 @@ def world(
     group = Threshold(names, 1)
     return World(
         processes=tuple(Node(name, group, patience, wait_ms, probes_max=probes) for name in names),
-        properties=PROMISES,
+        properties=EVENTUALLY_PERFECT,
         bounds=(f"each node probes each other {probes} times",) if probes else (),
     )
 
@@ -241,7 +241,7 @@ PROTOCOL = Protocol(
     model="crash-recovery; fair-loss links; accurate once message delays are bounded",
     quorum="none",
     roles=(Node,),
-    properties=PROMISES,
+    properties=EVENTUALLY_PERFECT,
     worlds={"main": world, "small": small, "accurate": accurate, "live": live},
     cost=cost,
 )

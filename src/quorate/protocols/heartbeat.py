@@ -16,7 +16,7 @@ import msgspec
 
 from quorate.kernel import Context, Message, NodeId, Threshold, Timer, World
 from quorate.kernel.cost import Cost
-from quorate.properties.detection import ACCURATE, LIVE, PROMISES
+from quorate.properties.detection import ACCURATE, EVENTUALLY_PERFECT, LIVE
 from quorate.protocols import Protocol
 from quorate.protocols.failure_detector import Back, Monitor, Patience
 
@@ -90,7 +90,7 @@ def world(
     group = Threshold(names, 1)
     return World(
         processes=tuple(Node(name, group, patience, wait_ms, beats_max=beats) for name in names),
-        properties=PROMISES,
+        properties=EVENTUALLY_PERFECT,
         bounds=(f"each node has {beats} heartbeats",) if beats else (),
     )
 
@@ -122,7 +122,7 @@ PROTOCOL = Protocol(
     model="crash-recovery; fair-loss links; accurate once message delays are bounded",
     quorum="none",
     roles=(Node,),
-    properties=PROMISES,
+    properties=EVENTUALLY_PERFECT,
     worlds={"main": world, "small": small, "accurate": accurate, "live": live},
     cost=cost,
 )

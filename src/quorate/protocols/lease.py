@@ -27,7 +27,7 @@ from quorate.kernel import (
     World,
 )
 from quorate.kernel.cost import Cost
-from quorate.properties.lease import PROMISES, Acquired, Ledger, Used, Wanted, Written, lease_ms
+from quorate.properties.lease import FENCED_LEASE, Acquired, Ledger, Used, Wanted, Written, lease_ms
 from quorate.protocols import Protocol
 
 PATIENCE_MS = (150, 200)
@@ -215,7 +215,7 @@ def world(
     rivals = (Client(f"c{i}", *settings) for i in range(1, clients + 1))
     grantors = (Acceptor(name, term_ms) for name in quorum.nodes)
     processes = (*rivals, *grantors, Resource("r"))
-    return World(processes=processes, observers=(Ledger("ledger"),), properties=PROMISES)
+    return World(processes=processes, observers=(Ledger("ledger"),), properties=FENCED_LEASE)
 
 
 def small(acceptors: int = 1, drift_ppm: int = CLOCKS.drift_ppm, looks: bool = True) -> World:
@@ -243,7 +243,7 @@ PROTOCOL = Protocol(
     ),
     quorum="a majority of acceptors",
     roles=(Client, Acceptor, Resource),
-    properties=PROMISES,
+    properties=FENCED_LEASE,
     worlds={"main": world, "small": small},
     cost=cost,
     failure_free={"clients": 1, "renewals": 0, "tries": 1},

@@ -20,7 +20,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Clocks, Context, Map, NodeId, Threshold, Timed, World
 from quorate.kernel.cost import Cost
-from quorate.properties.detection import LIVE, PROMISES
+from quorate.properties.detection import EVENTUALLY_PERFECT, LIVE
 from quorate.protocols import Protocol, heartbeat
 from quorate.protocols.failure_detector import Patience
 
@@ -127,7 +127,7 @@ def world(
     )
     return World(
         processes=tuple(msgspec.structs.replace(initial, me=name) for name in names),
-        properties=PROMISES,
+        properties=EVENTUALLY_PERFECT,
         bounds=(f"each node has {beats} heartbeats",) if beats else (),
     )
 
@@ -156,7 +156,7 @@ PROTOCOL = Protocol(
     ),
     quorum="none",
     roles=(Node,),
-    properties=PROMISES,
+    properties=EVENTUALLY_PERFECT,
     worlds={"main": world, "small": small, "live": live},
     cost=cost,
 )

@@ -20,7 +20,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Context, Map, Message, NodeId, Threshold, Timer, World
 from quorate.kernel.cost import Cost
-from quorate.properties.detection import PROMISES
+from quorate.properties.detection import EVENTUALLY_PERFECT
 from quorate.protocols import Protocol
 from quorate.protocols.failure_detector import Back, Monitor, Patience
 
@@ -221,7 +221,7 @@ def world(
     )
     return World(
         processes=tuple(msgspec.structs.replace(first, me=name) for name in names),
-        properties=PROMISES,
+        properties=EVENTUALLY_PERFECT,
         bounds=(f"each node asks in {periods} periods",) if periods else (),
     )
 
@@ -243,7 +243,7 @@ PROTOCOL = Protocol(
     model="crash-recovery; fair-loss links; accurate once message delays are bounded",
     quorum="none",
     roles=(Node,),
-    properties=PROMISES,
+    properties=EVENTUALLY_PERFECT,
     worlds={"main": world, "small": small},
     cost=cost,
     failure_free={"periods": 1},

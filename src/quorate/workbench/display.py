@@ -70,7 +70,7 @@ def parse_settings(pairs: Sequence[str]) -> dict[str, str]:
     return settings
 
 
-def narrate(lines: Sequence[str], last: int | None, hint: str, loop: int | None = None) -> None:
+def print_steps(lines: Sequence[str], last: int | None, hint: str, loop: int | None = None) -> None:
     """Print all steps, or only the last ones; `hint` says how to see the others. From step `loop`
     on, counted from 0, they repeat forever."""
     first = 0 if last is None else max(0, len(lines) - last)
@@ -79,17 +79,17 @@ def narrate(lines: Sequence[str], last: int | None, hint: str, loop: int | None 
     for number, line in enumerate(lines[first:], start=first + 1):
         if number - 1 == loop:
             print("   ↻  from here on, forever")
-        step(number, line)
+        print_step(number, line)
 
 
-def step(number: int, line: str) -> None:
+def print_step(number: int, line: str) -> None:
     """Print one step of a narration."""
     print(wrapped(f"{number:4}  {line}", " " * 8))
 
 
-def caution(oversights: Iterable[str]) -> None:
+def print_warnings(warnings: Iterable[str]) -> None:
     """Print likely mistakes in a world, below a report on stdout."""
-    for number, each in enumerate(oversights):
+    for number, each in enumerate(warnings):
         print(("" if number else "\n") + wrapped(f"Warning: {each}", "  "))
 
 
@@ -115,12 +115,12 @@ def world_of(header: Header) -> World:
     return embodied(arm(world, header.adversaries))
 
 
-def draw(trace: Trace, lines_max: int = 0) -> None:
+def print_diagram(trace: Trace, lines_max: int = 0) -> None:
     """Print a space-time diagram on stdout; with `lines_max`, only its first and last lines."""
-    from quorate.workbench.traces.spacetime import retell
+    from quorate.workbench.traces.spacetime import build_diagram
     from quorate.workbench.traces.text_diagram import text_diagram
 
-    diagram = retell(trace, world_of(trace.header).processes)
+    diagram = build_diagram(trace, world_of(trace.header).processes)
     print(text_diagram(diagram, width(), lines_max))
 
 
@@ -131,7 +131,7 @@ def write_trace(trace: Trace, path: Path) -> None:
 
     processes = world_of(trace.header).processes
     export.write_trace(trace, processes, path)
-    if export.is_own(path):
+    if export.is_replayable(path):
         try:
             reader.message_union(messages_of(processes))
         except UsageError as error:

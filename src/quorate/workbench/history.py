@@ -8,7 +8,11 @@ judges them.
 """
 
 from quorate.properties.history.entries import Entry, operations_of
-from quorate.properties.history.linearizability import STEPS_MAX, Outcome, check_history
+from quorate.properties.history.linearizability import (
+    STEPS_MAX,
+    LinearizabilityResult,
+    check_history,
+)
 from quorate.properties.history.models import (
     UNKNOWN,
     CasRegister,
@@ -27,7 +31,7 @@ from quorate.properties.history.models import (
 from quorate.properties.history.parse import read_history
 from quorate.properties.history.recorder import Recorder
 from quorate.properties.history.report import report
-from quorate.properties.history.wgl import Stuck
+from quorate.properties.history.wgl import Counterexample
 from quorate.properties.linearizable import Called, History, Returned, linearizable
 
 MODELS: dict[str, Model] = {
@@ -39,8 +43,31 @@ MODELS: dict[str, Model] = {
 }  # fmt: skip
 
 __all__ = [
-    "MODELS", "STEPS_MAX", "UNKNOWN", "Called", "CasRegister", "Counter", "Entry", "FifoQueue",
-    "History", "KeyValue", "Lock", "Model", "Mutex", "Operation", "Outcome", "Recorder", "Register",
-    "Returned", "Set", "Stuck", "TextRegister", "UnorderedQueue", "check_history", "linearizable",
-    "operations_of", "read_history", "report",
+    "MODELS",
+    "STEPS_MAX",
+    "UNKNOWN",
+    "Called",
+    "CasRegister",
+    "Counter",
+    "Counterexample",
+    "Entry",
+    "FifoQueue",
+    "History",
+    "KeyValue",
+    "LinearizabilityResult",
+    "Lock",
+    "Model",
+    "Mutex",
+    "Operation",
+    "Recorder",
+    "Register",
+    "Returned",
+    "Set",
+    "TextRegister",
+    "UnorderedQueue",
+    "check_history",
+    "linearizable",
+    "operations_of",
+    "read_history",
+    "report",
 ]  # fmt: skip

@@ -29,7 +29,7 @@ from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 
 __all__ = [
-    "Action", "Map", "Promise", "Spec", "States", "action", "always", "at_rest", "eventually",
+    "Action", "Map", "Property", "Spec", "States", "action", "always", "at_rest", "eventually",
     "leads_to", "sometimes",
 ]  # fmt: skip
 
@@ -74,7 +74,7 @@ def _values(name: str, given: Any) -> Any:
     return tuple(given)
 
 
-class Promise:
+class Property:
     """A property of a specification: a predicate on states, and when it must hold.
 
     `source`: for `leads_to`, the predicate that must be followed by `holds`.
@@ -105,29 +105,29 @@ def action(of: Function | None = None, /, *, fair: bool = False, **over: Any) ->
     return lambda function: Action(function, over, fair)
 
 
-def always(holds: Function) -> Promise:
+def always(holds: Function) -> Property:
     """Holds in every state (an invariant)."""
-    return Promise("always", holds)
+    return Property("always", holds)
 
 
-def sometimes(holds: Function) -> Promise:
+def sometimes(holds: Function) -> Property:
     """Holds in some state: a check that the specification does anything at all."""
-    return Promise("sometimes", holds)
+    return Property("sometimes", holds)
 
 
-def at_rest(holds: Function) -> Promise:
+def at_rest(holds: Function) -> Property:
     """Holds in every state that no action changes. Without this, any deadlock is allowed."""
-    return Promise("at rest", holds)
+    return Property("at rest", holds)
 
 
-def eventually(holds: Function) -> Promise:
+def eventually(holds: Function) -> Property:
     """Holds at least once in every fair run."""
-    return Promise("eventually", holds)
+    return Property("eventually", holds)
 
 
-def leads_to(source: Function, holds: Function) -> Promise:
+def leads_to(source: Function, holds: Function) -> Property:
     """In every fair run, once `source` holds, `holds` does too, at once or later."""
-    return Promise("leads to", holds, source)
+    return Property("leads to", holds, source)
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True)
@@ -176,7 +176,7 @@ class Spec:
 
     def replace(self, **values: Any) -> Self:
         """This state with new values for some variables."""
-        return type(self)(**{**named(self), **values})
+        return type(self)(**{**variables_of(self), **values})
 
     def initial(self) -> Iterable[Self]:
         """The initial states; by default one, with the declared values of all variables."""
@@ -205,19 +205,19 @@ class Spec:
         return hash(self._values())
 
     def _values(self) -> tuple[Any, ...]:
-        return tuple(named(self).values())
+        return tuple(variables_of(self).values())
 
     def __repr__(self) -> str:
-        values = ", ".join(f"{name}={value!r}" for name, value in named(self).items())
+        values = ", ".join(f"{name}={value!r}" for name, value in variables_of(self).items())
         return f"{type(self).__name__}({values})"
 
 
-def named(state: Spec) -> dict[str, Any]:
+def variables_of(state: Spec) -> dict[str, Any]:
     """The variables of a state by name."""
     return {name: getattr(state, name) for name in state.variables}
 
 
-def initials(spec: Spec) -> list[Spec]:
+def initial_states(spec: Spec) -> list[Spec]:
     """The initial states of a specification; `initial` may also return a single one."""
     found: Any = spec.initial()
     if isinstance(found, Spec):
@@ -229,8 +229,8 @@ def initials(spec: Spec) -> list[Spec]:
     return some
 
 
-def members(spec: type[Spec], kind: type) -> list[Any]:
-    """The actions or promises of a specification, inherited ones first."""
+def declared(spec: type[Spec], kind: type) -> list[Any]:
+    """The actions or properties of a specification, inherited ones first."""
     found = {
         name: getattr(spec, name) for parent in reversed(spec.__mro__) for name in vars(parent)
     }

@@ -79,8 +79,8 @@ def test_json_has_the_verdict_and_the_violation(
 ) -> None:
     assert run(["check-history", str(history / "wrong"), "--model", "register", "--json"]) == 1
     data = json.loads(capsys.readouterr().out)
-    assert (data["verdict"], data["parts"], data["stuck"]["key"]) == ("violated", 2, "x")
-    assert [operation["result"] for operation in data["stuck"]["next"]] == [2]
+    assert (data["verdict"], data["parts"], data["counterexample"]["key"]) == ("violated", 2, "x")
+    assert [operation["result"] for operation in data["counterexample"]["next"]] == [2]
 
 
 @pytest.mark.parametrize("seen", ["#{:a :b}", "#{1 nil}", "{:a :b, :c 1}", '"\\ud800"'])
@@ -90,7 +90,7 @@ def test_json_can_contain_all_values_of_edn(
     file = tmp_path / "history.txt"
     file.write_text(f"0\t:invoke\t:read\tnil\n0\t:ok\t:read\t{seen}\n")
     assert run(["check-history", str(file), "--model", "register", "--json"]) == 1
-    assert json.loads(capsys.readouterr().out)["stuck"]["next"][0]["result"]
+    assert json.loads(capsys.readouterr().out)["counterexample"]["next"][0]["result"]
 
 
 def test_too_few_steps_leave_the_verdict_unknown(

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from quorate.errors import UsageError
 from quorate.properties.history.isolation import (
-    Judgement,
+    IsolationResult,
     Transaction,
     check_transactions,
     transactions_of,
@@ -54,7 +54,7 @@ def history(*texts: str, concurrent: bool = False) -> list[Entry]:
     return [entry for pair in zip(begins, ends, strict=True) for entry in pair]
 
 
-def judged(model: str, entries: Sequence[Entry], level: str) -> Judgement:
+def judged(model: str, entries: Sequence[Entry], level: str) -> IsolationResult:
     return check_transactions(transactions_of(entries), model, level)
 
 

@@ -123,7 +123,7 @@ def test_the_model_of_keys_with_revisions_matches_the_service() -> None:
 
 def test_a_store_may_have_keys_of_several_kinds() -> None:
     state = after(KeyValue(), ("put", ("a", 1), 1), ("put", (1, "1"), 2))
-    assert KeyValue().shown(state) == "revision 2: {1='1', a=1}"
+    assert KeyValue().format_state(state) == "revision 2: {1='1', a=1}"
 
 
 def item(machine: StateMachine, key: str) -> Any:

@@ -19,12 +19,12 @@ from quorate.workbench.history import (
     MODELS,
     UNKNOWN,
     CasRegister,
+    Counterexample,
     FifoQueue,
     KeyValue,
     Model,
     Operation,
     Register,
-    Stuck,
     check_history,
     read_history,
     report,
@@ -157,11 +157,11 @@ def test_the_search_finds_an_order_if_and_only_if_there_is_one(
     outcome = check_history(history, model)
     assert outcome.verdict == ("holds" if explained(history, model) else "violated")
     assert check_history(history, model.pruned(history)).verdict == outcome.verdict
-    if outcome.stuck is not None:
-        assert_stuck(outcome.stuck, model.parts(history)[None], model)
+    if outcome.counterexample is not None:
+        assert_stuck(outcome.counterexample, model.partition(history)[None], model)
 
 
-def assert_stuck(stuck: Stuck, history: Sequence[Operation], model: Model) -> None:
+def assert_stuck(stuck: Counterexample, history: Sequence[Operation], model: Model) -> None:
     """The order is valid, no other has more of the returned operations, and none of `next` can
     follow, although one must."""
     assert fits(stuck.order, model, ())
@@ -203,7 +203,7 @@ def test_objects_of_different_keys_are_checked_separately(
 def test_a_history_of_etcd_is_judged_as_porcupine_judges_it(name: str) -> None:
     outcome = check_history(read_history(GOLDEN / name), CasRegister())
     assert outcome.verdict == ("holds" if VERDICTS[name] else "violated")
-    assert (outcome.stuck is None) == VERDICTS[name]
+    assert (outcome.counterexample is None) == VERDICTS[name]
 
 
 def many(count: int, keys: int, clients: int, seed: int) -> list[Operation]:
@@ -255,9 +255,9 @@ def test_a_read_that_is_wrong_in_a_long_history_is_found() -> None:
     history[at] = msgspec.structs.replace(history[at], result=99)
     outcome = check_history(history, CasRegister())
     assert outcome.verdict == "violated"
-    assert outcome.stuck is not None
-    assert history[at] in outcome.stuck.next
-    assert outcome.stuck.key == history[at].key
+    assert outcome.counterexample is not None
+    assert history[at] in outcome.counterexample.next
+    assert outcome.counterexample.key == history[at].key
 
 
 class Costly(CasRegister):
@@ -265,9 +265,9 @@ class Costly(CasRegister):
 
     count = 0
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         Costly.count += 1
-        return super().shown(state)
+        return super().format_state(state)
 
 
 def test_backtracking_does_not_build_reports() -> None:
@@ -275,7 +275,7 @@ def test_backtracking_does_not_build_reports() -> None:
     assert check_history(history, Costly()).steps > len(history)
     assert Costly.count == 0
     history.append(operation("read", None, 99, 9_000, 9_001))
-    stuck = check_history(history, Costly()).stuck
+    stuck = check_history(history, Costly()).counterexample
     assert stuck is not None
     assert fits(stuck.order, CasRegister(), ())
     assert (stuck.left, Costly.count) == (1, 1)
@@ -306,8 +306,8 @@ def test_a_violation_of_one_object_counts_although_another_is_unknown() -> None:
     history = [*hard(16), wrong]
     outcome = check_history(history, Register(), steps_max=1_000)
     assert outcome.verdict == "violated"
-    assert outcome.stuck is not None
-    assert outcome.stuck.key == "wrong"
+    assert outcome.counterexample is not None
+    assert outcome.counterexample.key == "wrong"
 
 
 @pytest.mark.parametrize("last", [5, 99])
@@ -390,7 +390,7 @@ def test_read_only_operations_do_not_change_the_state(model: Model, data: st.Dat
         result = data.draw(st.sampled_from([*results(model, name, argument), UNKNOWN]))
         after = model.step(state, name, argument, result)
         if after is not None:
-            assert after == state or not model.only_reads(name, argument, result)
+            assert after == state or not model.is_read_only(name, argument, result)
             state = after
 
 

@@ -27,7 +27,7 @@ def generals(**settings: Any) -> World:
 
 
 def verdicts(result: Result) -> dict[str, str]:
-    assert result.cut in (None, "the first violation")
+    assert result.stop_reason in (None, "the first violation")
     return {verdict.name: verdict.verdict for verdict in result.verdicts}
 
 

@@ -27,7 +27,7 @@ from quorate.kernel import (
 )
 from quorate.properties.consensus import agreement
 from quorate.protocols import build_world
-from quorate.workbench.lint.rules import oversights
+from quorate.workbench.lint.rules import find_warnings
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 
@@ -111,12 +111,12 @@ WRONG = [
 
 @pytest.mark.parametrize(("wrong", "said"), WRONG)
 def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ...]) -> None:
-    checked = check(wrong, graph_max=0).oversights
+    checked = check(wrong, graph_max=0).warnings
     assert all(any(each in line for line in checked) for each in said)
     assert bool(checked) == bool(said)
     forget()
     simulate(wrong, seed=0, faults=Faults())
-    assert oversights(wrong, noted, whole=True) == checked
+    assert find_warnings(wrong, noted, whole=True) == checked
 
 
 def test_a_property_that_gives_no_answer_is_refused() -> None:
@@ -172,7 +172,7 @@ def test_a_class_is_neither_sent_nor_output() -> None:
 
 def test_a_handler_that_is_never_called_is_named() -> None:
     alone = World(processes=(Bank("bank"),), properties=())
-    assert check(alone).oversights == (
+    assert check(alone).warnings == (
         "the world has no properties: the only check is that no step fails",
         "Bank.on_deposit is never called: no Deposit arrives",
     )
@@ -180,17 +180,17 @@ def test_a_handler_that_is_never_called_is_named() -> None:
 
 @pytest.mark.parametrize("name", ["paxos_commit", "abcast_by_token", "read_one_write_all"])
 def test_worlds_of_the_catalogue_have_no_warnings(name: str) -> None:
-    assert check(build_world(name, "small"), states_max=10_000, graph_max=0).oversights == ()
+    assert check(build_world(name, "small"), states_max=10_000, graph_max=0).warnings == ()
 
 
 @pytest.mark.parametrize("most", [1, 2])
 def test_a_property_that_counts_repeated_outputs_is_named(most: int) -> None:
     """A bank that gets the deposit twice has two equal outputs, but the property sees only one."""
     rarely = always("paid rarely", lambda view: len(view.outputs(Paid)) <= most)
-    found = [check(world(rarely)).oversights]
+    found = [check(world(rarely)).warnings]
     forget()
     simulate(world(rarely), seed=0, faults=Faults())
-    found.append(oversights(world(rarely), noted, whole=False))
+    found.append(find_warnings(world(rarely), noted, whole=False))
     for each in found:
         assert any("'paid rarely' counts Paid" in text for text in each) == (most == 1)
 
@@ -220,7 +220,7 @@ class Routed(Bank):
 def test_a_class_variable_that_changes_causes_a_warning() -> None:
     """It may be a cache, which does not change any result."""
     found = check(World(processes=(Customer("customer", "bank"), Routed("bank")), properties=()))
-    assert any(each.startswith("Routed uses routes, which changes") for each in found.oversights)
+    assert any(each.startswith("Routed uses routes, which changes") for each in found.warnings)
 
 
 class Odd:
@@ -256,7 +256,7 @@ class Ordinary(Bank):
 def test_ordinary_actors_and_properties_cause_no_warning() -> None:
     few = always("few", lambda view: len(view.outputs(Paid)) < 9 or late)
     processes = Customer("customer", "bank"), Ordinary("bank")
-    assert check(World(processes=processes, properties=(few,))).oversights == ()
+    assert check(World(processes=processes, properties=(few,))).warnings == ()
     late = True
 
 
@@ -268,7 +268,7 @@ def test_a_property_that_remembers_other_states_is_named() -> None:
         paid, most["paid"] = most["paid"], max(most["paid"], len(view.outputs(Paid)))
         return len(view.outputs(Paid)) >= paid
 
-    (said,) = check(world(always("never less", never_less))).oversights
+    (said,) = check(world(always("never less", never_less))).warnings
     assert "'never less' remembers most from other states and runs" in said
 
 
@@ -277,7 +277,7 @@ def test_properties_made_in_a_loop_for_the_same_node_are_named() -> None:
     late = tuple(always(f"{n} is", lambda view: view.actors[n].me == "bank") for n in nodes)  # noqa: B023
     bound = tuple(always(f"{n} is", lambda view, n=n: view.actors[n].me == n) for n in nodes)  # type: ignore
     for properties, count in ((late, 1), (bound, 0)):
-        found = check(msgspec.structs.replace(world(), properties=properties)).oversights
+        found = check(msgspec.structs.replace(world(), properties=properties)).warnings
         assert sum("'customer is' and 'bank is' ask the same" in each for each in found) == count
 
 
@@ -291,7 +291,7 @@ class Tired(Bank):
 def test_an_actor_that_reads_the_system_clock_is_named() -> None:
     """By that clock, a lease of ten seconds would never end in a simulation."""
     found = check(World(processes=(Customer("customer", "bank"), Tired("bank")), properties=()))
-    assert any("Tired.on_deposit reads the clock of this machine" in e for e in found.oversights)
+    assert any("Tired.on_deposit reads the clock of this machine" in e for e in found.warnings)
 
 
 class Patient(Customer):
@@ -304,7 +304,7 @@ class Patient(Customer):
 
 def test_a_timer_that_is_cancelled_by_a_wrong_name_is_named() -> None:
     found = check(World(processes=(Patient("customer", "bank"), Bank("bank")), properties=()))
-    assert "Patient cancels 'agian', but the timer is called 'again'" in found.oversights
+    assert "Patient cancels 'agian', but the timer is called 'again'" in found.warnings
 
 
 class Decided(Output, frozen=True):
@@ -319,5 +319,5 @@ class Opinionated(Actor):
 def test_a_property_about_another_class_of_the_same_name_is_named() -> None:
     """Otherwise, it would hold although each node decides for itself."""
     world = World(processes=(Opinionated("a"), Opinionated("b")), properties=(agreement,))
-    (said,) = check(world).oversights
+    (said,) = check(world).warnings
     assert "looks for Decided of quorate.properties.consensus, but there is only that of" in said

@@ -26,7 +26,7 @@ def engine(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> I
         monkeypatch.setattr(request.module, "check", on_one)
     yield
     for world, how, result in searched:
-        if how.keys() <= {"network", "crashes", "go_on", "symmetry"}:
+        if how.keys() <= {"network", "crashes", "keep_going", "symmetry"}:
             compare(world, {**how, "engine": "plain"}, result)
 
 
@@ -40,18 +40,18 @@ def compare(world: World, how: dict[str, Any], result: Result) -> None:
         check(world, **{**how, "engine": each, "reduce": True}) for each in ("numpy", "plain")
     )
     agree(reduced, again)
-    if result.cut is None:
+    if result.stop_reason is None:
         agree(result, check(world, **how))
         assert judged(reduced) == judged(result)
         assert reduced.distinct <= result.distinct
-    elif result.cut == "the first violation":
+    elif result.stop_reason == "the first violation":
         assert reduced.violation is not None
 
 
 def agree(one: Result, two: Result) -> None:
     """Both engines must have the same counts and verdicts."""
-    assert one.cut == two.cut
-    if one.cut is None:
+    assert one.stop_reason == two.stop_reason
+    if one.stop_reason is None:
         assert judged(one) == judged(two)
         assert counts(one) == counts(two)
 

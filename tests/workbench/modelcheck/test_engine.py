@@ -265,7 +265,7 @@ def test_a_bound_makes_the_verdict_unknown() -> None:
     world = World(processes=ping_pong(50).processes, properties=(never,))
     result = check(world, states_max=10)
     assert (result.exit_code, result.verdicts[0].verdict) == (2, "unknown")
-    assert result.cut == "10 states"
+    assert result.stop_reason == "10 states"
     shallow = check(world, depth_max=5)
     assert (shallow.depth, shallow.exit_code) == (5, 2)
 

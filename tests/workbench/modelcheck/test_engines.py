@@ -58,17 +58,17 @@ def engine() -> None:
 def compare(world: World, **how: Any) -> None:
     """Search a limited number of complete levels with both engines, beyond violations. If this
     covers all states, also search in reduced form. Other tests judge properties of runs."""
-    how["go_on"] = True
+    how["keep_going"] = True
     rest = tuple(prop for prop in world.properties if prop.kind is not Kind.EVENTUALLY)
     world = msgspec.structs.replace(world, properties=rest)
     first = search(world, engine="plain", states_max=STATES_MAX, **how)
-    levels = {"depth_max": first.depth - 1 if first.cut else 0}
+    levels = {"depth_max": first.depth - 1 if first.stop_reason else 0}
     one = search(world, engine="numpy", **levels, **how)
-    two = search(world, engine="plain", **levels, **how) if first.cut else first
+    two = search(world, engine="plain", **levels, **how) if first.stop_reason else first
     assert counts(one) == counts(two)
     lies = world.byzantine.keys()
     assert [outcome(v, lies) for v in one.verdicts] == [outcome(v, lies) for v in two.verdicts]
-    if first.cut is None:
+    if first.stop_reason is None:
         reduced, again = (
             search(world, engine=engine, reduce=True, **how) for engine in ("numpy", "plain")
         )
@@ -80,7 +80,7 @@ def compare(world: World, **how: Any) -> None:
 
 
 def counts(result: Result) -> tuple[int, int, int, str | None]:
-    return result.distinct, result.transitions, result.depth, result.cut
+    return result.distinct, result.transitions, result.depth, result.stop_reason
 
 
 def outcome(verdict: Verdict, traitors: Collection[str]) -> tuple[str, str, int | None]:

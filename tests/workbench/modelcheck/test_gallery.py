@@ -114,7 +114,7 @@ def look(model: Published) -> None:
     file, name = model.name.split(":")
     spec = spec_in(f"{GALLERY / file}.py:{name}")
     assert spec is not None
-    result = check_spec(configured(spec, model.settings), go_on=True)  # type: ignore[arg-type]
+    result = check_spec(configured(spec, model.settings), keep_going=True)  # type: ignore[arg-type]
     violated = {verdict.name for verdict in result.verdicts if verdict.verdict != "holds"}
     assert violated == ({model.violates} if model.violates else set())
     found = {"distinct": result.distinct, "generated": result.generated, "depth": result.depth}

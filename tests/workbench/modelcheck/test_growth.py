@@ -84,9 +84,9 @@ def test_what_grows_without_limit_is_named(kind: str, named: str) -> None:
 
 def test_a_bounded_counter_is_explored_completely() -> None:
     found = check(ring("number", most=300), engine="plain")
-    assert (found.exit_code, found.cut, found.growing) == (0, None, ())
+    assert (found.exit_code, found.stop_reason, found.growing) == (0, None, ())
 
 
 def test_with_a_maximum_depth_the_search_reaches_it() -> None:
     found = check(ring("token"), engine="plain", depth_max=3_000, states_max=2_000)
-    assert found.cut == "2000 states"
+    assert found.stop_reason == "2000 states"

@@ -103,11 +103,11 @@ def test_the_search_may_continue_after_a_violation() -> None:
     below_four = always("below four", lambda v: number(v) < 4, reads_actors=True)
     first = check(counting(below_four, below_two))
     assert [v.verdict for v in first.verdicts] == ["unknown", "violated"]
-    assert (first.cut, first.distinct) == ("the first violation", 3)
-    every = check(counting(below_four, below_two), go_on=True)
+    assert (first.stop_reason, first.distinct) == ("the first violation", 3)
+    every = check(counting(below_four, below_two), keep_going=True)
     assert [v.verdict for v in every.verdicts] == ["violated", "violated"]
     assert [len(v.trace.records) for v in every.verdicts if v.trace] == [5, 3]
-    assert (every.cut, every.distinct, every.exit_code) == (None, 6, 1)
+    assert (every.stop_reason, every.distinct, every.exit_code) == (None, 6, 1)
 
 
 def test_liveness_left_unknown_is_no_success() -> None:
@@ -139,7 +139,7 @@ def test_a_handler_that_raises_is_a_violation_with_a_trace_that_replays() -> Non
     again = replay(world, violation.trace)
     assert (again.violated, again.difference) == (violation.name, None)
     # The failed node stops; the other one continues.
-    assert check(world, go_on=True).distinct == 4 * 3
+    assert check(world, keep_going=True).distinct == 4 * 3
 
 
 class Sly(Actor):
@@ -203,16 +203,16 @@ def test_a_flood_of_messages_ends_the_search_without_a_verdict() -> None:
     world = World(processes=(Repeater("r", "d"), Deaf("d")), properties=(calm,))
     assert check(world).exit_code == 0
     flooded = check(world, network=Network.MULTISET)
-    assert flooded.cut == "128 copies of one message from r to d"
+    assert flooded.stop_reason == "128 copies of one message from r to d"
     assert flooded.exit_code == 2
     queued = check(world, network=Network.FIFO, states_max=50)
-    assert (queued.cut, queued.exit_code) == ("50 states", 2)
+    assert (queued.stop_reason, queued.exit_code) == ("50 states", 2)
 
 
 def test_a_bound_on_memory_ends_the_search() -> None:
     calm = always("calm", lambda v: True)
     result = check(counting(calm), memory_max_bytes=2_000_000)
-    assert (result.cut, result.exit_code) == ("2 MB of memory", 2)
+    assert (result.stop_reason, result.exit_code) == ("2 MB of memory", 2)
 
 
 def test_a_violation_found_before_a_limit_counts() -> None:
@@ -224,7 +224,7 @@ def test_a_violation_found_before_a_limit_counts() -> None:
         depth_max=3,
     )
     assert [v.verdict for v in result.verdicts] == ["holds", "unknown"]
-    assert (result.depth, result.cut, result.exit_code) == (3, "depth 3", 2)
+    assert (result.depth, result.stop_reason, result.exit_code) == (3, "depth 3", 2)
 
 
 def test_unknown_engines_and_invalid_limits_are_refused() -> None:
@@ -251,9 +251,9 @@ def test_a_result_can_be_converted_to_plain_data() -> None:
         "symmetry": False,
         "reduced": False,
         "bounds": (),
-        "cut": "the first violation",
+        "stop_reason": "the first violation",
         "growing": (),
-        "oversights": (),
+        "warnings": (),
         "properties": [
             {
                 "name": "below two",

@@ -32,7 +32,7 @@ def test_a_naive_search_counts_the_same(
 ) -> None:
     world = build_world(protocol, name, settings)
     result = check(world, network=network)
-    assert result.cut is None
+    assert result.stop_reason is None
     assert (result.distinct, result.transitions, result.depth) == Naive(world, network).search()
 
 

@@ -106,7 +106,7 @@ def room(careful: bool) -> World:
 
 def test_an_observer_sees_simultaneous_outputs() -> None:
     assert check(room(careful=True)).exit_code == 0
-    result = check(room(careful=False), go_on=True)
+    result = check(room(careful=False), keep_going=True)
     for verdict in result.verdicts:
         assert (verdict.verdict, verdict.trace is None) == ("violated", False)
         assert verdict.trace is not None

@@ -40,8 +40,8 @@ def engine() -> None:
 def reduced(world: World, **how: object) -> Result:
     """Search with both engines, which must agree."""
     one, two = (search(world, engine=e, reduce=True, **how) for e in ("numpy", "plain"))  # type: ignore[arg-type]
-    assert one.cut == two.cut
-    if one.cut is None:
+    assert one.stop_reason == two.stop_reason
+    if one.stop_reason is None:
         counts = [(r.distinct, r.transitions, r.depth) for r in (one, two)]
         assert counts[0] == counts[1]
     assert verdicts(one) == verdicts(two)
@@ -73,7 +73,7 @@ def test_two_rounds_of_two_proposers_can_be_searched_to_their_end() -> None:
     # A full search has 195,940,378 states in 7 GB after 18 levels, and is not even half done.
     result = search(build_world("paxos", "small", {"rounds": 2}), reduce=True)
     assert (result.distinct, result.transitions, result.depth) == (604_014, 7_707_048, 28)
-    assert (result.cut, result.exit_code) == (None, 0)
+    assert (result.stop_reason, result.exit_code) == (None, 0)
 
 
 class Said(Output, frozen=True):
@@ -117,7 +117,7 @@ def ticks(limit: int) -> Property:
 
 def test_a_reduced_search_reaches_the_states_at_rest() -> None:
     world = World(processes=(Adder("a", 4), Adder("b", 4)), properties=(ticks(4), ticks(3)))
-    result = reduced(world, go_on=True)
+    result = reduced(world, keep_going=True)
     assert result.distinct == 1
     assert verdicts(result) == {"4 ticks": "holds", "3 ticks": "violated"}
     trace = result.verdicts[1].trace
@@ -304,8 +304,8 @@ def test_random_protocols_get_the_same_verdicts(
 ) -> None:
     puppets = tuple(map(Puppet, NODES, rules))
     world = World(processes=puppets, properties=observed(), network=network, crashes=crashes)
-    whole = search(world, go_on=True, states_max=500)
-    assume(whole.cut is None)
-    some = reduced(world, go_on=True)
+    whole = search(world, keep_going=True, states_max=500)
+    assume(whole.stop_reason is None)
+    some = reduced(world, keep_going=True)
     assert verdicts(some) == verdicts(whole)
     assert some.distinct <= whole.distinct

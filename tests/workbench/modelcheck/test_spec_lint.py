@@ -10,7 +10,7 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.specs.checker import check_spec
-from quorate.workbench.modelcheck.specs.result import Found
+from quorate.workbench.modelcheck.specs.result import Result
 from quorate.workbench.spec import Map, Spec, action, always, at_rest, eventually, leads_to
 
 
@@ -32,7 +32,7 @@ def with_(base: type[Spec] = Count, **more: Any) -> Any:
     return type("More", (base,), more)()
 
 
-def verdict_of(found: Found, name: str) -> tuple[str, str]:
+def verdict_of(found: Result, name: str) -> tuple[str, str]:
     (verdict,) = [each for each in found.verdicts if each.name == name]
     return verdict.verdict, verdict.reason
 
@@ -62,7 +62,7 @@ def test_vacuous_properties_of_runs_are_reported() -> None:
     assert found.exit_code == 0
     assert verdict_of(found, "idle") == ("holds", "no state asks for it")
     assert verdict_of(found, "resting") == ("holds", "no state is at rest")
-    assert "'blind' reads nothing" in found.oversights
+    assert "'blind' reads nothing" in found.warnings
 
 
 def test_unknown_names_are_reported() -> None:
@@ -75,11 +75,11 @@ def test_unknown_names_are_reported() -> None:
         def down(self) -> Any:
             return self.replace(n=0)
 
-    told = "\n".join(check_spec(Typo()).oversights)
+    told = "\n".join(check_spec(Typo()).warnings)
     assert "'stpe' is fair, but never happens; did you mean step?" in told
     assert "up is fair with @action(fair=True)" in told
     assert "down is never called" in told
-    assert "Typo promises nothing" in told
+    assert "Typo has no properties" in told
 
 
 def test_a_specification_that_depends_on_more_than_the_state_is_refused() -> None:
@@ -215,5 +215,5 @@ def test_a_forgotten_return_is_reported() -> None:
 
     with pytest.raises(UsageError, match="'p' gives no answer: return whether it holds"):
         check_spec(with_(p=always(small)))
-    (said,) = check_spec(with_(lower=action(lower), p=always(lambda self: self.n < 9))).oversights
+    (said,) = check_spec(with_(lower=action(lower), p=always(lambda self: self.n < 9))).warnings
     assert said == "lower is never taken: it never returns a state"

@@ -24,9 +24,9 @@ from quorate.workbench.spec import (
     action,
     always,
     at_rest,
+    declared,
     eventually,
     leads_to,
-    members,
     sometimes,
 )
 from workbench.modelcheck.test_gallery import GALLERY, MODELS
@@ -36,7 +36,7 @@ STATES_MAX = 1_300
 
 def successors(state: Spec) -> Iterator[Spec]:
     """The next states of a state object, one after the other."""
-    for each in members(type(state), Action):
+    for each in declared(type(state), Action):
         for given in each.choices(state):
             found = each.of(state, **given)
             yield from () if found is None else (found,) if isinstance(found, Spec) else found
@@ -64,11 +64,11 @@ def test_a_naive_search_of_real_values_counts_the_same(
     file, name = model.name.split(":")
     spec: Any = spec_in(f"{GALLERY / file}.py:{name}")
     state: Any = configured(spec, model.settings)
-    result = check_spec(state, go_on=True)
+    result = check_spec(state, keep_going=True)
     assert (result.distinct, result.generated, result.depth) == naive(state)
     monkeypatch.setattr(memo, "FEW", 0)  # as with many states
     monkeypatch.setattr(successors_of_many, "JOINT_ROWS_MIN", 0)
-    other = check_spec(state, go_on=True)
+    other = check_spec(state, keep_going=True)
     assert (other.distinct, other.generated, other.depth) == naive(state)
     assert [(v.name, v.verdict) for v in other.verdicts] == [
         (v.name, v.verdict) for v in result.verdicts
@@ -110,7 +110,7 @@ class Lock(Spec):
 
 
 def verdicts(spec: Spec, **how: Any) -> dict[str, str]:
-    return {v.name: v.verdict for v in check_spec(spec, go_on=True, **how).verdicts}
+    return {v.name: v.verdict for v in check_spec(spec, keep_going=True, **how).verdicts}
 
 
 def test_verdicts_on_states_and_runs() -> None:
@@ -175,7 +175,7 @@ def test_next_states_may_come_from_a_plain_function() -> None:
         def below(self) -> bool:
             return self.position != (2, 1)
 
-    result = check_spec(Walk(), go_on=True)
+    result = check_spec(Walk(), keep_going=True)
     assert (result.distinct, result.generated, result.depth) == (16, 25, 7)
     assert sorted(step.action for step in result.verdicts[0].steps) == ["", "right", "right", "up"]
 
@@ -331,7 +331,7 @@ def test_growing_and_unused_variables_are_named(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     short = type("Short", (Spelt,), {"within": lambda self: len(self.names) < 3})
-    assert [said.split()[0] for said in check_spec(short()).oversights] == ["never", "'anything'"]
+    assert [said.split()[0] for said in check_spec(short()).warnings] == ["never", "'anything'"]
     nothing, no_action = type("Nothing", (Spec,), {}), type("Still", (Spec,), {"n": 0})
     no_action.variables = {"n": 0}
     for bad, problem in ((nothing, "no variables"), (no_action, "no @action")):

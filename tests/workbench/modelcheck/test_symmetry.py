@@ -277,8 +277,8 @@ def test_a_property_need_not_be_symmetric(who: str, states: bool) -> None:
         at_rest("all in the end", lambda v: decided(v) >= names, reads_actors=states),
     )
     world = msgspec.structs.replace(world, properties=properties)
-    result = check(world, symmetry=True, go_on=True)
-    full = check(world, go_on=True)
+    result = check(world, symmetry=True, keep_going=True)
+    full = check(world, keep_going=True)
     assert [v.verdict for v in result.verdicts] == [v.verdict for v in full.verdicts]
     assert [v.verdict for v in result.verdicts] == ["violated", "holds", "holds"]
     trace = result.verdicts[0].trace
@@ -290,7 +290,7 @@ def test_a_property_need_not_be_symmetric(who: str, states: bool) -> None:
 
 def test_a_failure_of_one_is_a_failure_of_each() -> None:
     world = World(processes=(Clumsy("a"), Clumsy("b")), properties=(), symmetry=(alike("a", "b"),))
-    result = check(world, symmetry=True, go_on=True)
+    result = check(world, symmetry=True, keep_going=True)
     assert [v.name for v in result.verdicts] == [
         "no step fails (a: KeyError: 'a')",
         "no step fails (b: KeyError: 'b')",

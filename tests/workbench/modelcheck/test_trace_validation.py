@@ -20,7 +20,7 @@ import pytest
 from quorate.cli import run
 from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.specs.trace_validation import Followed, follow, unlike
+from quorate.workbench.modelcheck.specs.trace_validation import Validation, mismatches, validate_log
 from quorate.workbench.spec import Map, Spec, action, always
 from workbench.modelcheck.test_gallery import GALLERY
 
@@ -32,8 +32,8 @@ def lines_of(name: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in (LOGS / name).read_text().splitlines()]
 
 
-def followed(lines: Iterable[dict[str, Any]], spec: Spec | None = None, **how: Any) -> Followed:
-    return follow(RAFT() if spec is None else spec, enumerate(lines, start=1), **how)
+def followed(lines: Iterable[dict[str, Any]], spec: Spec | None = None, **how: Any) -> Validation:
+    return validate_log(RAFT() if spec is None else spec, enumerate(lines, start=1), **how)
 
 
 def test_a_run_of_etcds_raft_is_allowed_by_the_specification() -> None:
@@ -53,13 +53,13 @@ def test_members_of_etcds_raft_may_change() -> None:
 
 
 def test_a_text_in_place_of_a_number_is_shown_with_quotes() -> None:
-    assert [*unlike("x", "1", 1)] == ["x 1; the log has '1'"]
+    assert [*mismatches("x", "1", 1)] == ["x 1; the log has '1'"]
 
 
 def test_every_member_of_a_set_must_be_in_the_log() -> None:
     votes = frozenset({("vote", 1), ("vote", 2)})
-    assert not [*unlike("sent", [["vote", 2], ["vote", 1]], votes)]
-    assert [*unlike("sent", [["vote", 2], ["vote", 2]], votes)]
+    assert not [*mismatches("sent", [["vote", 2], ["vote", 1]], votes)]
+    assert [*mismatches("sent", [["vote", 2], ["vote", 2]], votes)]
 
 
 def test_a_disk_that_forgets_a_vote_is_found_at_the_restart() -> None:
@@ -190,7 +190,7 @@ def test_a_line_may_contain_an_action_a_state_or_both() -> None:
     assert found.unread == ("at",)
     assert [move.name for move in found.moves] == ["pay(1, ann)"]
     told[-1] = {"action": "it is stolen", "seen": []}
-    assert followed(told, Till()) == Followed(5, unread=("at",))
+    assert followed(told, Till()) == Validation(5, unread=("at",))
 
 
 def test_only_unlogged_actions_happen_between_lines() -> None:

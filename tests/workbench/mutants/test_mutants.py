@@ -60,12 +60,12 @@ def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
 def test_the_configuration_of_a_mutant_is_safe_with_the_check(name: tuple[str, str]) -> None:
     (mutant,) = (each for each in EVERY if (each.protocol, each.name) == name)
     result = check(mutant.control())
-    assert (result.exit_code, result.cut) == (0, None)
+    assert (result.exit_code, result.stop_reason) == (0, None)
 
 
 def test_a_new_value_after_a_crash_is_safe_if_the_round_survives() -> None:
     result = check(swapped(rivals(), FreshValue), crashes=1)
-    assert (result.exit_code, result.cut) == (0, None)
+    assert (result.exit_code, result.stop_reason) == (0, None)
 
 
 # Fewer than about one in a thousand seeds find these mutants, so it would depend on chance whether

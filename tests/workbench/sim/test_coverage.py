@@ -14,7 +14,7 @@ from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Faults, Task, simulate
 from quorate.workbench.sim.scenario import Act, Deed
 from quorate.workbench.traces.fault_coverage import FAULTS, SEEN, Pair, pairs_of
-from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
 LOSSY = {"loss": "0.2", "duplicate": "0.2", "slow": "0.3"}
 WORLDS = ("paxos", "two_phase_commit", "ben_or", "reliable_link", "two_generals", "paxos_commit")
@@ -46,7 +46,7 @@ def played(*acts: Act) -> tuple[World, Trace]:
 def test_faults_of_messages_are_counted_as_in_the_diagram(protocol: str) -> None:
     for seed in range(3):
         world, trace = lossy(protocol, seed)
-        diagram: SpaceTime = retell(trace, world.processes)
+        diagram: SpaceTime = build_diagram(trace, world.processes)
         pairs = pairs_of(trace, world)
         lost = {
             (m.sent, m.to, m.msg) for m in diagram.messages if m.received is None and not m.again

@@ -29,7 +29,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.execution import Execution, Impossible
-from quorate.workbench.traces.reader import read
+from quorate.workbench.traces.reader import read_trace
 from workbench.sim.toys import (
     HEADER,
     Clock,
@@ -78,7 +78,7 @@ def test_a_trace_replays_the_same_after_writing_and_reading(tmp_path: Path) -> N
     of = build_world("paxos", "colocated")
     trace = _traced(of, 3, Faults.swarm(3))
     trace.write(tmp_path / "trace")
-    again = read(tmp_path / "trace", messages_of(of.processes))
+    again = read_trace(tmp_path / "trace", messages_of(of.processes))
     assert again.hash() == trace.hash()
     assert replay(of, again).verdict == "holds"
 
@@ -96,7 +96,7 @@ def test_a_boolean_choice_can_be_read_back(tmp_path: Path) -> None:
     for seed in range(4):
         trace = _traced(of, seed, Faults())
         trace.write(tmp_path / "trace")
-        assert replay(of, read(tmp_path / "trace", ())).difference is None
+        assert replay(of, read_trace(tmp_path / "trace", ())).difference is None
 
 
 def test_a_seed_that_kills_a_mutant_replays_to_the_same_violation() -> None:

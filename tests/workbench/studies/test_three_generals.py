@@ -24,7 +24,7 @@ from quorate.workbench.studies.three_generals import (
     protocols,
     refuted,
 )
-from quorate.workbench.traces.reader import read
+from quorate.workbench.traces.reader import read_trace
 
 TRUST = '''
 """Lieutenants who trust the commander."""
@@ -154,7 +154,7 @@ def test_a_protocol_in_a_file_is_refuted_by_a_run_that_can_be_replayed(
     scene.staged.trace.write(trace)
     header = scene.staged.trace.header
     world = world_of(header)
-    again = replay(world, read(trace, messages_of(world.processes)))
+    again = replay(world, read_trace(trace, messages_of(world.processes)))
     assert (again.violated, again.difference) == (violated[0], None)
 
 

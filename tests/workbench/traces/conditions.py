@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Header, Trace, World
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
 WORLDS = [
     ("paxos", "main", {}),
@@ -40,5 +40,5 @@ def diagrams(seeds: int) -> list[SpaceTime]:
     for protocol, name, settings in WORLDS:
         for seed in range(seeds):
             world, trace = stormy(protocol, name, settings, seed)
-            found.append(retell(trace, world.processes))
+            found.append(build_diagram(trace, world.processes))
     return found

@@ -16,11 +16,17 @@ from quorate.kernel import Crash, Request, core, messages_of
 from quorate.properties.linearizable import Called, Returned
 from quorate.workbench.history import read_history
 from quorate.workbench.sim.scripted import Down, Moment, run_exactly
-from quorate.workbench.traces.export import FORMATS, OWN, check_name, is_own, write_trace
+from quorate.workbench.traces.export import (
+    FORMATS,
+    REPLAYABLE_SUFFIXES,
+    check_name,
+    is_replayable,
+    write_trace,
+)
 from quorate.workbench.traces.jepsen import edn, history, json_lines
-from quorate.workbench.traces.reader import read
+from quorate.workbench.traces.reader import read_trace
 from quorate.workbench.traces.shiviz import shiviz
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 from workbench.sim.toys import Counter, Sender, run, world
 from workbench.traces.conditions import diagrams, stormy
 
@@ -197,7 +203,7 @@ def test_an_answer_sent_before_a_crash_within_the_step_counts() -> None:
 
     of = world(Sender("s", ("c",)), Asker("c"))
     crash = Down(at=Moment(node="c", event="Ping"), sent=0)
-    operations = history(retell(run_exactly(of, [crash]).trace, of.processes))
+    operations = history(build_diagram(run_exactly(of, [crash]).trace, of.processes))
     assert [each["type"] for each in operations if each["process"] == 0] == ["invoke", "ok"]
 
 
@@ -305,7 +311,7 @@ def test_text_that_would_end_a_line_of_mermaid_is_escaped() -> None:
     of = world(Sender("a;b #1%", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None
-    text = FORMATS[".mmd"](retell(trace, of.processes))
+    text = FORMATS[".mmd"](build_diagram(trace, of.processes))
     assert "participant N0 as a#59;b #35;1#37;\n" in text
 
 
@@ -321,8 +327,8 @@ def written(tmp_path: Path, name: str) -> str:
 @pytest.mark.parametrize("end", FORMATS)
 def test_the_extension_of_a_name_selects_the_format(tmp_path: Path, end: str) -> None:
     of, trace = stormy("paxos", "main", {}, 1)
-    assert written(tmp_path, f"t{end}") == FORMATS[end](retell(trace, of.processes))
-    assert not is_own(Path(f"t{end}"))
+    assert written(tmp_path, f"t{end}") == FORMATS[end](build_diagram(trace, of.processes))
+    assert not is_replayable(Path(f"t{end}"))
 
 
 def test_a_run_without_calls_has_an_empty_history(tmp_path: Path) -> None:
@@ -333,12 +339,12 @@ def test_a_run_without_calls_has_an_empty_history(tmp_path: Path) -> None:
     assert path.read_text() == ""
 
 
-@pytest.mark.parametrize("end", OWN)
+@pytest.mark.parametrize("end", REPLAYABLE_SUFFIXES)
 def test_a_trace_can_be_written_and_read_back(tmp_path: Path, end: str) -> None:
     of, trace = stormy("paxos", "main", {}, 1)
     assert trace.notes
     write_trace(trace, of.processes, tmp_path / f"t{end}")
-    assert read(tmp_path / f"t{end}", messages_of(of.processes)) == trace
+    assert read_trace(tmp_path / f"t{end}", messages_of(of.processes)) == trace
 
 
 def test_an_unknown_extension_is_refused_before_the_run() -> None:

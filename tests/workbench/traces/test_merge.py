@@ -13,7 +13,7 @@ from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replay import load
 from quorate.workbench.traces.merge import Departure, merge
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 from workbench.sim.toys import Counter, Sender, run, world
 
 
@@ -51,7 +51,7 @@ def test_in_merged_recordings_messages_arrive_after_they_were_sent(clocks_us: di
         assert mine == [r.event for r in trace.records if r.node == process.me]
     times = [record.at_us for record in merged.records]
     assert times == sorted(times)
-    diagram = retell(merged, processes)
+    diagram = build_diagram(merged, processes)
     for message in diagram.messages:
         assert message.sent is not None
         assert message.received is None or message.received > message.sent
@@ -64,7 +64,7 @@ def test_a_single_recording_is_shown_with_the_other_nodes() -> None:
     [alone] = [each for each in apart(processes, trace, {}) if each[0].me == "n2"]
     merged, departure = merge([alone])
     assert departure is None
-    diagram = retell(merged, [alone[0]])
+    diagram = build_diagram(merged, [alone[0]])
     assert diagram.inside == 1
     events = [core(record.event) for record in merged.records]
     assert {event.src for event in events if isinstance(event, Receive)} < set(diagram.nodes)
@@ -128,7 +128,7 @@ def test_a_changed_or_missing_step_is_found() -> None:
         places.append((number, at))
         found = departure(number, at, msgspec.structs.replace(record, digest="other"))
         assert found == (number, at, "its effects differ from those recorded")
-    messages = retell(trace, processes).messages
+    messages = build_diagram(trace, processes).messages
     last = {record.node: at for at, record in enumerate(trace.records)}
     missed = 0
     for message in messages:

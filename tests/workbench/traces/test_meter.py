@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Actor, Context, Message, NodeId, Process, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 from workbench.sim.toys import run, world
 
 
@@ -47,7 +47,7 @@ class Relay(Actor):
 def cost_of(made: World, *counted: type[Message]) -> tuple[int, int, int, int]:
     trace = run(made).trace
     assert trace is not None
-    return figures(measure(retell(trace, made.processes), counted))
+    return figures(measure(build_diagram(trace, made.processes), counted))
 
 
 def test_only_writes_that_others_wait_for_count_as_delays() -> None:

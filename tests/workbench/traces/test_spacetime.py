@@ -25,9 +25,9 @@ from quorate.kernel import (
 from quorate.kernel.trace import digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.traces.crashes import unheard
+from quorate.workbench.traces.crashes import unheard_steps
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from quorate.workbench.traces.spacetime import OUTSIDE_MAX, SpaceTime, retell
+from quorate.workbench.traces.spacetime import OUTSIDE_MAX, SpaceTime, build_diagram
 from workbench.sim.toys import HEADER, Clumsy, Counter, Ping, Sender, run, world
 from workbench.traces.conditions import WORLDS, diagrams, stormy
 
@@ -41,8 +41,8 @@ def test_the_diagram_has_the_steps_of_the_trace_without_suppressed_sends(
     kept_back = 0
     for seed in range(SEEDS):
         of, trace = stormy(protocol, name, settings, seed)
-        diagram = retell(trace, of.processes)
-        silent = unheard(trace.records)
+        diagram = build_diagram(trace, of.processes)
+        silent = unheard_steps(trace.records)
         for index, (step, record) in enumerate(zip(diagram.steps, trace.records, strict=True)):
             assert diagram.nodes[step.node] == record.node
             if index in silent:
@@ -111,7 +111,7 @@ def told(processes: list, records: list[Record], header: Header = HEADER) -> Spa
         else:
             effects = node.step(event)
         digested.append(msgspec.structs.replace(record, digest=digest(effects)))
-    return retell(Trace(header, tuple(digested)), processes)
+    return build_diagram(Trace(header, tuple(digested)), processes)
 
 
 def test_the_simulator_says_which_of_equal_messages_arrived() -> None:
@@ -125,7 +125,7 @@ def test_the_simulator_says_which_of_equal_messages_arrived() -> None:
     of = world(Again("s", ("c",), count=20, every_ms=10), Counter("c", answers=False))
     trace = run(of, delay_us=(35_000, 35_000), duplicate=0.0).trace
     assert trace is not None
-    diagram = retell(trace, of.processes)
+    diagram = build_diagram(trace, of.processes)
     equal = [m for m in diagram.messages if m.msg == Ping(0)]
     assert len(equal) == 20
     for message in equal:
@@ -140,7 +140,7 @@ def test_arrivals_belong_to_the_step_named_by_the_simulator() -> None:
     for protocol, name, settings in WORLDS:
         for seed in range(SEEDS):
             of, trace = stormy(protocol, name, settings, seed)
-            diagram = retell(trace, of.processes)
+            diagram = build_diagram(trace, of.processes)
             for step, record in zip(diagram.steps, trace.records, strict=True):
                 if step.received is not None:
                     assert diagram.messages[step.received].sent == record.cause
@@ -170,7 +170,7 @@ def test_a_step_that_failed_is_shown_with_its_error() -> None:
     of = world(Sender("s", ("c",)), Clumsy("c"))
     trace = run(of).trace
     assert trace is not None
-    assert retell(trace, of.processes).steps[-1].line.startswith("c raised KeyError(1) in ")
+    assert build_diagram(trace, of.processes).steps[-1].line.startswith("c raised KeyError(1) in ")
 
 
 def test_a_trace_of_another_world_is_refused_with_the_step() -> None:
@@ -178,9 +178,9 @@ def test_a_trace_of_another_world_is_refused_with_the_step() -> None:
     trace = run(of).trace
     assert trace is not None
     with pytest.raises(UsageError, match=r"step 1, s: its effects differ"):
-        retell(trace, (Sender("s", ("c",), count=2), Counter("c")))
+        build_diagram(trace, (Sender("s", ("c",), count=2), Counter("c")))
     with pytest.raises(UsageError, match=r"step 2: there is no node c"):
-        retell(trace, of.processes[:1])
+        build_diagram(trace, of.processes[:1])
 
 
 def test_vector_clocks_order_exactly_what_messages_and_nodes_order() -> None:
@@ -222,7 +222,7 @@ def test_a_counterexample_of_the_checker_is_a_diagram_too() -> None:
     violation = check(mutant.world()).violation
     assert violation is not None
     assert violation.trace is not None
-    diagram = retell(violation.trace, mutant.world().processes)
+    diagram = build_diagram(violation.trace, mutant.world().processes)
     assert not diagram.timed
     assert [step.line for step in diagram.steps] == [r.line for r in violation.trace.records]
     assert all(a.at_us < b.at_us for a, b in pairwise(diagram.steps))

@@ -17,7 +17,7 @@ from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 from workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, world
 from workbench.traces.conditions import stormy
 
@@ -66,7 +66,7 @@ def shown(page: Page) -> dict[str, Any]:
 
 def long_run() -> SpaceTime:
     of, trace = stormy("multi_paxos", "main", {"nodes": 5, "values": 3}, 2)
-    return retell(trace, of.processes)
+    return build_diagram(trace, of.processes)
 
 
 def counterexample() -> SpaceTime:
@@ -74,7 +74,7 @@ def counterexample() -> SpaceTime:
     violation = check(mutant.world(), header=Header(protocol="paxos", executor="check")).violation
     assert violation is not None
     assert violation.trace is not None
-    return retell(violation.trace, mutant.world().processes)
+    return build_diagram(violation.trace, mutant.world().processes)
 
 
 def test_a_counterexample_is_drawn_whole(opened: Opened) -> None:
@@ -93,7 +93,7 @@ def test_the_page_works_if_the_browser_refuses_to_change_the_address(opened: Ope
     of = world(Sender("s", ("c",)), Counter("c"))
     trace = run(of).trace
     assert trace is not None
-    page = opened(retell(trace, of.processes))
+    page = opened(build_diagram(trace, of.processes))
     # Safari and Firefox do this while a key is held down.
     refuse = "() => { throw new DOMException('', 'SecurityError') }"
     page.evaluate(f"() => {{ history.replaceState = {refuse} }}")
@@ -259,7 +259,7 @@ def test_text_of_a_trace_is_never_treated_as_markup(opened: Opened) -> None:
     of = world(Sender(evil, ("c",)), Clumsy("c"))
     trace = run(of).trace
     assert trace is not None
-    page = opened(retell(trace, of.processes))
+    page = opened(build_diagram(trace, of.processes))
     page.keyboard.press("j")
     shown(page)
     assert page.title() != "gone"
@@ -268,7 +268,7 @@ def test_text_of_a_trace_is_never_treated_as_markup(opened: Opened) -> None:
 
 
 def test_an_empty_run_has_a_page_too(opened: Opened) -> None:
-    diagram = retell(simulated_nothing(), ())
+    diagram = build_diagram(simulated_nothing(), ())
     assert shown(opened(diagram))["drawn"] == {"steps": 0, "messages": 0, "stamps": 0}
 
 

@@ -13,7 +13,7 @@ from quorate._util import terminal
 from quorate.cli.workbench.shrinking import as_data, show, shrunken
 from quorate.kernel import Kind, Noted
 from quorate.workbench import display
-from quorate.workbench.lint.rules import oversights
+from quorate.workbench.lint.rules import find_warnings
 from quorate.workbench.sim import Campaign, Run, Shrunk, Task, campaign
 
 FAILURES_SHOWN = 5
@@ -102,16 +102,16 @@ def _missed(task: Task, result: Campaign) -> list[str]:
     return sorted(wanted - set(result.reached))
 
 
-def oversights_in(task: Task, noted: Collection[Noted], seeds: int = 1) -> tuple[str, ...]:
+def warnings_in(task: Task, noted: Collection[Noted], seeds: int = 1) -> tuple[str, ...]:
     """Likely mistakes in the world of a task, judged by what its seeds have done. There are none to
     report if nodes may lie."""
-    return () if task.adversaries else oversights(task.build(), noted, seeds >= SEEDS_TO_TELL)
+    return () if task.adversaries else find_warnings(task.build(), noted, seeds >= SEEDS_TO_TELL)
 
 
 def _as_data(task: Task, result: Campaign) -> dict[str, Any]:
     data = msgspec.structs.asdict(result)
     del data["noted"]
-    data["oversights"] = oversights_in(task, result.noted, result.seeds)
+    data["warnings"] = warnings_in(task, result.noted, result.seeds)
     data["failures"] = [run_as_data(task, run) for run in result.failures]
     named = {"protocol": task.protocol, "world": task.world, "mutant": task.mutant}
     return {**named, **data, "missed": _missed(task, result)}
@@ -155,7 +155,7 @@ def _table(task: Task, result: Campaign) -> None:
             verdict, note = "unknown", "no seed reached it"
         rows.append((prop.name, prop.kind.value, verdict, note))
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
-    display.caution(oversights_in(task, result.noted, result.seeds))
+    display.print_warnings(warnings_in(task, result.noted, result.seeds))
     _tell_failures(task, result)
 
 

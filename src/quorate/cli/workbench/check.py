@@ -50,8 +50,8 @@ def check_command(
     reduce: Reduce = False,
     mutant: display.MutantName = None,
     mutants: Mutants = False,
-    everything: Annotated[
-        bool, typer.Option("--all", help="Continue after the first violation.")
+    keep_going: Annotated[
+        bool, typer.Option("--keep-going", help="Continue after the first violation.")
     ] = False,
     engine: Engine = "auto",
     states_max: StatesMax = STATES_MAX,
@@ -74,7 +74,7 @@ def check_command(
     }
     given = display.parse_settings(settings)
     if mutants:
-        others = (mutant, world, given, trace, network, everything, symmetry)
+        others = (mutant, world, given, trace, network, keep_going, symmetry)
         if any(others) or crashes is not None:
             raise UsageError("--mutants checks each mutant in its own world: leave out the others")
         from quorate.cli.workbench.check_mutants import check_mutants
@@ -82,7 +82,7 @@ def check_command(
         return check_mutants((find(protocol).name,) if protocol else names(), how, json)
     if protocol is None:
         raise UsageError("name a protocol; quorate protocols lists them")
-    how |= {"network": network, "crashes": crashes, "go_on": everything, "symmetry": symmetry}
+    how |= {"network": network, "crashes": crashes, "keep_going": keep_going, "symmetry": symmetry}
     if (spec := spec_in(protocol)) is not None:
         return check_file(protocol, spec, given, how, any((world, mutant, trace)), json)
     from quorate.cli.workbench.check_world import check_world, header_of  # these load the simulator

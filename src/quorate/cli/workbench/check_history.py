@@ -23,10 +23,10 @@ from quorate.properties.history.isolation import (
     LEVELS,
     SHOWN_MAX,
     STRICTEST,
-    Judgement,
+    IsolationResult,
     Transaction,
     check_transactions,
-    explain,
+    report_isolation,
     transactions_of,
 )
 from quorate.properties.history.isolation import MODELS as TRANSACTIONS
@@ -34,15 +34,15 @@ from quorate.properties.history.parse import of_their_keys, read_entries
 from quorate.properties.history.report import LAST
 from quorate.properties.history.sequential import check_sequential
 from quorate.properties.history.timestamps import moments, passed_over
-from quorate.properties.history.values import marked, written
+from quorate.properties.history.values import to_json_value, with_type
 from quorate.protocols import load_module, unknown
 from quorate.workbench.history import (
     MODELS,
     STEPS_MAX,
     UNKNOWN,
+    LinearizabilityResult,
     Model,
     Operation,
-    Outcome,
     Register,
     check_history,
     report,
@@ -189,7 +189,7 @@ def _refuse_late(operations: Sequence[Operation]) -> None:
             )
 
 
-def _of_something(outcome: Outcome) -> Outcome:
+def _of_something(outcome: LinearizabilityResult) -> LinearizabilityResult:
     """The outcome, which is "unknown" if there was nothing to check."""
     if outcome.verdict != "holds" or outcome.indefinite < outcome.operations:
         return outcome
@@ -207,13 +207,13 @@ def _judge_transactions(
     if json:
         _print_json(judged, began)
     else:
-        print(explain(judged, terminal.width(), None if everything else SHOWN_MAX))
+        print(report_isolation(judged, terminal.width(), None if everything else SHOWN_MAX))
     return EXIT_CODES[judged.verdict]
 
 
-def _print_json(outcome: Outcome | Judgement, began: float) -> None:
+def _print_json(outcome: LinearizabilityResult | IsolationResult, began: float) -> None:
     seconds = time.perf_counter() - began
-    data = written(_with_sets_in_order(msgspec.to_builtins(outcome)))
+    data = to_json_value(_with_sets_in_order(msgspec.to_builtins(outcome)))
     terminal.print_json(data | {"seconds": seconds})
 
 
@@ -251,7 +251,7 @@ def _as_typed(value: Any) -> str:
     text = dumps(str(value), ensure_ascii=False)
     for typed in (brief(value), "nil", "true", "false", text):
         with contextlib.suppress(UsageError):  # not a single EDN value
-            if find_model(Register.name, typed).initial == marked(value):
+            if find_model(Register.name, typed).initial == with_type(value):
                 return shlex.quote(typed)
     return brief(value)
 
@@ -301,7 +301,7 @@ def _misfit(model: Model | None, operations: Sequence[Operation]) -> UsageError:
 
 
 def _advise(
-    outcome: Outcome,
+    outcome: LinearizabilityResult,
     model: Model,
     operations: Sequence[Operation],
     initial: str | None,
@@ -323,7 +323,7 @@ def _advise(
 
     if initial is None and isinstance(model, Register):
         needed: dict[Any, None] = {}  # in order
-        for op in outcome.stuck.next if outcome.stuck else ():
+        for op in outcome.counterexample.next if outcome.counterexample else ():
             if op.name in ("read", "cas"):
                 needed[op.result if op.name == "read" else cast("Any", op.argument)[0]] = None
         for value in needed:

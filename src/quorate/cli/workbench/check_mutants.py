@@ -33,14 +33,14 @@ class Catch(msgspec.Struct, frozen=True, kw_only=True):
     trace_length: int | None = None
     distinct: int | None = None
     seed: int | None = None
-    cut: str | None = None
+    stop_reason: str | None = None
 
     @property
     def exit_code(self) -> int:
         """0: it broke the expected property; 1: it did not; 2: unknown."""
         if self.violated == self.breaks:
             return 0
-        return 2 if self.violated is None and self.cut else 1
+        return 2 if self.violated is None and self.stop_reason else 1
 
     @property
     def shown_by(self) -> str:
@@ -78,7 +78,7 @@ def _by_checker(mutant: Mutant, how: Mapping[str, Any]) -> Catch:
         violated=broken.name if broken else None,
         trace_length=len(broken.trace.records) if broken and broken.trace else None,
         distinct=result.distinct,
-        cut=None if broken else result.cut,
+        stop_reason=None if broken else result.stop_reason,
     )
 
 
@@ -91,7 +91,7 @@ def _by_seeds(mutant: Mutant) -> Catch:
         by="seeds of the simulator",
         violated=first.violated if first else None,
         seed=first.seed if first else None,
-        cut=None if first else f"{SEEDS_MAX:,} seeds",
+        stop_reason=None if first else f"{SEEDS_MAX:,} seeds",
     )
 
 
@@ -115,7 +115,8 @@ def _report(caught: list[Catch], codes: list[int]) -> None:
                 (
                     catch.mutant,
                     catch.summary,
-                    catch.violated or (f"unknown: {catch.cut}" if catch.cut else "nothing"),
+                    catch.violated
+                    or (f"unknown: {catch.stop_reason}" if catch.stop_reason else "nothing"),
                     catch.shown_by,
                     "–" if catch.distinct is None else f"{catch.distinct:,}",
                 )

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from quorate.workbench.modelcheck import Result, specs
 
 
-def tell_doubts(result: Result | specs.Result) -> None:
+def print_warnings(result: Result | specs.Result) -> None:
     """Print what keeps a search from ending, and likely mistakes."""
     if result.growing:
         names = " and ".join(result.growing)
@@ -25,10 +25,10 @@ def tell_doubts(result: Result | specs.Result) -> None:
             "is one, --depth-max N searches N steps deep."
             + (" --network set keeps only one copy of repeated messages." if piles else "")
         )
-    display.caution(result.oversights)
+    display.print_warnings(result.warnings)
 
 
-def shown_on(tick: terminal.Ticker) -> Progress:
+def progress_on(tick: terminal.Ticker) -> Progress:
     """A function that shows the progress of a search."""
     began = time.monotonic()
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import shown_on, tell_doubts
+from quorate.cli.workbench.check_output import print_warnings, progress_on
 from quorate.errors import UsageError
 from quorate.kernel import Map, brief
 from quorate.protocols import configured, load_module, unknown
@@ -15,7 +15,7 @@ from quorate.workbench import display
 from quorate.workbench.spec import Spec
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import Found, Judged
+    from quorate.workbench.modelcheck.specs.result import Result, Verdict
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -61,16 +61,18 @@ def check_file(
     """
     others = [how.get(name) for name in ("network", "crashes", "reduce")]
     if is_of_actors or any(others) or how["engine"] != "auto":
-        raise UsageError("a specification takes only --set, --all, --symmetry and the limits")
+        raise UsageError(
+            "a specification takes only --set, --keep-going, --symmetry and the limits"
+        )
     how = {
         name: how[name]
-        for name in ("states_max", "depth_max", "memory_max_bytes", "go_on", "symmetry")
+        for name in ("states_max", "depth_max", "memory_max_bytes", "keep_going", "symmetry")
     }
     from quorate.workbench.modelcheck.specs.checker import check_spec  # which loads numpy
 
     state: Any = configured(spec, settings)  # type: ignore[arg-type]
     with terminal.ticker() as tick:
-        result = check_spec(state, progress=shown_on(tick) if tick else None, **how)
+        result = check_spec(state, progress=progress_on(tick) if tick else None, **how)
     if json:
         terminal.print_json(result.to_json())
         return result.exit_code
@@ -81,20 +83,20 @@ def check_file(
     terminal.say(
         f"{result.distinct:,} distinct states{folded}, {result.generated:,} generated, "
         f"depth {result.depth}, {result.seconds:.1f} s"
-        + (f"; cut off at {result.cut}" if result.cut else "")
+        + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
     )
     if result.verdicts:
         print()
         rows = [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts]
         terminal.table(("property", "kind", "verdict", ""), rows)
-    tell_doubts(result)
+    print_warnings(result)
     broken = result.violation
     if broken is not None and broken.steps:
         _show(broken, result)
     return result.exit_code
 
 
-def _show(broken: Judged, result: Found) -> None:
+def _show(broken: Verdict, result: Result) -> None:
     count = len(broken.steps) - 1
     how = f" in as few as {count} steps"
     if broken.loop is not None:
@@ -107,7 +109,7 @@ def _show(broken: Judged, result: Found) -> None:
         if number and number == broken.loop:
             print("   ↻  from here on, forever")
         changed = " | ".join(changes(before, step.state))
-        display.step(number, f"{step.action} | {changed}" if step.action else changed)
+        display.print_step(number, f"{step.action} | {changed}" if step.action else changed)
         before = step.state
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import shown_on, tell_doubts
+from quorate.cli.workbench.check_output import print_warnings, progress_on
 from quorate.cli.workbench.determinism import repeated
 from quorate.kernel import Header, Kind, Trace
 from quorate.protocols import worlds_of
@@ -16,7 +16,7 @@ from quorate.workbench import display
 from quorate.workbench.modelcheck import Result, Verdict, check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Task
-from quorate.workbench.traces.export import is_own
+from quorate.workbench.traces.export import is_replayable
 
 
 def header_of(
@@ -37,7 +37,7 @@ def check_world(header: Header, how: Mapping[str, Any], path: Path | None, json:
     """Check a world, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
     with repeated(Task.of(header)), terminal.ticker() as tick:
-        result = check(world, header=header, progress=shown_on(tick) if tick else None, **how)
+        result = check(world, header=header, progress=progress_on(tick) if tick else None, **how)
     broken = result.violation
     if path is not None and broken is not None and broken.trace is not None:
         display.write_trace(broken.trace, path)
@@ -64,14 +64,14 @@ def _report(header: Header, result: Result) -> None:
         + (", reduced" if result.reduced else "")
         + f", {result.transitions:,} transitions, "
         f"depth {result.depth}, {result.seconds:.1f} s"
-        + (f"; cut off at {result.cut}" if result.cut else "")
+        + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
     )
     print()
     terminal.table(
         ("property", "kind", "verdict", ""),
         [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts],
     )
-    tell_doubts(result)
+    print_warnings(result)
     if _is_too_large(result):
         print()
         terminal.say("There are too many states: make the world smaller" + _or_reduce(result) + ".")
@@ -80,8 +80,8 @@ def _report(header: Header, result: Result) -> None:
 def _is_too_large(result: Result) -> bool:
     """Whether a search ended at a limit although nothing keeps growing. A limit on the depth does
     not count, because there is one only if the user has set it."""
-    cut = result.cut not in (None, f"depth {result.depth}")
-    return cut and result.exit_code == 2 and not result.growing
+    stop_reason = result.stop_reason not in (None, f"depth {result.depth}")
+    return stop_reason and result.exit_code == 2 and not result.growing
 
 
 def _or_reduce(result: Result) -> str:
@@ -93,12 +93,12 @@ def _or_reduce(result: Result) -> str:
 
 def _violation(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
     print(f"\n{verdict.name} is violated{_how(verdict, trace, reduced)}:\n")
-    display.draw(trace)
+    display.print_diagram(trace)
     print()
-    display.narrate(display.lines_of(trace), None, "", trace.header.loop)
+    display.print_steps(display.lines_of(trace), None, "", trace.header.loop)
     if path is None:
         print("\nTo save this run, add --trace T.json; to repeat it: quorate replay T.json")
-    elif is_own(path):
+    elif is_replayable(path):
         print(f"\nRun it again: quorate replay {shlex.quote(str(path))}")
 
 

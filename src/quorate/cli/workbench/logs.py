@@ -16,7 +16,7 @@ from quorate.protocols import configured
 from quorate.workbench import display
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.trace_validation import Followed
+    from quorate.workbench.modelcheck.specs.trace_validation import Validation
 
 MOVES_SHOWN = 5
 SHOWN = 100  # characters of a variable
@@ -37,19 +37,21 @@ def follow_log(
         raise UsageError(
             f"--model takes a file with a specification (quorate.workbench.spec), not {target}"
         )
-    from quorate.workbench.modelcheck.specs.trace_validation import follow  # which loads numpy
+    from quorate.workbench.modelcheck.specs.trace_validation import (
+        validate_log,  # which loads numpy
+    )
 
     given = display.parse_settings(settings)
     state: Any = configured(spec, given)  # type: ignore[arg-type]
     lines = _read(log)  # once: it may be a pipe
-    found = follow(state, _objects(log, lines), unlogged=unlogged)
+    found = validate_log(state, _objects(log, lines), unlogged=unlogged)
     if json:
         terminal.print_json(
             {
                 "lines": found.lines,
                 "line": found.line or None,
                 "violated": found.broken or None,
-                "cut": found.cut or None,
+                "stop_reason": found.stop_reason or None,
                 "possible": [{"step": m.name, "unlike": m.unlike} for m in found.moves],
                 "unread": found.unread,
             }
@@ -60,8 +62,8 @@ def follow_log(
         line = lines[found.line - 1].decode(errors="replace")
         print(f"{found.line:4}  {_short(line.strip(), terminal.width() - 6)}\n")
         _leaves(found, name, everything)
-    elif found.cut:
-        terminal.say(f"Unknown: there are more than {found.cut}.")
+    elif found.stop_reason:
+        terminal.say(f"Unknown: there are more than {found.stop_reason}.")
     else:
         terminal.say(f"{name} allows all of {log}: {found.lines:,} lines.")
     if found.unread:
@@ -95,7 +97,7 @@ def _object(line: bytes) -> dict[str, Any]:
         return msgspec.convert(loads(line), dict[str, Any])
 
 
-def _leaves(found: Followed, name: str, everything: bool) -> None:
+def _leaves(found: Validation, name: str, everything: bool) -> None:
     if found.broken:
         terminal.say(f"After line {found.line}, {found.broken} is violated in {name}. The state:")
     else:
@@ -110,7 +112,7 @@ def _leaves(found: Followed, name: str, everything: bool) -> None:
     shown = found.moves if everything else found.moves[:MOVES_SHOWN]
     for number, move in enumerate(shown, start=1):
         told = move.unlike or [_short(c, SHOWN) for c in changes(found.before, move.state)]
-        display.step(number, " | ".join((move.name, *told)))
+        display.print_step(number, " | ".join((move.name, *told)))
     if len(shown) < len(found.moves):
         print(f"      … {len(found.moves) - len(shown)} more; --all prints them")
 

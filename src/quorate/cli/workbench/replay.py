@@ -17,8 +17,8 @@ from quorate.workbench.sim import Task
 from quorate.workbench.sim.replay import load, replay
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge
-from quorate.workbench.traces.reader import read, read_header
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.reader import read_header, read_trace
+from quorate.workbench.traces.spacetime import build_diagram
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
 
@@ -78,7 +78,7 @@ def _one(trace: Path, header: Header, everything: bool, written: Path | None, js
             f'header=Header(protocol="FILE.py", executor="{header.executor}")'
         )
     world = display.world_of(header)
-    recorded = read(trace, messages_of(world.processes))
+    recorded = read_trace(trace, messages_of(world.processes))
     outcome = replay(world, recorded)
     if outcome.difference:
         with repeated(Task.of(header)):
@@ -99,10 +99,10 @@ def _one(trace: Path, header: Header, everything: bool, written: Path | None, js
         )
     else:
         if not outcome.difference:
-            display.draw(recorded, 0 if everything else LINES_DRAWN)
+            display.print_diagram(recorded, 0 if everything else LINES_DRAWN)
             print()
         shown = None if everything else STEPS_SHOWN
-        display.narrate(outcome.lines, shown, "--all prints them", header.loop)
+        display.print_steps(outcome.lines, shown, "--all prints them", header.loop)
         print()
         if outcome.difference:
             terminal.say(f"The replay differs from the trace at {outcome.difference}")
@@ -131,7 +131,7 @@ def _live(paths: list[Path], everything: bool, written: Path | None, json: bool)
         terminal.print_json({"protocol": protocol, "steps": steps, "difference": where})
         return 1 if where else 0
     lines = 0 if everything else LINES_DRAWN
-    print(text_diagram(retell(merged, nodes), terminal.width(), lines))
+    print(text_diagram(build_diagram(merged, nodes), terminal.width(), lines))
     print()
     if where:
         terminal.say(f"This is not what the actors do. {where}")

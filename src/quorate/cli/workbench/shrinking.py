@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Trace
 from quorate.workbench import display
 from quorate.workbench.sim import Shrunk, faults_in, shrink
-from quorate.workbench.traces.export import is_own
+from quorate.workbench.traces.export import is_replayable
 
 STEPS_SHOWN = 30
 """The most steps to print after the last fault: the run may go on without end."""
@@ -58,14 +58,14 @@ def show(shrunk: Shrunk, path: Path | None) -> None:
     )
     print()
     first = msgspec.structs.replace(trace, records=trace.records[: shrunk.after + STEPS_SHOWN])
-    display.draw(first)
+    display.print_diagram(first)
     print()
     lines = display.lines_of(first)
-    display.narrate(lines[: shrunk.after], None, "")
+    display.print_steps(lines[: shrunk.after], None, "")
     if len(lines) > shrunk.after:
         print("      From here on, there are no faults:")
         for number, line in enumerate(lines[shrunk.after :], start=shrunk.after + 1):
-            display.step(number, line)
+            display.print_step(number, line)
         if later := len(trace.records) - len(lines):
             print(f"      … {later:,} later steps; --trace FILE keeps them")
     print()
@@ -73,5 +73,5 @@ def show(shrunk: Shrunk, path: Path | None) -> None:
     print("Faults that matter:" if faults else "No fault is needed.")
     for fault in faults:
         print(terminal.wrapped(f"  {fault}", "    "))
-    if path is not None and is_own(path):
+    if path is not None and is_replayable(path):
         print(f"Step through it again: quorate replay {shlex.quote(str(path))}")

@@ -12,7 +12,7 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.hang_detector import watch
-from quorate.cli.workbench.campaigns import oversights_in, run_and_report, run_as_data
+from quorate.cli.workbench.campaigns import run_and_report, run_as_data, warnings_in
 from quorate.cli.workbench.determinism import repeated
 from quorate.cli.workbench.shrinking import as_data, show, shrunken
 from quorate.errors import UsageError
@@ -214,10 +214,10 @@ def _one(task: Task, seed: int, shrinking: bool, path: Path | None, json: bool) 
         if shrunk is not None:
             show(shrunk, path)
         elif run.violated or path is not None:
-            display.draw(trace, LINES_DRAWN)
+            display.print_diagram(trace, LINES_DRAWN)
             print()
         if run.violated and shrunk is None:
-            display.narrate(display.lines_of(trace), STEPS_SHOWN, "--trace FILE keeps them all")
+            display.print_steps(display.lines_of(trace), STEPS_SHOWN, "--trace FILE keeps them all")
             print()
         verdict = f"violates {run.violated}" if run.violated else "holds"
         if run.bounded:
@@ -228,5 +228,5 @@ def _one(task: Task, seed: int, shrinking: bool, path: Path | None, json: bool) 
         )
         if run.violated:
             print(f"Run it again: {task.command(seed)}")
-        display.caution(oversights_in(task, noted))
+        display.print_warnings(warnings_in(task, noted))
     return 1 if run.violated else 2 if run.bounded else 0

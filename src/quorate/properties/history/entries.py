@@ -21,7 +21,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Operation
 from quorate.properties.history.timestamps import moments
-from quorate.properties.history.values import frozen
+from quorate.properties.history.values import freeze
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -50,7 +50,7 @@ def operations_of(entries: Sequence[Entry]) -> tuple[Operation, ...]:
         if end is None or end.type == "info":
             found.append(_operation(call, at[called - 1], None, UNKNOWN))
         elif returned and end.type == "ok":
-            found.append(_operation(call, at[called - 1], at[returned - 1], frozen(end.value)))
+            found.append(_operation(call, at[called - 1], at[returned - 1], freeze(end.value)))
     return tuple(sorted(found, key=lambda operation: operation.called))
 
 
@@ -96,9 +96,9 @@ def _operation(call: Entry, called: int, returned: int | None, result: Any) -> O
     return Operation(
         process=call.process,
         name=call.f,
-        argument=frozen(call.value),
+        argument=freeze(call.value),
         result=result,
-        key=frozen(call.key),
+        key=freeze(call.key),
         called=called,
         returned=returned,
     )

@@ -21,14 +21,14 @@ from quorate.properties.history.models import (
     fields_of,
     refuse_model,
 )
-from quorate.properties.history.wgl import Budget, Search, Spent, Stuck
+from quorate.properties.history.wgl import Budget, BudgetExceeded, Counterexample, Search
 
 STEPS_MAX = 2_000_000  # each takes about 200 bytes
 
 TURN = 256  # steps of the search for one object before the next one's turn
 
 
-class Outcome(msgspec.Struct, frozen=True, kw_only=True):
+class LinearizabilityResult(msgspec.Struct, frozen=True, kw_only=True):
     """The result of a check. `parts`: checked separately; `steps`: orders tried; `reason`: why the
     verdict is unknown."""
 
@@ -39,7 +39,7 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     parts: int
     steps: int
     reason: str = ""
-    stuck: Stuck | None = None
+    counterexample: Counterexample | None = None
 
 
 def check_history(
@@ -48,7 +48,7 @@ def check_history(
     *,
     steps_max: int = STEPS_MAX,
     timeout_s: float | None = None,
-) -> Outcome:
+) -> LinearizabilityResult:
     """Check whether `history` is linearizable as an object of `model`.
 
     The verdict is unknown after more than `steps_max` steps of the search, or `timeout_s` seconds.
@@ -63,29 +63,29 @@ def check_history(
     refuse_model(model)
     before = fields_of(model)
     budget = Budget(steps_max, timeout_s)
-    parts = model.parts(history)
-    stuck: Stuck | None = None
+    parts = model.partition(history)
+    counterexample: Counterexample | None = None
     reason = ""
     try:
-        stuck = _in_turns(Search(model, key, part, budget) for key, part in parts.items())
-    except Spent as spent:
+        counterexample = _in_turns(Search(model, key, part, budget) for key, part in parts.items())
+    except BudgetExceeded as spent:
         reason = str(spent)
     if fields_of(model) != before:
         raise UsageError(f"{model.name}.step changes the model: it must return the new state")
-    return Outcome(
-        verdict="violated" if stuck else "unknown" if reason else "holds",
+    return LinearizabilityResult(
+        verdict="violated" if counterexample else "unknown" if reason else "holds",
         model=model.name,
         operations=len(history),
         indefinite=sum(operation.returned is None for operation in history),
         parts=len(parts),
         steps=budget.steps,
         reason=reason,
-        stuck=stuck,
+        counterexample=counterexample,
     )
 
 
-def _in_turns(searches: Iterable[Search]) -> Stuck | None:
-    """The first violation found, if any. Raises Spent.
+def _in_turns(searches: Iterable[Search]) -> Counterexample | None:
+    """The first violation found, if any. Raises BudgetExceeded.
 
     Each search has a turn. Those that have not ended get longer turns, and are simplified first if
     possible.
@@ -96,8 +96,8 @@ def _in_turns(searches: Iterable[Search]) -> Stuck | None:
         for search in searches:
             if not search.run(turn):
                 unfinished.append(search)
-            elif search.stuck is not None:
-                return search.stuck
+            elif search.counterexample is not None:
+                return search.counterexample
         if not unfinished:
             return None
         if turn == TURN:

@@ -30,7 +30,7 @@ from msgspec.structs import replace
 
 from quorate.errors import UsageError
 from quorate.kernel import Map, brief
-from quorate.properties.history.values import marked, shown
+from quorate.properties.history.values import format_value, with_type
 
 Atom = int | float | str | bytes | bool | None
 Value = Atom | tuple[Atom | tuple[Atom, ...], ...]
@@ -81,7 +81,7 @@ class Model:
         """
         raise NotImplementedError
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """Return whether an operation with this result may be placed as soon as it is possible.
 
         With a known result, this need only be true where the operation leaves the state unchanged.
@@ -89,11 +89,11 @@ class Model:
         """
         return False
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         """Format a state for people."""
         return brief(state)
 
-    def informed(self, operations: Sequence[Operation]) -> Model:
+    def specialized(self, operations: Sequence[Operation]) -> Model:
         """Return the model for one part of a history.
 
         Override this for a `step` that refuses operations that never returned, if no result in this
@@ -108,7 +108,7 @@ class Model:
         """
         return self
 
-    def parts(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
         """Split a history into parts that can be checked separately: one for each object.
 
         A history is linearizable if its part on each object is (Herlihy and Wing 1990, theorem 1;
@@ -150,21 +150,21 @@ class Register(Model):
     operations: ClassVar[tuple[str, ...]] = ("read", "write")
 
     def __init__(self, value: Value = None) -> None:
-        self.initial = marked(value)
+        self.initial = with_type(value)
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "read"
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
         """See Model."""
         if name == "write":
-            return marked(argument)
-        return state if result is UNKNOWN or state == marked(result) else None
+            return with_type(argument)
+        return state if result is UNKNOWN or state == with_type(result) else None
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         """See Model."""
-        return shown(state[0])
+        return format_value(state[0])
 
 
 class CasRegister(Register):
@@ -174,7 +174,7 @@ class CasRegister(Register):
     name = "cas-register"
     operations = ("read", "write", "cas")
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "read" or (name == "cas" and result is False)
 
@@ -185,10 +185,10 @@ class CasRegister(Register):
         if type(argument) is not tuple:
             raise TypeError("it takes (old, new)")
         old, new = argument
-        done = state == marked(old)
+        done = state == with_type(old)
         if result is not UNKNOWN and done == (result is False):
             return None
-        return marked(new) if done else state
+        return with_type(new) if done else state
 
 
 class TextRegister(Register):
@@ -202,7 +202,7 @@ class TextRegister(Register):
     def __init__(self, value: Value = "") -> None:
         super().__init__(value)
 
-    def informed(self, operations: Sequence[Operation]) -> Model:
+    def specialized(self, operations: Sequence[Operation]) -> Model:
         """See Model."""
         model = type(self)(self.initial[0])
         model._read = tuple({op.result for op in operations if type(op.result) is str})
@@ -285,7 +285,7 @@ class KeyValue(Model):
         model._changes, model._stays = changes, stays
         return model
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "get" or result == 0
 
@@ -315,9 +315,11 @@ class KeyValue(Model):
             return None  # another call has made this change, or the key was seen without it
         return state.bind(key, item)
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         """See Model."""
-        held = sorted((shown(key), shown(item[0])) for key, item in state.items.items())
+        held = sorted(
+            (format_value(key), format_value(item[0])) for key, item in state.items.items()
+        )
         items = ", ".join(f"{key}={value}" for key, value in held)
         return f"revision {state.revision}: {{{items}}}"
 
@@ -332,7 +334,7 @@ class Counter(Model):
     operations = ("add", "read")
     initial = 0
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "read"
 
@@ -356,11 +358,11 @@ class Lock(Model):
     operations = ("acquire", "release")
     initial = (0, 0)  # the holder's token, or 0; the highest token given
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return result is False or (name == "acquire" and result is None)
 
-    def informed(self, operations: Sequence[Operation]) -> Model:
+    def specialized(self, operations: Sequence[Operation]) -> Model:
         """See Model."""
         if any(op.name == "release" and op.argument is None for op in operations):
             raise UsageError("release of a lock takes the token; without tokens, it is a mutex")
@@ -392,7 +394,7 @@ class Mutex(Model):
     operations = ("acquire", "release")
     initial = False  # whether it is held
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return result is False
 
@@ -417,33 +419,35 @@ class FifoQueue(Model):
     _before: Mapping[Any, int] = MappingProxyType({})
     """For each value that entered and left once: how many such values surely left before it."""
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "dequeue" and result is None
 
-    def parts(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
         """See Model. An enqueue that never returned matters only if its value came out."""
         parts: dict[Hashable, Sequence[Operation]] = {}
-        for key, part in super().parts(operations).items():
-            out = {marked(op.result) for op in part if op.name == "dequeue"}
+        for key, part in super().partition(operations).items():
+            out = {with_type(op.result) for op in part if op.name == "dequeue"}
             parts[key] = [
                 op
                 for op in part
-                if op.name != "enqueue" or op.returned is not None or marked(op.argument) in out
+                if op.name != "enqueue" or op.returned is not None or with_type(op.argument) in out
             ]
         return parts
 
     def pruned(self, operations: Sequence[Operation]) -> Model:
         """See Model."""
         entered = collections.Counter(
-            marked(op.argument) for op in operations if op.name == "enqueue"
+            with_type(op.argument) for op in operations if op.name == "enqueue"
         )
         out = [op for op in operations if op.name == "dequeue" and op.returned is not None]
-        left = collections.Counter(marked(op.result) for op in out)
-        once = [op for op in out if entered[marked(op.result)] == left[marked(op.result)] == 1]
+        left = collections.Counter(with_type(op.result) for op in out)
+        once = [
+            op for op in out if entered[with_type(op.result)] == left[with_type(op.result)] == 1
+        ]
         ends = sorted(op.returned or 0 for op in once)
         model = type(self)()
-        model._before = {marked(op.result): bisect_left(ends, op.called) for op in once}
+        model._before = {with_type(op.result): bisect_left(ends, op.called) for op in once}
         return model
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
@@ -454,18 +458,18 @@ class FifoQueue(Model):
         """
         values, entered = state
         if name == "enqueue":
-            before = self._before.get(marked(argument))
+            before = self._before.get(with_type(argument))
             if result is UNKNOWN and before is not None and entered < before:
                 return None
-            return (*values, marked(argument)), entered + (before is not None)
-        first = values[0] if values else marked(None)
+            return (*values, with_type(argument)), entered + (before is not None)
+        first = values[0] if values else with_type(None)
         if result is UNKNOWN:
             return state if first in self._before else (values[1:], entered)
-        return (values[1:], entered) if marked(result) == first else None
+        return (values[1:], entered) if with_type(result) == first else None
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         """See Model."""
-        return shown(tuple([value for value, _ in state[0]]))
+        return format_value(tuple([value for value, _ in state[0]]))
 
 
 class UnorderedQueue(Model):
@@ -479,14 +483,16 @@ class UnorderedQueue(Model):
     operations = ("enqueue", "dequeue", "drain")
     initial = (EMPTY, EMPTY, 0)  # sure and possible copies of each value; how many may be gone
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return result is UNKNOWN or (result is None and name == "dequeue")
 
-    def parts(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
         """See Model. If a value surely entered before it left, its stay is made minimal."""
         parts: dict[Hashable, Sequence[Operation]] = {}
-        for key, part in super().parts([each for op in operations for each in _single(op)]).items():
+        for key, part in (
+            super().partition([each for op in operations for each in _single(op)]).items()
+        ):
             entered: dict[Any, float] = {}
             left: dict[Any, float] = {}
             for op in part:
@@ -516,11 +522,13 @@ class UnorderedQueue(Model):
         if result is None:
             left = sum(values.items.values())
             return (EMPTY if left else values, late, lost - left) if left <= lost else None
-        if marked(result) in values.items:
+        if with_type(result) in values.items:
             return _counted(values, result, -1), late, lost
-        return (values, _counted(late, result, -1), lost) if marked(result) in late.items else None
+        return (
+            (values, _counted(late, result, -1), lost) if with_type(result) in late.items else None
+        )
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         """See Model."""
         return _listed(state[0].items, state[1].items)
 
@@ -533,7 +541,7 @@ def _single(op: Operation) -> Iterable[Operation]:
 
 
 def _value(op: Operation) -> Any:
-    return marked(op.argument if op.name == "enqueue" else op.result)
+    return with_type(op.argument if op.name == "enqueue" else op.result)
 
 
 def _narrowed(op: Operation) -> Operation:
@@ -544,7 +552,7 @@ def _narrowed(op: Operation) -> Operation:
 
 
 def _counted(values: Store, value: Any, more: int) -> Store:
-    value = marked(value)
+    value = with_type(value)
     return values.bind(value, (values.items.get(value) or 0) + more or None)
 
 
@@ -555,34 +563,34 @@ class Set(Model):
     operations = ("add", "read")
     initial: Any = (EMPTY, frozenset())  # its values; others that may be in it
 
-    def only_reads(self, name: str, argument: Any, result: Any) -> bool:
+    def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
         """See Model."""
         return name == "read" or result is UNKNOWN
 
-    def parts(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
+    def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
         """See Model.
 
         A value is added as early as possible if no later read lacks it; otherwise as late as
         possible, if no earlier read has it.
         """
         parts: dict[Hashable, Sequence[Operation]] = {}
-        for key, part in super().parts(operations).items():
+        for key, part in super().partition(operations).items():
             reads: list[Any] = [
                 op for op in part if op.name == "read" and type(op.result) in COLLECTIONS
             ]
-            added = {marked(op.argument) for op in part if op.name == "add"}
+            added = {with_type(op.argument) for op in part if op.name == "add"}
             lacked: dict[Any, int] = {}  # until when
             for read in sorted(reads, key=lambda op: op.returned, reverse=True):
-                lacking = added.difference(map(marked, read.result))
+                lacking = added.difference(map(with_type, read.result))
                 lacked |= dict.fromkeys(lacking, read.returned)
                 added -= lacking
             seen: dict[Any, int] = {}  # since when
             for read in sorted(reads, key=lambda op: op.called, reverse=True):
-                seen |= dict.fromkeys(map(marked, read.result), read.called)
+                seen |= dict.fromkeys(map(with_type, read.result), read.called)
             parts[key] = [
                 _moved(op, lacked, seen) if op.name == "add" else op
                 for op in part
-                if op.name != "add" or op.returned is not None or marked(op.argument) in seen
+                if op.name != "add" or op.returned is not None or with_type(op.argument) in seen
             ]
         return parts
 
@@ -590,7 +598,7 @@ class Set(Model):
         """See Model."""
         values, late = state
         if name == "add":
-            value = marked(argument)
+            value = with_type(argument)
             if value in values.items:
                 return state
             if result is UNKNOWN:
@@ -603,7 +611,7 @@ class Set(Model):
         # The revision is the number of values. Reading the map of an old state would copy it.
         if not len(set(result)) - len(late) <= values.revision <= len(result):
             return None
-        read = set(map(marked, result))
+        read = set(map(with_type, result))
         new = {each for each in read if each not in values.items}
         if not new <= late or len(read) - len(new) < values.revision:
             return None
@@ -611,13 +619,13 @@ class Set(Model):
             values = values.bind(each, True)
         return values, late - new
 
-    def shown(self, state: Any) -> str:
+    def format_state(self, state: Any) -> str:
         """See Model."""
         return _listed(state[0].items, state[1])
 
 
 def _moved(op: Operation, lacked: Mapping[Any, int], seen: Mapping[Any, int]) -> Operation:
-    value = marked(op.argument)
+    value = with_type(op.argument)
     if op.returned is None:
         return op
     if lacked.get(value, -math.inf) < op.called:
@@ -628,6 +636,7 @@ def _moved(op: Operation, lacked: Mapping[Any, int], seen: Mapping[Any, int]) ->
 def _listed(values: Iterable[Any], late: Iterable[Any]) -> str:
     """Format marked values for people, with others that may be present."""
     some, others = (
-        shown(tuple(sorted([each for each, _ in which], key=repr))) for which in (values, late)
+        format_value(tuple(sorted([each for each, _ in which], key=repr)))
+        for which in (values, late)
     )
     return some if others == "()" else f"{some}, perhaps with some of {others}"

@@ -22,7 +22,7 @@ from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
 from quorate.properties.history.entries import Entry, operations_of, pair
 from quorate.properties.history.models import Operation
 from quorate.properties.history.timestamps import seconds
-from quorate.properties.history.values import written
+from quorate.properties.history.values import to_json_value
 
 NEMESIS = ":nemesis"
 _NO_CLIENTS = (NEMESIS, "nemesis")
@@ -157,7 +157,9 @@ def _json(text: str, at: int, end: int) -> tuple[Sequence[Entry], int]:
         return [_entry_of(text[at:end])], end + 1
     except msgspec.DecodeError:
         value, end = _any_json(text, end - len(text[at:end].lstrip()))
-    return msgspec.convert(written(value if isinstance(value, list) else [value]), list[Entry]), end
+    return msgspec.convert(
+        to_json_value(value if isinstance(value, list) else [value]), list[Entry]
+    ), end
 
 
 def _of_line(line: str, in_log: bool) -> Iterator[Entry]:

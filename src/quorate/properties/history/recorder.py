@@ -12,7 +12,7 @@ import msgspec
 
 from quorate.properties.history.entries import Entry, operations_of
 from quorate.properties.history.models import Operation
-from quorate.properties.history.values import written
+from quorate.properties.history.values import to_json_value
 
 
 class Recorder:
@@ -63,4 +63,6 @@ class Recorder:
 
 
 def _for_json(entry: Entry) -> Entry:
-    return msgspec.structs.replace(entry, key=written(entry.key), value=written(entry.value))
+    return msgspec.structs.replace(
+        entry, key=to_json_value(entry.key), value=to_json_value(entry.value)
+    )

@@ -6,15 +6,15 @@ import textwrap
 from collections.abc import Iterable, Iterator
 
 from quorate.kernel import brief
-from quorate.properties.history.linearizability import Outcome
+from quorate.properties.history.linearizability import LinearizabilityResult
 from quorate.properties.history.models import UNKNOWN, Operation
-from quorate.properties.history.values import shown
-from quorate.properties.history.wgl import Stuck
+from quorate.properties.history.values import format_value
+from quorate.properties.history.wgl import Counterexample
 
 LAST = 12
 
 
-def report(outcome: Outcome, width: int = 80, last: int | None = LAST) -> str:
+def report(outcome: LinearizabilityResult, width: int = 80, last: int | None = LAST) -> str:
     """Describe an outcome, with the `last` operations of the longest order (None: all).
 
     Lines have at most `width` columns, unless a word is longer.
@@ -26,8 +26,8 @@ def report(outcome: Outcome, width: int = 80, last: int | None = LAST) -> str:
     ]
     if outcome.reason:
         lines.append(f"unknown, because {outcome.reason}")
-    if outcome.stuck is not None:
-        lines += ["", *_explain(outcome.stuck, last)]
+    if outcome.counterexample is not None:
+        lines += ["", *_explain(outcome.counterexample, last)]
     return wrapped(lines, width, 12)
 
 
@@ -45,30 +45,31 @@ def wrapped(lines: Iterable[str], width: int, indent: int) -> str:
     )
 
 
-def _explain(stuck: Stuck, last: int | None) -> Iterator[str]:
-    of = "" if stuck.key is None else f" of {brief(stuck.key)}"
-    count = len(stuck.order)
+def _explain(counterexample: Counterexample, last: int | None) -> Iterator[str]:
+    of = "" if counterexample.key is None else f" of {brief(counterexample.key)}"
+    count = len(counterexample.order)
     first = 0 if last is None else max(0, count - last)
-    which = "are wrong whatever the others did" if stuck.alone else "returned"
+    which = "are wrong whatever the others did" if counterexample.alone else "returned"
     yield (
-        f"The longest order found{of} has {stuck.total - stuck.left:,} of the {stuck.total:,} "
+        f"The longest order found{of} has {counterexample.total - counterexample.left:,} "
+        f"of the {counterexample.total:,} "
         f"operations that {which}:"
     )
     if first:
         yield f"      … {first:,} earlier ones"
-    for number, operation in enumerate(stuck.order[first:], start=first + 1):
+    for number, operation in enumerate(counterexample.order[first:], start=first + 1):
         yield f"{number:5}  {_shown(operation)}"
-    yield f"The state is then {stuck.state}. One of these must be next, but none fits:"
-    for operation in stuck.next:
+    yield f"The state is then {counterexample.state}. One of these must be next, but none fits:"
+    for operation in counterexample.next:
         yield f"    ✗  {_shown(operation)}, from {operation.called} to {operation.returned}"
 
 
 def _shown(operation: Operation) -> str:
     words = [operation.name]
     if operation.argument is not None:
-        words.append(shown(operation.argument))
+        words.append(format_value(operation.argument))
     if operation.result is UNKNOWN:
         words.append("→ unknown")
     elif repr(operation.result) != repr(operation.argument):
-        words.append(f"→ {shown(operation.result)}")
+        words.append(f"→ {format_value(operation.result)}")
     return f"process {operation.process}: " + " ".join(words)

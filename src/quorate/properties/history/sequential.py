@@ -22,10 +22,14 @@ from typing import Any, Literal, NamedTuple
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.linearizability import STEPS_MAX, Outcome, check_history
+from quorate.properties.history.linearizability import (
+    STEPS_MAX,
+    LinearizabilityResult,
+    check_history,
+)
 from quorate.properties.history.models import Operation, Register
-from quorate.properties.history.values import marked
-from quorate.properties.history.wgl import Budget, Spent
+from quorate.properties.history.values import with_type
+from quorate.properties.history.wgl import Budget, BudgetExceeded
 
 NAME = "sequentially consistent registers"
 ALONE = 1_000  # steps for each register, before the search for an order of all
@@ -45,7 +49,7 @@ class _Point(NamedTuple):
 
 def check_sequential(
     history: Sequence[Operation], steps_max: int = STEPS_MAX, timeout_s: float | None = None
-) -> Outcome:
+) -> LinearizabilityResult:
     """Check whether a history of registers, one for each key, is sequentially consistent.
 
     The verdict is unknown after more than `steps_max` steps of the search, or `timeout_s` seconds.
@@ -63,13 +67,13 @@ def check_sequential(
     verdict: Literal["holds", "violated", "unknown"] = "holds"
     try:
         # If no order explains one register, none explains them all.
-        parts = Register().parts(history).values()
+        parts = Register().partition(history).values()
         wrong = any(_Search(part).run(budget, ALONE) is False for part in parts)
         if wrong or not _Search(history).run(budget):
             verdict = "violated"
-    except Spent as spent:
+    except BudgetExceeded as spent:
         verdict, reason = "unknown", str(spent)
-    return Outcome(
+    return LinearizabilityResult(
         verdict=verdict,
         model=NAME,
         operations=len(history),
@@ -93,7 +97,9 @@ class _Search:
         keys = sorted({op.key for op in history}, key=repr)
         self._at = {key: index for index, key in enumerate(keys)}
         inorder = [
-            msgspec.structs.replace(op, argument=marked(op.argument), result=marked(op.result))
+            msgspec.structs.replace(
+                op, argument=with_type(op.argument), result=with_type(op.result)
+            )
             for op in sorted(history, key=lambda op: op.called)
         ]
         processes: dict[Any, list[Operation]] = {op.process: [] for op in inorder}
@@ -111,11 +117,12 @@ class _Search:
             for place, op in enumerate(line):
                 if op.name == "write":
                     self._writes.setdefault((op.key, op.argument), []).append((process, place))
-        self._begin = _Point((0,) * len(self._lines), frozenset(), (marked(None),) * len(keys))
+        self._begin = _Point((0,) * len(self._lines), frozenset(), (with_type(None),) * len(keys))
         self.seen = {self._begin}
 
     def run(self, budget: Budget, steps_max: float = math.inf) -> bool | None:
-        """Whether there is an order; None after more than `steps_max` steps. Raises Spent."""
+        """Whether there is an order; None after more than `steps_max` steps. Raises
+        BudgetExceeded."""
         ends = tuple(map(len, self._lines))
         way = [self._begin]
         while way:

@@ -21,7 +21,7 @@ from quorate.properties.history.models import (
     Register,
     TextRegister,
 )
-from quorate.properties.history.values import marked
+from quorate.properties.history.values import with_type
 
 REGISTERS = (Register, CasRegister, TextRegister)
 
@@ -35,11 +35,11 @@ def culprits(model: Model, operations: Sequence[Operation]) -> Sequence[Operatio
     if type(model) in REGISTERS and (wrong := _too_early(model.initial, operations)):
         return wrong
     puts = [op for op in operations if op.name in ("write", "enqueue")]
-    written = {marked(op.argument) for op in puts}
+    written = {with_type(op.argument) for op in puts}
     if len(written) < len(puts):
         return None
     if type(model) is FifoQueue:  # a result of None may be a value, or mean that it was empty
-        return None if marked(None) in written else _of_queue(operations)
+        return None if with_type(None) in written else _of_queue(operations)
     if type(model) not in REGISTERS or model.initial in written:
         return None
     if any(op.name not in Register.operations for op in operations):
@@ -54,12 +54,12 @@ def _too_early(initial: Any, operations: Sequence[Operation]) -> Sequence[Operat
         if op.name == "append":
             return ()  # it leaves any text
         if op.name == "write":
-            sources.setdefault(marked(op.argument), []).append(op)
+            sources.setdefault(with_type(op.argument), []).append(op)
         elif op.name == "cas" and type(op.argument) is tuple:
-            sources.setdefault(marked(op.argument[-1]), []).append(op)
+            sources.setdefault(with_type(op.argument[-1]), []).append(op)
     since = {value: min(op.called for op in known) for value, known in sources.items()}
     for op in operations:
-        value = marked(op.result)
+        value = with_type(op.result)
         if op.name == "read" and value != initial and _ends(op) < since.get(value, math.inf):
             return _inorder([op, *sources.get(value, ())])
     return ()
@@ -88,11 +88,11 @@ class _Span(NamedTuple):
 
 
 def _of_register(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation] | None:
-    writes = {marked(op.argument): op for op in operations if op.name == "write"}
+    writes = {with_type(op.argument): op for op in operations if op.name == "write"}
     reads: dict[Any, list[Operation]] = {}
     for op in operations:
         if op.name == "read" and op.returned is not None:
-            reads.setdefault(marked(op.result), []).append(op)
+            reads.setdefault(with_type(op.result), []).append(op)
     spans = []
     for value in {**writes, **reads}:
         write, seen = writes.get(value), reads.get(value, [])
@@ -178,11 +178,11 @@ def _in_some_order(spans: Sequence[_Span], pairs: Iterable[tuple[int, int]]) -> 
 
 def _of_queue(operations: Sequence[Operation]) -> Sequence[Operation] | None:
     """See culprits. If a dequeue never returned, the result is never an empty sequence."""
-    entered = {marked(op.argument): op for op in operations if op.name == "enqueue"}
+    entered = {with_type(op.argument): op for op in operations if op.name == "enqueue"}
     left: dict[Any, Operation] = {}
     took = [op for op in operations if op.name == "dequeue"]
     for op in took:
-        value = marked(op.result)
+        value = with_type(op.result)
         if op.returned is None or op.result is None:
             continue
         if value not in entered:

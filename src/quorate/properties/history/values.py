@@ -9,29 +9,29 @@ from typing import Any
 from quorate.kernel import brief
 
 
-def marked(value: Any) -> tuple[Any, Any]:
+def with_type(value: Any) -> tuple[Any, Any]:
     """A value for use in states: unlike in Python, True and 1 differ, even inside other values."""
     if type(value) is tuple:
-        return value, tuple([marked(each)[1] for each in value])
+        return value, tuple([with_type(each)[1] for each in value])
     if type(value) is frozenset:
-        return value, frozenset(map(marked, value))
+        return value, frozenset(map(with_type, value))
     return value, type(value) is bool
 
 
 _OTHER = re.compile(r"[-+]?\d+(\.\d+)?|–|None|True|False|.*[ (){}'\"].*")
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Format a value for people, so that "1", 1 and b"1" look different, as do "a" and "a "."""
     if type(value) is tuple:
-        return f"({' '.join(map(shown, value))})"
+        return f"({' '.join(map(format_value, value))})"
     if type(value) is frozenset:
-        return f"{{{' '.join(sorted(map(shown, value)))}}}"
+        return f"{{{' '.join(sorted(map(format_value, value)))}}}"
     is_other = type(value) is bytes or (type(value) is str and _OTHER.fullmatch(value))
     return repr(value) if is_other else brief(value)
 
 
-def written(value: Any) -> Any:
+def to_json_value(value: Any) -> Any:
     """Convert a value for JSON, so that different values stay different."""
     match value:
         case str():  # may hold half a character, as file names do
@@ -39,24 +39,24 @@ def written(value: Any) -> Any:
         case float() if not math.isfinite(value):
             return repr(value)
         case list() | tuple():
-            return [written(item) for item in value]
+            return [to_json_value(item) for item in value]
         case set() | frozenset():
-            return sorted(map(written, value), key=repr)
+            return sorted(map(to_json_value, value), key=repr)
         case dict() if all(isinstance(key, str) for key in value):
-            return {written(key): written(item) for key, item in value.items()}
+            return {to_json_value(key): to_json_value(item) for key, item in value.items()}
         case dict():
-            return written(set(frozen(value)))
+            return to_json_value(set(freeze(value)))
     return value
 
 
-def frozen(value: Any) -> Any:
+def freeze(value: Any) -> Any:
     """Make a value hashable: lists become tuples, and mappings frozensets of pairs."""
     if isinstance(value, set | frozenset):
-        return frozenset(map(frozen, value))
+        return frozenset(map(freeze, value))
     if isinstance(value, bytearray):
         return bytes(value)
     if isinstance(value, list | tuple):
-        return tuple([item if type(item) is int else frozen(item) for item in value])
+        return tuple([item if type(item) is int else freeze(item) for item in value])
     if isinstance(value, dict):
-        return frozenset((key, frozen(item)) for key, item in value.items())
+        return frozenset((key, freeze(item)) for key, item in value.items())
     return value

@@ -22,13 +22,13 @@ from quorate.errors import UsageError
 from quorate.kernel import brief
 from quorate.properties.history.models import UNKNOWN, Model, Operation
 from quorate.properties.history.unique_writes import culprits
-from quorate.properties.history.values import marked
+from quorate.properties.history.values import with_type
 
 CLOCK_EVERY = 1_024
 COMPARED_MAX = 50  # for each step: sets of operations that never returned
 
 
-class Stuck(msgspec.Struct, frozen=True):
+class Counterexample(msgspec.Struct, frozen=True):
     """The reason for a violation: the longest `order` found, and the `state` after it.
 
     `next`: the operations of which one would have to come next, but none can. `key`: the part of
@@ -45,7 +45,7 @@ class Stuck(msgspec.Struct, frozen=True):
     alone: bool = False
 
 
-class Spent(Exception):
+class BudgetExceeded(Exception):
     """The search has exceeded the limit named in the message."""
 
 
@@ -57,14 +57,14 @@ class Budget:
         self._timeout_s, self._began = timeout_s, time.monotonic()
 
     def spend(self) -> None:
-        """Count a step. Raises Spent if a limit is exceeded."""
+        """Count a step. Raises BudgetExceeded if a limit is exceeded."""
         if self.steps >= self._steps_max or self.compared > COMPARED_MAX * self._steps_max:
-            raise Spent(f"{self._steps_max:,} steps were not enough")
+            raise BudgetExceeded(f"{self._steps_max:,} steps were not enough")
         self.steps += 1
         if self._timeout_s is None or self.steps % CLOCK_EVERY:
             return
         if time.monotonic() - self._began > self._timeout_s:
-            raise Spent(f"{self._timeout_s:g} s were not enough")
+            raise BudgetExceeded(f"{self._timeout_s:g} s were not enough")
 
 
 _Option = tuple[int, Any]
@@ -92,13 +92,13 @@ class Search:
         budget: Budget,
         alone: bool = False,
     ) -> None:
-        self._model, self._key, self._budget = model.informed(operations), key, budget
+        self._model, self._key, self._budget = model.specialized(operations), key, budget
         self._alone = alone
         inorder = sorted(operations, key=lambda op: (op.returned is None, op.called))
         self._ops = inorder
         self._definite = sum(op.returned is not None for op in inorder)
         self._left = self._definite
-        self._reads = [model.only_reads(op.name, op.argument, op.result) for op in inorder]
+        self._reads = [model.is_read_only(op.name, op.argument, op.result) for op in inorder]
         # An operation called at the time at which another returns is concurrent with it.
         marks = [(op.called, 0, i) for i, op in enumerate(inorder)]
         marks += [(op.returned, 1, i) for i, op in enumerate(inorder) if op.returned is not None]
@@ -118,7 +118,7 @@ class Search:
         self._order: list[int] = []  # the longest found; then: number left, state, next ones
         self._longest: tuple[int, Any, list[int]] | None = None
         self._shared = 0  # how many of its first operations the current order shares
-        self.stuck: Stuck | None = None
+        self.counterexample: Counterexample | None = None
         self._point: _Point = model.initial, self._options(model.initial), []
 
     def eased(self) -> Search | None:
@@ -149,7 +149,7 @@ class Search:
             last[op.process] = i
         last = {}
         for i in range(self._definite, len(self._ops)):
-            same = (self._ops[i].name, marked(self._ops[i].argument))
+            same = (self._ops[i].name, with_type(self._ops[i].argument))
             twin[i] = last.get(same, -1)
             last[same] = i
         return twin
@@ -157,7 +157,8 @@ class Search:
     def run(self, steps: int) -> bool:
         """Continue the search for at most so many steps. Returns whether it has ended.
 
-        It ends with an order, or with the longest one found in `stuck`. Raises Spent.
+        It ends with an order, or with the longest one found in `counterexample`. Raises
+        BudgetExceeded.
         """
         state, options, way = self._point
         while self._left:
@@ -177,7 +178,7 @@ class Search:
             else:
                 self._note(way, state)
                 if not way:
-                    self.stuck = self._explained()
+                    self.counterexample = self._explained()
                     return True
                 i, state, (self._low, self._bits, self._open), options = way.pop()
                 self._shared = min(self._shared, len(way))
@@ -260,7 +261,7 @@ class Search:
         result = "an unknown result" if op.result is UNKNOWN else f"result {brief(op.result)}"
         return UsageError(
             f"{self._model.name} cannot take {op.name} {brief(op.argument)} of process "
-            f"{op.process} with {result}, in state {self._model.shown(state)}: "
+            f"{op.process} with {result}, in state {self._model.format_state(state)}: "
             f"{type(error).__name__}: {error}"
         )
 
@@ -301,15 +302,15 @@ class Search:
             waiting = [i for i in self._candidates() if i < self._definite]
             self._longest = self._left, state, waiting
 
-    def _explained(self) -> Stuck | None:
+    def _explained(self) -> Counterexample | None:
         """The longest order found."""
         if self._longest is None:
             return None
         left, state, waiting = self._longest
-        return Stuck(
+        return Counterexample(
             key=self._key,
             order=tuple([self._ops[i] for i in self._order]),
-            state=self._model.shown(state),
+            state=self._model.format_state(state),
             next=tuple([self._ops[i] for i in waiting]),
             left=left,
             total=self._definite,

@@ -26,7 +26,7 @@ class ActorsRead(BaseException):
     """
 
 
-class Withheld(Mapping[NodeId, Actor | Observer]):
+class HiddenActors(Mapping[NodeId, Actor | Observer]):
     """Replaces the actors of a View: any access is counted and raises ActorsRead."""
 
     looks = 0
@@ -35,7 +35,7 @@ class Withheld(Mapping[NodeId, Actor | Observer]):
         self._reader = reader
 
     def __getitem__(self, name: NodeId) -> NoReturn:
-        Withheld.looks += 1
+        HiddenActors.looks += 1
         raise ActorsRead(self._reader)
 
     def __iter__(self) -> Iterator[NodeId]:
@@ -45,14 +45,14 @@ class Withheld(Mapping[NodeId, Actor | Observer]):
         return self[""]
 
 
-class Present(dict[NodeId, Actor | Observer]):
+class LiveActors(dict[NodeId, Actor | Observer]):
     """The actors that a property sees; a KeyError explains why another one is missing."""
 
     def __missing__(self, name: NodeId) -> NoReturn:
         raise KeyError(f"{name}: there is no such node, or it has stopped for good")
 
 
-def noticed(properties: Iterable[Property]) -> tuple[Property, ...]:
+def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
     """The properties, changed so that ActorsRead gets past a bare `except:` in a predicate.
 
     Raises UsageError for a property that never gives an answer.
@@ -64,22 +64,22 @@ def noticed(properties: Iterable[Property]) -> tuple[Property, ...]:
             raise UsageError(
                 f"`per` of {prop.name!r} returns nothing, and so leaves out all outputs"
             )
-    return tuple(p if p.reads_actors else _noticed(p) for p in properties)
+    return tuple(p if p.reads_actors else _guarded(p) for p in properties)
 
 
-def _noticed(prop: Property) -> Property:
+def _guarded(prop: Property) -> Property:
     @functools.wraps(prop.holds)
     def holds(view: View) -> bool:
-        looks = Withheld.looks
+        looks = HiddenActors.looks
         said = prop.holds(view)
-        if Withheld.looks != looks:
+        if HiddenActors.looks != looks:
             raise ActorsRead(prop.name)
         return said
 
     return msgspec.structs.replace(prop, holds=holds)
 
 
-def beginning_anew(function: F) -> F:
+def restart_on_actor_access(function: F) -> F:
     """Restart a function whenever a property turns out to read actors, with that property marked.
 
     The function's first argument is the world.
@@ -87,7 +87,7 @@ def beginning_anew(function: F) -> F:
 
     @functools.wraps(function)
     def call(world: World, *args: Any, **kwargs: Any) -> Any:
-        world = msgspec.structs.replace(world, properties=noticed(world.properties))
+        world = msgspec.structs.replace(world, properties=guard_predicates(world.properties))
         while True:
             try:
                 return function(world, *args, **kwargs)

@@ -34,11 +34,11 @@ from quorate.kernel import (
 from quorate.workbench.lint.introspection import (
     LOOKUPS,
     first_arguments,
-    is_own,
+    is_user_module,
     looked_up,
     operations,
 )
-from quorate.workbench.lint.shared_state import remembered
+from quorate.workbench.lint.shared_state import shared_state_warnings
 
 _CLOCKS = (
     time.time, time.time_ns, time.monotonic, time.monotonic_ns, time.perf_counter,
@@ -46,16 +46,16 @@ _CLOCKS = (
 )  # fmt: skip
 
 
-def oversights(world: World, noted: Collection[Noted], whole: bool) -> tuple[str, ...]:
+def find_warnings(world: World, noted: Collection[Noted], whole: bool) -> tuple[str, ...]:
     """Warnings about a world, based on what was noted while it ran.
 
     `whole`: enough was run to say what never happens. Raises UsageError if a property gives no
     answer.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
-    own = sorted((r for r in roles if is_own(r.__module__)), key=lambda role: role.__name__)
+    own = sorted((r for r in roles if is_user_module(r.__module__)), key=lambda role: role.__name__)
     found = [*_lost(world, noted), *_refused(own, noted), *_counted(world, noted)]
-    found += [*remembered(world), *_alike(world), *_clocks(own)]
+    found += [*shared_state_warnings(world), *_alike(world), *_clocks(own)]
     if not world.properties and own:
         found.append("the world has no properties: the only check is that no step fails")
     blind = [*_blind(world, noted)]  # always, because this refuses properties that give no answer
@@ -64,17 +64,17 @@ def oversights(world: World, noted: Collection[Noted], whole: bool) -> tuple[str
     return tuple(dict.fromkeys(found))
 
 
-def stated(
+def add_output(
     world: World, outputs: tuple[tuple[NodeId, Output], ...], new: tuple[NodeId, Output]
 ) -> tuple[tuple[NodeId, Output], ...]:
     """Add an output to those of a node, unless it is among them already."""
     if new not in outputs:
         return (*outputs, new)
-    restated(world, new)
+    note_repeated_output(world, new)
     return outputs
 
 
-def restated(world: World, output: tuple[NodeId, Output]) -> None:
+def note_repeated_output(world: World, output: tuple[NodeId, Output]) -> None:
     """Note the properties that would break if they saw a repeated output; they never see one."""
     kind = type(output[1]).__name__
     if ("again", kind) in noted:
@@ -88,7 +88,11 @@ def restated(world: World, output: tuple[NodeId, Output]) -> None:
 
 
 def _counted(world: World, noted: Collection[Noted]) -> Iterator[str]:
-    own = {prop.name for prop in world.properties if is_own(getattr(prop.holds, "__module__", ""))}
+    own = {
+        prop.name
+        for prop in world.properties
+        if is_user_module(getattr(prop.holds, "__module__", ""))
+    }
     for _, name, kind in sorted(each for each in noted if each[0] == "counts"):
         if name in own:
             yield (
@@ -142,9 +146,10 @@ def _alike(world: World) -> Iterator[str]:
 def _asked(prop: Property) -> tuple[object, ...] | None:
     """The code and variables of a predicate; None if unknown, or if it is not the user's own."""
     holds: Any = inspect.unwrap(
-        prop.holds, stop=lambda each: is_own(getattr(each, "__globals__", {}).get("__name__"))
+        prop.holds,
+        stop=lambda each: is_user_module(getattr(each, "__globals__", {}).get("__name__")),
     )
-    if not (is_own(getattr(holds, "__module__", "")) and hasattr(holds, "__code__")):
+    if not (is_user_module(getattr(holds, "__module__", "")) and hasattr(holds, "__code__")):
         return None
     around = *(holds.__closure__ or ()), *(holds.__defaults__ or ()), holds.__kwdefaults__
     # Compared by identity, because a function's variables may not support comparison.
@@ -258,9 +263,9 @@ def _blind(world: World, noted: Collection[Noted]) -> Iterator[str]:
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
     there = {(each[1], each[2]) for each in noted if each[0] == "output"} | {*map(_place, roles)}
-    of_user = any(is_own(role.__module__) for role in roles)
+    of_user = any(is_user_module(role.__module__) for role in roles)
     for prop in world.properties:
-        own = is_own(getattr(prop.holds, "__module__", ""))
+        own = is_user_module(getattr(prop.holds, "__module__", ""))
         if not (of_user or own):
             continue
         if own and prop.per and not prop.reads_actors and ("judged", prop.name) not in noted:

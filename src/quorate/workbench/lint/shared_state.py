@@ -11,7 +11,7 @@ from typing import Any
 
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import World, roles_of
-from quorate.workbench.lint.introspection import is_own, looked_up
+from quorate.workbench.lint.introspection import is_user_module, looked_up
 
 Place = tuple[type | CodeType, str]
 """A role class and one of its attributes, or a function and a variable from outside of it."""
@@ -38,7 +38,7 @@ _AROUND_PROPERTIES = (
 
 
 @contextmanager
-def unshared(world: World) -> Iterator[None]:
+def watch_shared_state(world: World) -> Iterator[None]:
     """Note what changes outside of fields while a world runs.
 
     Raises UsageError if a class attribute without a type changes: it looks like a field, but is
@@ -76,7 +76,7 @@ def _is_typed(kind: Any, name: str) -> bool:
     return name in inspect.get_annotations(kind)
 
 
-def remembered(world: World) -> Iterator[str]:
+def shared_state_warnings(world: World) -> Iterator[str]:
     """Warnings about changed state outside of fields that a world uses."""
     return (said for place, _, said in _used(world) if place in _changed)
 
@@ -85,7 +85,7 @@ def _used(world: World) -> Iterator[tuple[Place, Any, str]]:
     """State outside of fields that the user's roles and properties use, each with a warning."""
     roles = {type(role): None for process in world.processes for role in roles_of(process)}
     for kind in dict.fromkeys(kind for role in roles for kind in role.__mro__):
-        for name, value in list(vars(kind).items()) if is_own(kind.__module__) else ():
+        for name, value in list(vars(kind).items()) if is_user_module(kind.__module__) else ():
             member = f"{kind.__name__}.{name}"
             if isinstance(value, FunctionType):
                 for place, each in _variables(value):
@@ -123,7 +123,7 @@ def _is_of_library(function: FunctionType) -> bool:
     """Whether a function is from a library, which may keep a cache, as `re` does for patterns."""
     home = function.__module__
     return (
-        not is_own(home)
+        not is_user_module(home)
         or home.partition(".")[0] in sys.stdlib_module_names
         or "-packages" in function.__code__.co_filename
     )

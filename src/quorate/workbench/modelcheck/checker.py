@@ -10,12 +10,12 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind, Network, Trace, World, forget, messages_of, noted
-from quorate.workbench.lint.actor_access import beginning_anew
-from quorate.workbench.lint.rules import oversights
-from quorate.workbench.lint.shared_state import unshared
-from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.evaluator import Judge, fared
-from quorate.workbench.modelcheck.python_engine import PlainSearch
+from quorate.workbench.lint.actor_access import restart_on_actor_access
+from quorate.workbench.lint.rules import find_warnings
+from quorate.workbench.lint.shared_state import watch_shared_state
+from quorate.workbench.modelcheck.counterexample import records_of_path
+from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
+from quorate.workbench.modelcheck.python_engine import PythonSearch
 from quorate.workbench.modelcheck.reduction import ReducedViews, Reduction
 from quorate.workbench.modelcheck.result import Result, Verdict
 from quorate.workbench.modelcheck.search import (
@@ -25,11 +25,11 @@ from quorate.workbench.modelcheck.search import (
     Limits,
     Progress,
     Search,
-    _no_collecting,
+    gc_disabled,
 )
 from quorate.workbench.modelcheck.state_vector import Views
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
-from quorate.workbench.modelcheck.symmetry.soundness import OrbitJudge, SymmetricModel
+from quorate.workbench.modelcheck.symmetry.soundness import OrbitEvaluator, SymmetricModel
 from quorate.workbench.modelcheck.world_model import Model
 
 FIRST_LOOK = 4_096
@@ -39,7 +39,7 @@ HEADER = Header(protocol="", executor="check")
 CRASHES_MAX = 255
 
 
-@beginning_anew
+@restart_on_actor_access
 def check(
     world: World,
     *,
@@ -51,7 +51,7 @@ def check(
     states_max: int = STATES_MAX,
     depth_max: int = 0,
     memory_max_bytes: int = 0,
-    go_on: bool = False,
+    keep_going: bool = False,
     header: Header | None = None,
     progress: Progress | None = None,
     graph_max: int = GRAPH_MAX,
@@ -60,9 +60,9 @@ def check(
 
     `engine`: numpy is fast, plain is simple; both give the same counts. `symmetry`: one state
     represents its orbit under `World.symmetry`; raises UsageError for an asymmetric transition.
-    `reduce`: leave out what no property can observe (ADR 13). `go_on`: look for all violations, not
-    just the first. `graph_max`: the most states for which Eventually properties are judged. Raises
-    ProtocolBug for a handler that is not deterministic.
+    `reduce`: leave out what no property can observe (ADR 13). `keep_going`: look for all
+    violations, not just the first. `graph_max`: the most states for which Eventually properties are
+    judged. Raises ProtocolBug for a handler that is not deterministic.
     """
     network, crashes = network or world.network, world.crashes if crashes is None else crashes
     _refuse(world, engine, crashes, symmetry, reduce)
@@ -71,11 +71,11 @@ def check(
     forget()
     model = (SymmetricModel if symmetry else Model)(world, network, crashes)
     why_not, limits = _why_no_runs(model, reduce), Limits(states_max, depth_max, memory_max_bytes)
-    with _no_collecting(), unshared(world):
+    with gc_disabled(), watch_shared_state(world):
         if reduce:
-            search, extent = _reduced(engine, model, go_on, limits, progress)
+            search, extent = _reduced(engine, model, keep_going, limits, progress)
         else:
-            search = _whole(engine, model, go_on, 0 if why_not else graph_max)
+            search = _whole(engine, model, keep_going, 0 if why_not else graph_max)
             extent = search.run(limits, progress)
     return Result(
         **msgspec.structs.asdict(extent),
@@ -87,8 +87,8 @@ def check(
         symmetry=symmetry,
         reduced=reduce,
         bounds=_bounds(world),
-        verdicts=_verdicts(search, extent.cut, why_not, header, progress),
-        oversights=oversights(world, noted, whole=extent.cut is None),
+        verdicts=_verdicts(search, extent.stop_reason, why_not, header, progress),
+        warnings=find_warnings(world, noted, whole=extent.stop_reason is None),
     )
 
 
@@ -104,26 +104,26 @@ def _refuse(world: World, engine: str, crashes: int, symmetry: bool, reduce: boo
 
 def _engine(name: str) -> type[Search]:
     if name == "plain":
-        return PlainSearch
+        return PythonSearch
     # Imported late: numpy takes a tenth of a second, which other commands can do without.
-    from quorate.workbench.modelcheck.numpy_engine import ArraySearch
+    from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 
-    return ArraySearch
+    return NumpySearch
 
 
-def _whole(engine: str, model: Model, go_on: bool, keep_max: int) -> Search:
+def _whole(engine: str, model: Model, keep_going: bool, keep_max: int) -> Search:
     """A search of all states, or of one state for each orbit."""
     views = Views(model, by_event=keep_max > 0)
     if isinstance(model, SymmetricModel):
         orbits = Orbits(views, model.symmetry)
-        return _engine(engine)(views, OrbitJudge(model), go_on, orbits)
-    return _engine(engine)(views, Judge(model), go_on, keep_max=keep_max)
+        return _engine(engine)(views, OrbitEvaluator(model), keep_going, orbits)
+    return _engine(engine)(views, Evaluator(model), keep_going, keep_max=keep_max)
 
 
 def _reduced(
     engine: str,
     model: Model,
-    go_on: bool,
+    keep_going: bool,
     limits: Limits,
     progress: Progress | None,
 ) -> tuple[Search, Extent]:
@@ -131,14 +131,16 @@ def _reduced(
 
     Any violation found is real, but only then is the result complete, and its path shortest.
     """
-    reduction = Reduction(model, Judge(model).reads_actors)
+    reduction = Reduction(model, Evaluator(model).reads_actors)
     states_max = FIRST_LOOK
     while True:
         short = msgspec.structs.replace(limits, states_max=min(states_max, limits.states_max))
-        search = _engine(engine)(ReducedViews(model, reduction), Judge(model), go_on)
+        search = _engine(engine)(ReducedViews(model, reduction), Evaluator(model), keep_going)
         extent = search.run(short, progress)
-        hopeless = extent.cut in (limits.states_cut, limits.memory_cut) or extent.growing
-        if hopeless or (reduction.is_settled() and extent.cut != short.states_cut):
+        hopeless = (
+            extent.stop_reason in (limits.states_reason, limits.memory_reason) or extent.growing
+        )
+        if hopeless or (reduction.is_settled() and extent.stop_reason != short.states_reason):
             return search, extent
         states_max *= 4
         del search
@@ -162,7 +164,7 @@ def _why_no_runs(model: Model, reduced: bool) -> str:
 
 
 def _judge_runs(
-    search: Search, cut: str | None, why_not: str, header: Header, progress: Progress | None
+    search: Search, stop_reason: str | None, why_not: str, header: Header, progress: Progress | None
 ) -> list[Verdict]:
     """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
     model, limited = search.views.model, not why_not
@@ -176,13 +178,13 @@ def _judge_runs(
             runs_of,
         )
 
-        with _no_collecting():
-            if cut is None and search.kept is not None:
+        with gc_disabled():
+            if stop_reason is None and search.kept is not None:
                 return judge_runs(runs_of(search), awaited, header)
             if ballots_grow(model):
                 return judge_runs(explore_folded(model, progress), awaited, header)
         why_not = f"this needs the graph of over {search.keep_max:,} states"
-        why_not = why_not if cut is None else f"the search ended at {cut}"
+        why_not = why_not if stop_reason is None else f"the search ended at {stop_reason}"
     return [
         Verdict(prop.name, prop.kind.value, "unknown", why_not, limited=limited) for prop in awaited
     ]
@@ -196,26 +198,26 @@ def _bounds(world: World) -> tuple[str, ...]:
 
 
 def _verdicts(
-    search: Search, cut: str | None, why_not: str, header: Header, progress: Progress | None
+    search: Search, stop_reason: str | None, why_not: str, header: Header, progress: Progress | None
 ) -> tuple[Verdict, ...]:
     """All verdicts, in the order of their properties; handlers that raised come first."""
     order = {prop.name: number for number, prop in enumerate(search.views.model.world.properties)}
-    found = _judge_states(search, cut, header)
-    found += _judge_runs(search, cut, why_not, header, progress)
+    found = _judge_states(search, stop_reason, header)
+    found += _judge_runs(search, stop_reason, why_not, header, progress)
     return tuple(sorted(found, key=lambda verdict: order.get(verdict.name, -1)))
 
 
-def _judge_states(search: Search, cut: str | None, header: Header) -> list[Verdict]:
+def _judge_states(search: Search, stop_reason: str | None, header: Header) -> list[Verdict]:
     """Verdicts on properties of single states, and on handlers that raised errors."""
     judge, model = search.judge, search.views.model
     traces = {
-        name: Trace(msgspec.structs.replace(header, violated=name), retrace(model, path))
+        name: Trace(msgspec.structs.replace(header, violated=name), records_of_path(model, path))
         for name, path in ((name, search.path(state)) for name, state in judge.broken.items())
     }
     properties = [prop for prop in model.world.properties if prop.kind is not Kind.EVENTUALLY]
     failures = sorted(traces.keys() - {prop.name for prop in properties})
     found = [Verdict(name, Kind.ALWAYS.value, "violated", trace=traces[name]) for name in failures]
     for prop in properties:
-        verdict, reason = fared(prop.name, prop.kind, judge, cut)
+        verdict, reason = state_verdict(prop.name, prop.kind, judge, stop_reason)
         found.append(Verdict(prop.name, prop.kind.value, verdict, reason, traces.get(prop.name)))
     return found

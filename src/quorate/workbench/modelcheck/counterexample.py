@@ -15,16 +15,16 @@ from quorate.kernel import (
     address,
     digest,
 )
-from quorate.workbench.lint.introspection import line_of
-from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.lint.introspection import error_location
+from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Path
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.traces.step_descriptions import arrival_of, describe, handled
 
 
-def retrace(model: Model, path: Path) -> tuple[Record, ...]:
+def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
     """Repeat every event of a path from the initial states, as a replay will."""
-    here = [Local(initial) for initial in model.initials]
+    here = [LocalState(initial) for initial in model.initials]
     records: list[Record] = []
     for process, trace_event in _in_full(model, path):
         me, before = model.initials[process].me, here[process]
@@ -37,12 +37,12 @@ def retrace(model: Model, path: Path) -> tuple[Record, ...]:
     return tuple(records)
 
 
-def _line(before: Local, event: Any) -> str:
+def _line(before: LocalState, event: Any) -> str:
     """The line of code at which a handler fails."""
     try:
         before.actor.step(event)
     except Exception as error:
-        return line_of(error)
+        return error_location(error)
     return ""
 
 

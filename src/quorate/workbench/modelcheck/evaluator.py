@@ -7,7 +7,7 @@ from itertools import chain
 from typing import Any, TypeVar, cast
 
 from quorate.kernel import Kind, NodeId, Property, View, grouped, noted, roles_of
-from quorate.workbench.lint.actor_access import Present, Withheld
+from quorate.workbench.lint.actor_access import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
 from quorate.workbench.modelcheck.world_model import Model
 
@@ -18,24 +18,24 @@ Locals = tuple[int, ...]
 A = TypeVar("A")
 
 
-def fared(name: str, kind: Kind, judge: Any, cut: str | None) -> tuple[str, str]:
+def state_verdict(name: str, kind: Kind, judge: Any, stop_reason: str | None) -> tuple[str, str]:
     """The verdict on a property of single states, with the reason.
 
-    `cut`: what ended the search early, if anything.
+    `stop_reason`: what ended the search early, if anything.
     """
     if name in judge.broken:
         return "violated", ""
     if name in judge.reached:
         return "holds", ""
-    if cut is not None:
-        return "unknown", f"the search ended at {cut}"
+    if stop_reason is not None:
+        return "unknown", f"the search ended at {stop_reason}"
     if kind is Kind.SOMETIMES:
         return "violated", "no state shows it"
     never_rests = kind is Kind.AT_REST and not judge.has_rested
     return "holds", "no state is at rest" if never_rests else ""
 
 
-class _Asked:
+class _TrackingView:
     """A View for a predicate on outputs, which notes the kinds of output that it asks for.
 
     Other kinds do not matter to that predicate. There are no actors, because its answers are
@@ -44,7 +44,7 @@ class _Asked:
 
     def __init__(self, outputs: Emitted, reader: str) -> None:
         self._outputs = outputs
-        self.actors = Withheld(reader)
+        self.actors = HiddenActors(reader)
         self.kinds: set[type] = set()
 
     @property
@@ -98,9 +98,9 @@ class _Predicate:
 
     def _ask(self, emitted: Emitted) -> bool:
         if self.prop.per is not None:
-            view = View(Withheld(self.prop.name), emitted)
+            view = View(HiddenActors(self.prop.name), emitted)
             return all(map(self._group, grouped(self.prop.per, view)))
-        asked = _Asked(emitted, self.prop.name)
+        asked = _TrackingView(emitted, self.prop.name)
         holds = self.prop.holds_in(cast("View", asked))
         if not asked.kinds <= self._kinds:
             self._kinds |= asked.kinds
@@ -115,7 +115,7 @@ class _Predicate:
         return known
 
 
-class _Watch:
+class _PropertyGroup:
     """Properties that are judged in the same states, and what they have been shown so far."""
 
     def __init__(self, model: Model, properties: Iterable[Property], *kinds: Kind) -> None:
@@ -127,7 +127,7 @@ class _Watch:
         self.states: set[tuple[int, Locals]] = set()
 
 
-class Judge:
+class Evaluator:
     """Evaluates a world's properties on the states that a search shows it.
 
     Its findings are kept by property name, with the search's identifier of the state. A property is
@@ -138,8 +138,8 @@ class Judge:
     def __init__(self, model: Model, properties: tuple[Property, ...] | None = None) -> None:
         self._model = model
         properties = model.world.properties if properties is None else properties
-        self._everywhere = _Watch(model, properties, Kind.ALWAYS, Kind.SOMETIMES)
-        self._resting = _Watch(model, properties, Kind.AT_REST)
+        self._everywhere = _PropertyGroup(model, properties, Kind.ALWAYS, Kind.SOMETIMES)
+        self._resting = _PropertyGroup(model, properties, Kind.AT_REST)
         self.broken: dict[str, Any] = {}
         self.reached: dict[str, Any] = {}
         self.reads_actors = self._everywhere.reads_actors
@@ -159,7 +159,7 @@ class Judge:
         """Judge AtRest in a state in which nothing more can happen."""
         self._look(self._resting, state, locals, observers)
 
-    def _look(self, watch: _Watch, state: Any, locals: Locals, observers: int) -> None:
+    def _look(self, watch: _PropertyGroup, state: Any, locals: Locals, observers: int) -> None:
         outputs = tuple([self._model.outputs[p][local] for p, local in enumerate(locals)])
         if outputs not in watch.outputs:
             watch.outputs.add(outputs)
@@ -192,7 +192,7 @@ class Judge:
 def view_of(model: Model, locals: Locals, observers: int) -> View:
     """The view of a state for a property that reads actors."""
     here = [model.locals[process][local] for process, local in enumerate(locals)]
-    actors = Present(
+    actors = LiveActors(
         (role.me, role) for local in here if local.up for role in roles_of(local.actor)
     )
     actors.update((observer.me, observer) for observer in model.observers.states[observers])

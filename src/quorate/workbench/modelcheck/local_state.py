@@ -36,7 +36,7 @@ class Clock(NamedTuple):
     pace_ms: int
 
 
-class Local(NamedTuple):
+class LocalState(NamedTuple):
     """A process between two steps, with everything that determines its next moves."""
 
     actor: Actor
@@ -84,11 +84,11 @@ class Move(NamedTuple):
     tick: bool = False
 
 
-class Way(NamedTuple):
+class RawMove(NamedTuple):
     """A move before its parts are replaced by numbers."""
 
     trace_events: tuple[TraceEvent, ...]
-    local: Local
+    local: LocalState
     sent: list[Envelope]
     emitted: Emitted
     crashes: int
@@ -100,7 +100,7 @@ def ends_round(trace_event: TraceEvent) -> bool:
     return type(core(during)) is Timeout
 
 
-def hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tuple[Effect, ...]]:
+def _require_hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tuple[Effect, ...]]:
     """Return `step`. Raises UsageError if it sends or outputs a mutable value, such as a list."""
     for effect in step[1]:
         try:
@@ -112,11 +112,11 @@ def hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tuple[Effec
     return step
 
 
-def taken(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
+def checked_step(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
     """The actor after an event, its effects, and the text of the error if it failed."""
     was = hash(actor)
     try:
-        first, again = hashable(actor.step(event)), actor.step(event)
+        first, again = _require_hashable(actor.step(event)), actor.step(event)
     except UsageError:
         raise
     except Exception as error:

@@ -18,7 +18,7 @@ from quorate.workbench.modelcheck.symmetry.canonical import Folding
 Look = Callable[[Reached, Locals, int], None]
 
 
-class ArraySearch(Search):
+class NumpySearch(Search):
     """One search."""
 
     chunk = 1 << 15  # few enough for the processor's cache

@@ -10,7 +10,7 @@ from quorate.workbench.modelcheck.search import BEYOND, Reached, Search
 from quorate.workbench.modelcheck.state_vector import Row
 
 
-class PlainSearch(Search):
+class PythonSearch(Search):
     """One search. `fold` may replace each state found by another one, or by None."""
 
     chunk = 1_024

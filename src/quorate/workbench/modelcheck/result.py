@@ -29,9 +29,9 @@ class Verdict(msgspec.Struct, frozen=True):
 class Result(msgspec.Struct, frozen=True, kw_only=True):
     """The result of a search.
 
-    `bounds`: the limits of the world's own actors, on which the verdicts depend. `cut`: what ended
-    the search early, if anything did. `steps`: how often a handler ran. With `symmetry`, states are
-    counted once for each orbit, and transitions from one state of each.
+    `bounds`: the limits of the world's own actors, on which the verdicts depend. `stop_reason`:
+    what ended the search early, if anything did. `steps`: how often a handler ran. With `symmetry`,
+    states are counted once for each orbit, and transitions from one state of each.
     """
 
     distinct: int
@@ -45,10 +45,10 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     symmetry: bool
     reduced: bool
     bounds: tuple[str, ...]
-    cut: str | None
+    stop_reason: str | None
     growing: tuple[str, ...]
     verdicts: tuple[Verdict, ...]
-    oversights: tuple[str, ...] = ()
+    warnings: tuple[str, ...] = ()
 
     @property
     def violation(self) -> Verdict | None:
@@ -65,7 +65,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
             return 1
         judged = [v for v in self.verdicts if v.limited or v.kind != Kind.EVENTUALLY.value]
         unknown = any(v.verdict == "unknown" for v in judged)
-        return 2 if unknown or (self.cut and not judged) else 0
+        return 2 if unknown or (self.stop_reason and not judged) else 0
 
     def to_json(self) -> dict[str, Any]:
         """The result as plain data."""

@@ -24,7 +24,7 @@ import msgspec
 from quorate.kernel import (
     TraceEvent,
 )
-from quorate.workbench.modelcheck.evaluator import Judge
+from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import Full
 from quorate.workbench.modelcheck.state_vector import Path, Row, Views
 from quorate.workbench.modelcheck.symmetry.group import Element
@@ -57,12 +57,12 @@ class Limits(msgspec.Struct, frozen=True):
     memory_max_bytes: int = 0
 
     @property
-    def states_cut(self) -> str:
+    def states_reason(self) -> str:
         """The name of the limit on states."""
         return f"{self.states_max} states"
 
     @property
-    def memory_cut(self) -> str:
+    def memory_reason(self) -> str:
         """The name of the limit on memory."""
         return f"{self.memory_max_bytes / 1e6:,.0f} MB of memory"
 
@@ -74,13 +74,14 @@ class Limits(msgspec.Struct, frozen=True):
 class Extent(msgspec.Struct, frozen=True):
     """The size of a searched state space.
 
-    `cut`: what ended the search early, if anything. `growing`: what kept growing until then.
+    `stop_reason`: what ended the search early, if anything. `growing`: what kept growing until
+    then.
     """
 
     distinct: int
     transitions: int
     depth: int
-    cut: str | None
+    stop_reason: str | None
     growing: tuple[str, ...] = ()
 
 
@@ -97,7 +98,7 @@ class Reached(NamedTuple):
 class Search(ABC):
     """One search of a state space; `judge` sees every state.
 
-    `go_on`: a violation does not end the search. `orbits`: search one state of each orbit.
+    `keep_going`: a violation does not end the search. `orbits`: search one state of each orbit.
     `keep_max`: keep all transitions, in `kept`, up to this many states.
     """
 
@@ -107,15 +108,15 @@ class Search(ABC):
     def __init__(
         self,
         views: Views,
-        judge: Judge,
-        go_on: bool = False,
+        judge: Evaluator,
+        keep_going: bool = False,
         orbits: Orbits | None = None,
         keep_max: int = 0,
     ) -> None:
         self.views = views
         self.kept: list[Kept] | None = [] if keep_max else None
         self.judge, self.keep_max = judge, keep_max
-        self._go_on, self._orbits = go_on, orbits
+        self._keep_going, self._orbits = keep_going, orbits
         self.initials: dict[Row, Path] = {}
         self._transitions, self._look_at = 0, EFFORT_MIN
         self._levels: list[int] = []  # the first state of each
@@ -146,7 +147,7 @@ class Search(ABC):
 
     def run(self, limits: Limits, progress: Progress | None = None) -> Extent:
         """Search until nothing new is found, a violation is found, or a limit is reached."""
-        depth, cut, first = 1, None, 0
+        depth, stop_reason, first = 1, None, 0
         try:
             for row, path in self.views.starts():
                 self._transitions += 1
@@ -154,23 +155,23 @@ class Search(ABC):
             if self._orbits is not None:
                 self._orbits.refuse_open(self.initials)
             self._start()
-            while first < len(self) and cut is None:
+            while first < len(self) and stop_reason is None:
                 end = len(self)
                 self._levels.append(first)
                 if self._stopped():
-                    cut = FIRST_VIOLATION
+                    stop_reason = FIRST_VIOLATION
                 elif limits.depth_max and depth >= limits.depth_max:
-                    cut = f"depth {depth}"
+                    stop_reason = f"depth {depth}"
                 else:
-                    cut = self._level(first, end, depth, limits, progress)
+                    stop_reason = self._level(first, end, depth, limits, progress)
                     depth += len(self) > end
                     first = end
         except Full as full:
-            cut = str(full)
+            stop_reason = str(full)
         grows: tuple[str, ...] = ()
-        if cut not in (None, FIRST_VIOLATION):
+        if stop_reason not in (None, FIRST_VIOLATION):
             grows = (*self.grows(), *(() if limits.depth_max else self.deepens()))
-        return Extent(len(self), self._transitions, depth, cut, tuple(dict.fromkeys(grows)))
+        return Extent(len(self), self._transitions, depth, stop_reason, tuple(dict.fromkeys(grows)))
 
     def path(self, state: Reached | tuple[Reached, Element]) -> Path:
         """A shortest path from an initial state to `state`, or to its image under a permutation."""
@@ -206,13 +207,13 @@ class Search(ABC):
             if self._stopped():
                 return FIRST_VIOLATION
             if len(self) >= limits.states_max:
-                return limits.states_cut
+                return limits.states_reason
             if not limits.depth_max and self._never_ends(depth):
                 return f"{len(self)} states"
             if self.kept is not None and limits.memory_is_full():
                 self.kept, self.keep_max = None, len(self)
             if limits.memory_is_full():
-                return limits.memory_cut
+                return limits.memory_reason
             if progress is not None:
                 progress(len(self), self._transitions, depth, end - first)
         return None
@@ -259,7 +260,7 @@ class Search(ABC):
         ]
 
     def _stopped(self) -> bool:
-        return bool(self.judge.broken) and not self._go_on
+        return bool(self.judge.broken) and not self._keep_going
 
     def _between(self, before: Row, after: Row) -> tuple[int, tuple[TraceEvent, ...]]:
         for number, successor in self.views.successors(before):
@@ -287,7 +288,7 @@ GRAPH_MAX = 10_000_000
 
 
 @contextlib.contextmanager
-def _no_collecting() -> Iterator[None]:
+def gc_disabled() -> Iterator[None]:
     """Turn off garbage collection: a search makes millions of objects, but no cycles."""
     collecting = gc.isenabled()
     gc.disable()

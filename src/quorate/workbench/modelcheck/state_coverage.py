@@ -12,12 +12,12 @@ from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import Crash, Effect, Network, Record, Trace, World, forces
-from quorate.workbench.modelcheck.evaluator import Judge
-from quorate.workbench.modelcheck.numpy_engine import ArraySearch
+from quorate.workbench.modelcheck.evaluator import Evaluator
+from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.search import Limits
 from quorate.workbench.modelcheck.state_vector import Row, Views
-from quorate.workbench.modelcheck.world_model import Envelope, Local, Model
-from quorate.workbench.traces.crashes import unheard
+from quorate.workbench.modelcheck.world_model import Envelope, LocalState, Model
+from quorate.workbench.traces.crashes import unheard_steps
 
 
 class Visited(NamedTuple):
@@ -53,10 +53,10 @@ class Reachable:
         if model.timed:
             raise UsageError("a node is Timed, but a run does not record its clock")
         self._views = Views(model)
-        search = ArraySearch(self._views, Judge(model, ()), go_on=True)
-        cut = search.run(Limits(states_max)).cut
-        if cut is not None:
-            raise UsageError(f"the checker reaches more than {cut}: take a smaller world")
+        search = NumpySearch(self._views, Evaluator(model, ()), keep_going=True)
+        stop_reason = search.run(Limits(states_max)).stop_reason
+        if stop_reason is not None:
+            raise UsageError(f"the checker reaches more than {stop_reason}: take a smaller world")
         self._numbers: dict[Row, int] = {}
         for row in search.rows(list(range(len(search)))):
             self._numbers.setdefault(_uncounted(self._views, row), len(self._numbers))
@@ -82,8 +82,10 @@ class _Walk:
         model = views.model
         self._model, self._views, self._numbers = model, views, numbers
         self._index = {initial.me: process for process, initial in enumerate(model.initials)}
-        self._here = [Local(initial) for initial in model.initials]
-        self._forced: list[list[Local]] = [[] for _ in model.initials]  # before each forcing step
+        self._here = [LocalState(initial) for initial in model.initials]
+        self._forced: list[list[LocalState]] = [
+            [] for _ in model.initials
+        ]  # before each forcing step
         self._ids: list[int | None] = [
             model.intern(p, local._replace(up=False)) if p in model.traitors else None
             for p, local in enumerate(self._here)
@@ -92,7 +94,7 @@ class _Walk:
         self._observers = 0
 
     def along(self, trace: Trace) -> Visited:
-        silent = unheard(trace.records)
+        silent = unheard_steps(trace.records)
         states: set[int] = set()
         beyond: set[Row] = set()
         for index, record in enumerate(trace.records):
@@ -140,9 +142,9 @@ class _Walk:
         emitted = model.observers.number(model.said(process, effects))
         self._observers = model.observers.after(self._observers, emitted)
 
-    def _number(self, process: int, local: Local, down: bool) -> int | None:
+    def _number(self, process: int, local: LocalState, down: bool) -> int | None:
         if down and not self._model.stops:
             return None
         if down:
-            local = Local(self._model.initials[process], outputs=local.outputs, up=False)
+            local = LocalState(self._model.initials[process], outputs=local.outputs, up=False)
         return self._model.intern(process, local)

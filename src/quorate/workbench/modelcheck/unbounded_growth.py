@@ -16,7 +16,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Map, roles_of
-from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import View, Views
 
 PARTS = 16
@@ -71,12 +71,12 @@ def risen(
             yield name[0]
 
 
-def of_locals(locals: Iterable[Local]) -> Iterator[Measure]:
+def of_locals(locals: Iterable[LocalState]) -> Iterator[Measure]:
     """The fields of all roles in a state, each with its size."""
     return chain.from_iterable(map(_of_local, locals))
 
 
-def _of_local(local: Local) -> Iterator[Measure]:
+def _of_local(local: LocalState) -> Iterator[Measure]:
     for role in roles_of(local.actor):
         yield from fields_of(role)
     yield (f"the outputs of {local.actor.me}", 0), len(local.outputs)

@@ -56,16 +56,16 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.workbench.adversary import embodied
-from quorate.workbench.lint.rules import stated
+from quorate.workbench.lint.rules import add_output
 from quorate.workbench.modelcheck.local_state import (
     Clock,
     Envelope,
-    Local,
+    LocalState,
     Move,
     Outputs,
-    Way,
+    RawMove,
+    checked_step,
     ends_round,
-    taken,
 )
 from quorate.workbench.modelcheck.observer_states import Emitted, Observers
 from quorate.workbench.traces.step_descriptions import role_of
@@ -97,7 +97,7 @@ class Model:
             timed = self.initials[self.timed[0]].me
             raise UsageError(f"{timed} is Timed, but this world has no clocks: simulate it")
         self.steps = 0
-        self.locals: list[list[Local]] = [[] for _ in self.initials]
+        self.locals: list[list[LocalState]] = [[] for _ in self.initials]
         # By process and local state: the number of its outputs.
         self.outputs: list[list[int]] = [[] for _ in self.initials]
         self.envelopes: list[Envelope] = []
@@ -111,7 +111,7 @@ class Model:
                 if to in self.hosts:
                     index = self.hosts[to]
                     self.lies[index].append(address(self.initials[index], to, Receive(src, msg)))
-        self._local_ids: list[dict[Local, int]] = [{} for _ in self.initials]
+        self._local_ids: list[dict[LocalState, int]] = [{} for _ in self.initials]
         self._output_ids: list[dict[Any, int]] = [{} for _ in self.initials]
         self._envelope_ids: dict[Envelope, int] = {}
         self._later: dict[tuple[int, int], int | None] = {}
@@ -126,7 +126,7 @@ class Model:
 
     def starts(self, process: int) -> tuple[Move, ...]:
         """The ways in which a process can begin."""
-        initial = Local(self.initials[process])
+        initial = LocalState(self.initials[process])
         if process in self.traitors:
             return (Move(self.intern(process, initial._replace(up=False)), (), 0, 0, (Start(),)),)
         initials = [initial]
@@ -223,14 +223,14 @@ class Model:
     # What happens, by value.
 
     def happen(
-        self, process: int, before: Local, trace_event: TraceEvent
-    ) -> tuple[Local, tuple[Effect, ...], list[Envelope]]:
+        self, process: int, before: LocalState, trace_event: TraceEvent
+    ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
         """A process after an event, with the effects that left it and the messages it sent."""
         if isinstance(trace_event, Crash):
             return self._down(process, before, trace_event)
         after, effects, failure = self._step(before.actor, trace_event)
         if failure:
-            dead = Local(after, outputs=before.outputs, up=False, failure=failure)
+            dead = LocalState(after, outputs=before.outputs, up=False, failure=failure)
             return dead._replace(clock=before.clock), (), []
         node, inner = self._node(process, before), core(trace_event)
         node.use(role_of(trace_event, before.actor.me), inner)
@@ -238,7 +238,7 @@ class Model:
         if self.crashes and self.crashable[process]:  # otherwise it makes no difference
             node.write(before.actor, effects)
         outputs, sent = self._perform(node, before.outputs, effects)
-        local = Local(
+        local = LocalState(
             after,
             frozenset(node.timers),
             tuple((*asked, node.choices[asked]) for asked in sorted(node.choices)),
@@ -250,8 +250,8 @@ class Model:
         return local, effects, sent
 
     def _down(
-        self, process: int, before: Local, crash: Crash
-    ) -> tuple[Local, tuple[Effect, ...], list[Envelope]]:
+        self, process: int, before: LocalState, crash: Crash
+    ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
         state, outputs = before, before.outputs
         left: tuple[Effect, ...] = ()
         sent: list[Envelope] = []
@@ -260,9 +260,9 @@ class Model:
             left = until_send(effects, crash.sent)
             outputs, sent = self._perform(self._node(process, before), outputs, left)
         actor = self._node(process, state).remains(0, crash.forgets)
-        return Local(actor, outputs=outputs, up=False, clock=before.clock), left, sent
+        return LocalState(actor, outputs=outputs, up=False, clock=before.clock), left, sent
 
-    def _node(self, process: int, local: Local) -> NodeState:
+    def _node(self, process: int, local: LocalState) -> NodeState:
         node = NodeState(self.initials[process])
         node.actor, node.unforced = local.actor, local.unforced
         node.timers = dict.fromkeys(local.timers)
@@ -280,12 +280,12 @@ class Model:
             elif type(effect) is not Emit:
                 node.perform(role, effect)
             else:
-                outputs = stated(self.world, outputs, (role, effect.output))
+                outputs = add_output(self.world, outputs, (role, effect.output))
         return outputs, sent
 
     def _step(self, actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
         self.steps += 1
-        return taken(actor, event)
+        return checked_step(actor, event)
 
     # Ways to go on.
 
@@ -294,33 +294,37 @@ class Model:
         src, to, msg = self.envelopes[envelope]
         return address(self.initials[self.target[envelope]], to, Receive(src, msg))
 
-    def _events(self, local: Local) -> list[Event]:
+    def _events(self, local: LocalState) -> list[Event]:
         events = [address(local.actor, role, Timeout(t)) for role, t in local.armed()]
         for role, key, options in local.offers:
             events += [address(local.actor, role, Choice(key, option)) for option in options]
         return [event for event in events if local.takes(event)]
 
-    def _between(self, local: Local) -> list[Crash]:
+    def _between(self, local: LocalState) -> list[Crash]:
         return [Crash(forgets=n) for n in range(len(local.unforced) + 1)]
 
-    def _step_way(self, process: int, before: Local, event: Event) -> Way:
+    def _step_way(self, process: int, before: LocalState, event: Event) -> RawMove:
         event = before.dated(event)
         after, effects, sent = self.happen(process, before, event)
-        return Way((event,), after, sent, self.said(process, effects), 0)
+        return RawMove((event,), after, sent, self.said(process, effects), 0)
 
     def said(self, process: int, effects: tuple[Effect, ...]) -> Emitted:
         """The outputs among effects, each with the role that emitted it."""
         each = by_role(self.initials[process].me, effects)
         return tuple((role, effect.output) for role, effect in each if type(effect) is Emit)
 
-    def _begin(self, process: int, before: Local, start: Start, budget: int) -> Iterator[Way]:
+    def _begin(
+        self, process: int, before: LocalState, start: Start, budget: int
+    ) -> Iterator[RawMove]:
         """A node starts, and may crash in its first step."""
         yield self._step_way(process, before, start)
         if budget and self.crashable[process]:
             # Its first step can be cut short like any other.
             yield from self._within(process, before, start, budget)
 
-    def _within(self, process: int, before: Local, event: Event, budget: int) -> Iterator[Way]:
+    def _within(
+        self, process: int, before: LocalState, event: Event, budget: int
+    ) -> Iterator[RawMove]:
         """A node crashes within a step, with results that a crash between steps does not have."""
         event = before.dated(event)
         after, effects, _ = self.happen(process, before, event)
@@ -338,20 +342,22 @@ class Model:
                 if (way.local, number(way.emitted), way.crashes) not in heard:
                     yield way._replace(trace_events=(event, *way.trace_events))
 
-    def _end(self, process: int, before: Local, crash: Crash, budget: int) -> Iterator[Way]:
+    def _end(
+        self, process: int, before: LocalState, crash: Crash, budget: int
+    ) -> Iterator[RawMove]:
         """A node crashes, and restarts; or it stops for good, if nodes may do so."""
         down, effects, sent = self.happen(process, before, crash)
         said = self.said(process, effects)
         for trace_events, local, more, emitted, crashes in self._begin(
             process, down, Start(recovered=True), budget - 1
         ):
-            yield Way((crash, *trace_events), local, sent + more, said + emitted, crashes + 1)
+            yield RawMove((crash, *trace_events), local, sent + more, said + emitted, crashes + 1)
         if self.stops:
             # Its state no longer matters, so all stops with the same outputs share one state.
-            stopped = Local(
+            stopped = LocalState(
                 self.initials[process], outputs=down.outputs, up=False, clock=down.clock
             )
-            yield Way((crash,), stopped, sent, said, 1)
+            yield RawMove((crash,), stopped, sent, said, 1)
 
     def is_behind(self, process: int, local: int, rounds: int) -> bool:
         """Whether a process has completed fewer rounds, in lock-step, and has one to complete."""
@@ -359,7 +365,12 @@ class Model:
         return bool(here.timers) and here.rounds < rounds
 
     def _crashes(
-        self, process: int, local: int | None, before: Local, cases: list[Crash], *events: Event
+        self,
+        process: int,
+        local: int | None,
+        before: LocalState,
+        cases: list[Crash],
+        *events: Event,
     ) -> tuple[Move, ...]:
         if not (before.up and self.crashable[process]):
             return ()
@@ -368,7 +379,7 @@ class Model:
             ways += self._within(process, before, event, self.crashes)
         return self._moves(process, local, ways)
 
-    def _moves(self, process: int, local: int | None, ways: Iterable[Way]) -> tuple[Move, ...]:
+    def _moves(self, process: int, local: int | None, ways: Iterable[RawMove]) -> tuple[Move, ...]:
         """Numbered moves, without duplicates and without those that leave `local` unchanged."""
         found: dict[Any, Move] = {}
         for trace_events, after, sent, said, crashes in ways:
@@ -382,7 +393,7 @@ class Model:
                 found.setdefault(move[:4], move)
         return tuple(found.values())
 
-    def intern(self, process: int, state: Local) -> int:
+    def intern(self, process: int, state: LocalState) -> int:
         """The number of a local state."""
         ids = self._local_ids[process]
         number = ids.get(state)

@@ -14,7 +14,7 @@ import msgspec
 
 from quorate.kernel import Header, NodeId, Noted, Trace, World, forget, noted
 from quorate.workbench.adversary import arm
-from quorate.workbench.lint.shared_state import unshared
+from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim.faults import Faults, giving_way, written
 from quorate.workbench.sim.parallel import spread
@@ -97,7 +97,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         """Run one seed again, and return its trace too."""
         world = self.build()
         faults = self.faults(seed, world)
-        with unshared(world):
+        with watch_shared_state(world):
             run = simulate(
                 world, seed=seed, faults=faults, header=self.header(), steps_max=self.steps_max
             )
@@ -139,7 +139,7 @@ def run_seeds(task: Task, seeds: Iterable[int]) -> Batch:
     began = time.process_time()
     forget()
     world = task.build()
-    with unshared(world):
+    with watch_shared_state(world):
         runs = tuple(
             simulate(world, seed=seed, faults=task.faults(seed, world), steps_max=task.steps_max)
             for seed in seeds

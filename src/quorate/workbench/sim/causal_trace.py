@@ -38,7 +38,7 @@ from quorate.workbench.sim.execution import (
     Execution,
     Impossible,
 )
-from quorate.workbench.traces.crashes import final, unheard
+from quorate.workbench.traces.crashes import final_crashes, unheard_steps
 from quorate.workbench.traces.step_descriptions import arrival_of, handled, role_of
 
 Ref = tuple[int, NodeId, NodeId, str, int]
@@ -153,7 +153,7 @@ def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelo
 def script_of(world: World, trace: Trace) -> Script:
     """The script of a trace. Raises Impossible if the trace could not have happened."""
     execution = Execution(world)
-    silent, stops = unheard(trace.records), final(trace.records)
+    silent, stops = unheard_steps(trace.records), final_crashes(trace.records)
     waiting: dict[Envelope, list[Ref]] = {}  # the origins of equal messages
     latest: dict[Envelope, Ref] = {}
     entries: list[ScriptEntry] = []

@@ -19,7 +19,7 @@ import msgspec
 
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Record, hints_of, roles_of
-from quorate.workbench.lint.shared_state import remembered
+from quorate.workbench.lint.shared_state import shared_state_warnings
 from quorate.workbench.sim.campaign import Task
 
 HASH_SEEDS = ("1", "2")
@@ -68,7 +68,7 @@ def compared(task: Task, seed: int = 0) -> Iterator[Callable[[], Leak | None]]:
                 usual = "time and chance must come to an actor as events (set_timer, choose)"
                 raise ProtocolBug(
                     f"the same run differs the second time: {unlike[0][2]}, and then "
-                    f"{unlike[1][2]}; {next(remembered(task.build()), usual)}"
+                    f"{unlike[1][2]}; {next(shared_state_warnings(task.build()), usual)}"
                 )
             if random.getstate() == drawn:  # otherwise the runs may be equal by chance
                 break

@@ -39,7 +39,7 @@ from quorate.kernel import (
 )
 from quorate.kernel.events import At, For
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
-from quorate.workbench.lint.introspection import line_of
+from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.sim.disk import SimDisk
 from quorate.workbench.sim.event_queue import (
     CALL,
@@ -204,7 +204,11 @@ class Simulation(Environment):
         except Exception as error:
             self.judge.fail(node.me, error)
             self.recorder.take(
-                self.now_us, node.me, event, (), f"{node.me} raised {error!r}{line_of(error)}"
+                self.now_us,
+                node.me,
+                event,
+                (),
+                f"{node.me} raised {error!r}{error_location(error)}",
             )
             return
         if self._plain:

@@ -32,7 +32,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.workbench.adversary import embodied, is_faithful
-from quorate.workbench.lint.introspection import line_of
+from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.sim.monitor import RunJudge
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
 from quorate.workbench.traces.step_descriptions import arrival_of, describe, role_of
@@ -57,7 +57,7 @@ class ExecutedStep(NamedTuple):
         """The step as a record of a trace."""
         line = describe(self.before, self.event, self.after, self.effects)
         if self.error is not None:
-            line = f"{self.node} raised {self.error!r}{line_of(self.error)}"
+            line = f"{self.node} raised {self.error!r}{error_location(self.error)}"
         return Record(at_us, self.node, self.event, digest(self.effects), line, cause)
 
 

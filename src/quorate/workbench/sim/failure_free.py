@@ -8,7 +8,7 @@ from quorate.kernel import Header, Trace, World
 from quorate.protocols import Protocol, build_world
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.run import simulate
-from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
 
 def failure_free_run(
@@ -22,7 +22,9 @@ def failure_free_run(
     trace = simulate(world, seed=0, faults=faults, header=header).trace
     assert trace is not None  # a run with a header is traced
     emitted = [
-        index for index, step in enumerate(retell(trace, world.processes).steps) if step.outputs
+        index
+        for index, step in enumerate(build_diagram(trace, world.processes).steps)
+        if step.outputs
     ]
     return world, Trace(header, trace.records[: emitted[-1] + 1 if emitted else None])
 
@@ -30,4 +32,4 @@ def failure_free_run(
 def failure_free_diagram(protocol: Protocol, settings: Mapping[str, object] = {}) -> SpaceTime:
     """The space-time diagram of the failure-free run."""
     world, trace = failure_free_run(protocol, settings)
-    return retell(trace, world.processes)
+    return build_diagram(trace, world.processes)

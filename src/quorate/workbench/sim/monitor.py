@@ -20,13 +20,18 @@ from quorate.kernel import (
     truth,
     unwrapped,
 )
-from quorate.workbench.lint.actor_access import ActorsRead, Present, Withheld, noticed
-from quorate.workbench.lint.rules import restated
+from quorate.workbench.lint.actor_access import (
+    ActorsRead,
+    HiddenActors,
+    LiveActors,
+    guard_predicates,
+)
+from quorate.workbench.lint.rules import note_repeated_output
 
 WHOLE = ""
 NO_DEADLOCK = "links never wait for each other"
 Emitted = tuple[NodeId, Output]
-NOBODY = Withheld("")
+NOBODY = HiddenActors("")
 LOOKS = 64
 """Up to this many outputs, each one is a reason to test the Sometimes properties."""
 _Grouped = tuple[
@@ -54,7 +59,7 @@ class RunJudge:
 
     def __init__(self, world: World, actors: Callable[[], Mapping[NodeId, Actor]]) -> None:
         of: dict[Kind, list[Property]] = {kind: [] for kind in Kind}
-        for prop in noticed(world.properties):
+        for prop in guard_predicates(world.properties):
             of[prop.kind].append(prop)
         self._world, self._actors = world, actors
         self._observers: dict[NodeId, Observer] = {one.me: one for one in world.observers}
@@ -96,7 +101,7 @@ class RunJudge:
             self._said[output] = [node]
             self._judge(self._by_output, emitted)
         elif node in nodes:
-            return restated(self._world, emitted)
+            return note_repeated_output(self._world, emitted)
         else:
             nodes.append(node)
         self._outputs.append(emitted)
@@ -220,7 +225,7 @@ class RunJudge:
         """What properties see of the run so far."""
         if len(self._shown) < len(self._outputs):
             self._shown = tuple(self._outputs)
-        return View(Present({**self._actors(), **self._observers}), self._shown)
+        return View(LiveActors({**self._actors(), **self._observers}), self._shown)
 
     def _violate(self, name: str) -> None:
         self.violated = self.violated or name

@@ -16,8 +16,8 @@ from quorate.runtime import boot
 from quorate.runtime.state_codec import Image
 from quorate.workbench.sim.execution import Execution, Impossible
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.traces.crashes import final, unheard
-from quorate.workbench.traces.reader import read, read_header
+from quorate.workbench.traces.crashes import final_crashes, unheard_steps
+from quorate.workbench.traces.reader import read_header, read_trace
 
 
 class Replay(msgspec.Struct, frozen=True):
@@ -77,7 +77,7 @@ def replay(world: World, trace: Trace) -> Replay:
     loop = -1 if trace.header.loop is None else trace.header.loop
     begun: Any = None
     execution = Execution(world)
-    silent, stops = unheard(trace.records), final(trace.records)
+    silent, stops = unheard_steps(trace.records), final_crashes(trace.records)
     lines: list[str] = []
     for index, record in enumerate(trace.records):
         begun = execution.state() if index == loop else begun
@@ -113,4 +113,4 @@ def load(path: Path) -> tuple[Actor, Trace]:
         ) from error
     image.apply(base64.b64decode(settings["durable"]))
     actor = image.restore()
-    return actor, read(path, messages_of((actor,)))
+    return actor, read_trace(path, messages_of((actor,)))

@@ -40,10 +40,10 @@ from quorate.kernel import (
     roles_of,
 )
 from quorate.kernel.values import encode_hook
-from quorate.workbench.lint.actor_access import beginning_anew
-from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.evaluator import Judge
-from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.lint.actor_access import restart_on_actor_access
+from quorate.workbench.modelcheck.counterexample import records_of_path
+from quorate.workbench.modelcheck.evaluator import Evaluator
+from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Path
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.traces.step_descriptions import arrival_of, role_of
@@ -101,7 +101,7 @@ class Lockstep:
     def __init__(self, seats: Sequence[Seat], route: Route, twist: Twist = honest) -> None:
         self.steps: list[SeatStep] = []
         self._seats, self._route, self._twist = seats, route, twist
-        self._locals = [Local(seat.model.initials[seat.process]) for seat in seats]
+        self._locals = [LocalState(seat.model.initials[seat.process]) for seat in seats]
         self._due: dict[tuple[int, NodeId, Timer], tuple[int, int]] = {}  # time, number
         self._number = itertools.count().__next__
         self._heap: list[tuple[int, int, str, int, int, Event]] = []
@@ -161,7 +161,7 @@ class Lockstep:
         heapq.heappush(self._heap, entry)
 
 
-@beginning_anew
+@restart_on_actor_access
 def staged(
     world: World,
     run: Lockstep,
@@ -193,13 +193,15 @@ def staged(
         for name, each in said.items()
     }
     header = msgspec.structs.replace(header, violated=next(iter(violated), None), lies=plain)
-    return Staged(said, Trace(header, retrace(model, full)), violated)
+    return Staged(said, Trace(header, records_of_path(model, full)), violated)
 
 
 def _judged(model: Model, way: Path, over: bool) -> tuple[str, ...]:
     """The properties that a run violates; if it is `over`, including those judged at the end."""
-    judge = Judge(model)
-    here = [Local(initial, up=p not in model.traitors) for p, initial in enumerate(model.initials)]
+    judge = Evaluator(model)
+    here = [
+        LocalState(initial, up=p not in model.traitors) for p, initial in enumerate(model.initials)
+    ]
     for process, (trace_event,) in way:
         here[process] = model.happen(process, here[process], trace_event)[0]
         judge.see(None, tuple(model.intern(p, local) for p, local in enumerate(here)))

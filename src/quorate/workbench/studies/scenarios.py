@@ -28,7 +28,7 @@ from quorate.workbench.sim import Faults, Run, Task, simulate
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.scenario import RECEIVER, SENDER, Act, Deed, Scenario, read_scenario
 from quorate.workbench.studies.two_generals import report
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 
 LEADER: dict[str, tuple[str, str]] = {
     "chandra_toueg": ("Estimate", RECEIVER),
@@ -342,7 +342,7 @@ def _draw(trace: Trace) -> None:
     end = min(ends, default=0) + STEPS_AFTER
     end = max([end, *(each + STEPS_AFTER for each in ends if each < 2 * end)])
     shown = Trace(trace.header, trace.records[:end], trace.notes)
-    display.draw(shown, LINES_DRAWN)
+    display.print_diagram(shown, LINES_DRAWN)
     if end < len(times):
         terminal.say(f"… {len(times) - end} steps more; --trace FILE keeps them all")
 
@@ -350,7 +350,7 @@ def _draw(trace: Trace) -> None:
 def _story(trace: Trace) -> list[tuple[int, str]]:
     """The acts, and some of the outputs between them, in the order of time."""
     told = [(note.at_us, note.note) for note in trace.notes]
-    diagram = retell(trace, display.world_of(trace.header).processes)
+    diagram = build_diagram(trace, display.world_of(trace.header).processes)
     emitted = [
         (step.at_us, f"{role}: {brief(output)}")
         for step in diagram.steps

@@ -7,8 +7,8 @@ every traitor. `hexagon` refutes a given protocol of any length by the lies of o
 To find the lies, two copies of each general run in a ring, A0 B0 C0 A1 B1 C1: the first three with
 one input, the others with the other. Each has neighbours of the right names, so it cannot tell the
 ring from a group of three. Any two neighbours see what they could see in a group whose third
-general is a traitor, so they must keep the protocol's promises. Not all six pairs can: the first
-copies must obey one input, the second copies the other, and neighbours must agree.
+general is a traitor, so they must satisfy the protocol's properties. Not all six pairs can: the
+first copies must obey one input, the second copies the other, and neighbours must agree.
 
 Sources: Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982, section 2;
 Fischer, Lynch and Merritt, Easy Impossibility Proofs for Distributed Consensus Problems,
@@ -192,12 +192,12 @@ def _world_of(worlds: tuple[World, World], left: int, right: int) -> int | None:
 
 
 def refuted(scenes: tuple[Scene, ...]) -> Scene | None:
-    """The first scene that breaks a promise."""
+    """The first scene that violates a property."""
     return next((each for each in scenes if each.staged and each.staged.violated), None)
 
 
 def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> None:
-    """Print the outcome of each scene, and the run of the first that breaks a promise."""
+    """Print the outcome of each scene, and the run of the first that violates a property."""
     terminal.table(
         ("traitor", "loyal", "input", "outcome"),
         [
@@ -208,15 +208,15 @@ def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> No
     print()
     broken = refuted(scenes)
     if broken is None or broken.staged is None:
-        return terminal.say("No scene breaks a promise.")
+        return terminal.say("No scene violates a property.")
     lies, trace = broken.staged.lies[broken.traitor], broken.staged.trace
     terminal.say(f"{broken.traitor} is the traitor, and breaks {_broken(broken.staged)}. He says:")
     for to, message in lies:
         print(f"  → {to} {brief(message)}")
     print()
-    display.draw(trace)
+    display.print_diagram(trace)
     print()
-    return display.narrate(display.lines_of(trace), None, "")
+    return display.print_steps(display.lines_of(trace), None, "")
 
 
 def _input(scene: Scene, headers: tuple[Header, Header]) -> str:

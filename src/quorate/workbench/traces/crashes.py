@@ -11,7 +11,7 @@ from quorate.kernel import (
 )
 
 
-def unheard(records: tuple[Record, ...]) -> set[int]:
+def unheard_steps(records: tuple[Record, ...]) -> set[int]:
     """The indices of steps whose sends and outputs never left the node, because of a crash."""
     silent: set[int] = set()
     pending: Counter[NodeId] = Counter()
@@ -25,7 +25,7 @@ def unheard(records: tuple[Record, ...]) -> set[int]:
     return silent
 
 
-def final(records: tuple[Record, ...]) -> set[int]:
+def final_crashes(records: tuple[Record, ...]) -> set[int]:
     """The indices of crashes after which the node never returns."""
     last = {record.node: index for index, record in enumerate(records)}
     return {index for index in last.values() if isinstance(records[index].event, Crash)}

@@ -12,11 +12,11 @@ from quorate.workbench.traces.html import html
 from quorate.workbench.traces.jepsen import edn, json_lines
 from quorate.workbench.traces.mermaid import mermaid
 from quorate.workbench.traces.shiviz import shiviz
-from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 from quorate.workbench.traces.text_diagram import text_diagram
 
 TEXT_WIDTH = 120
-OWN = (".json", ".jsonl", ".trace", "")
+REPLAYABLE_SUFFIXES = (".json", ".jsonl", ".trace", "")
 """Quorate's own format, which can be replayed."""
 
 FORMATS: dict[str, Callable[[SpaceTime], str]] = {
@@ -31,15 +31,17 @@ FORMATS: dict[str, Callable[[SpaceTime], str]] = {
 """Other formats, by the end of the name."""
 
 
-def is_own(path: Path) -> bool:
+def is_replayable(path: Path) -> bool:
     """Whether the name is for Quorate's own format."""
-    return path.suffix in OWN and not any(path.name.endswith(end) for end in FORMATS)
+    return path.suffix in REPLAYABLE_SUFFIXES and not any(
+        path.name.endswith(end) for end in FORMATS
+    )
 
 
 def check_name(path: Path) -> Path:
     """Return the path. Raises UsageError if the end of its name does not give a known format."""
-    if not is_own(path) and not any(path.name.endswith(end) for end in FORMATS):
-        known = ", ".join((*OWN[:-1], *FORMATS))
+    if not is_replayable(path) and not any(path.name.endswith(end) for end in FORMATS):
+        known = ", ".join((*REPLAYABLE_SUFFIXES[:-1], *FORMATS))
         raise UsageError(f"{path}: the end of the name chooses the format; there is: {known}")
     return path
 
@@ -52,10 +54,10 @@ def write_trace(trace: Trace, processes: Iterable[Actor], path: Path) -> None:
     """
     name = check_name(path).name
     try:
-        if is_own(path):
+        if is_replayable(path):
             trace.write(path)
         else:
             write = next(FORMATS[end] for end in FORMATS if name.endswith(end))
-            path.write_text(write(retell(trace, processes)), encoding="utf-8")
+            path.write_text(write(build_diagram(trace, processes)), encoding="utf-8")
     except OSError as error:
         raise UsageError(f"cannot write {path}: {error.strerror}") from error

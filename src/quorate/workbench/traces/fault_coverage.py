@@ -26,7 +26,7 @@ from quorate.kernel import (
     roles_of,
     until_send,
 )
-from quorate.workbench.traces.crashes import unheard
+from quorate.workbench.traces.crashes import unheard_steps
 from quorate.workbench.traces.step_descriptions import arrival_of
 
 FAULTS = (
@@ -89,7 +89,7 @@ class _Retelling:
         self._run(trace)
 
     def _run(self, trace: Trace) -> None:
-        silent = unheard(trace.records)
+        silent = unheard_steps(trace.records)
         notes = deque(note for note in trace.notes if note.fault)
         for index, record in enumerate(trace.records):
             while notes and notes[0].at_us < record.at_us:

@@ -25,7 +25,7 @@ from quorate.kernel import (
     unwrapped,
 )
 from quorate.workbench.traces.spacetime import SpaceTime, Step
-from quorate.workbench.traces.step_descriptions import told
+from quorate.workbench.traces.step_descriptions import describe_effect
 
 KINDS = ("start", "restart", "receive", "timeout", "choice", "crash")
 """The kinds of steps; the page has a symbol for each."""
@@ -116,5 +116,5 @@ def _outputs(step: Step) -> Iterator[str]:
 def _other(step: Step) -> Iterator[str]:
     """What a step did besides sends and outputs."""
     for effect in step.effects:
-        if not isinstance(unwrapped(effect), Send | Emit) and (line := told(effect)):
+        if not isinstance(unwrapped(effect), Send | Emit) and (line := describe_effect(effect)):
             yield line

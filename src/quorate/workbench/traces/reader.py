@@ -43,7 +43,7 @@ def read_header(path: Path) -> Header:
     return header
 
 
-def any_of(messages: tuple[type, ...]) -> Any:
+def message_union(messages: tuple[type, ...]) -> Any:
     """The union of these message types. Raises UsageError if it cannot be decoded from JSON."""
     kinds: Any = reduce(or_, messages) if messages else Message
     try:
@@ -53,9 +53,9 @@ def any_of(messages: tuple[type, ...]) -> Any:
     return kinds
 
 
-def read(path: Path, messages: tuple[type, ...]) -> Trace:
+def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
     """The trace in a file whose messages are of the given classes."""
-    header, kinds = read_header(path), any_of(messages)
+    header, kinds = read_header(path), message_union(messages)
     records, notes = [], []
     lines = path.read_bytes().split(b"\n")[:-1]  # a full disk may cut off the last line
     for number, line in enumerate(lines[1:], start=2):

@@ -32,12 +32,12 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.traces.crashes import unheard
+from quorate.workbench.traces.crashes import unheard_steps
 from quorate.workbench.traces.step_descriptions import (
     Link,
-    all_told,
     arrival_of,
     changes,
+    describe_effects,
     handled,
     headline,
     role_of,
@@ -72,7 +72,7 @@ class Step(msgspec.Struct, frozen=True, gc=False):
     @property
     def done(self) -> tuple[str, ...]:
         """The effects of the step in words, except for those in `changes`."""
-        return tuple(all_told(self.effects))
+        return tuple(describe_effects(self.effects))
 
     @property
     def line(self) -> str:
@@ -132,7 +132,7 @@ class SpaceTime(msgspec.Struct, frozen=True):
         return None if step.received is None else self.messages[step.received].sent
 
 
-def retell(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
+def build_diagram(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
     """The diagram of a trace; every step is repeated from the initial states of its nodes.
 
     Without causes, a trace does not say which of several equal messages on a link a step received.
@@ -140,10 +140,10 @@ def retell(trace: Trace, processes: Iterable[Actor]) -> SpaceTime:
     duplicate of the latest.
     Raises UsageError if a step differs from its record.
     """
-    return _Retelling(trace, processes).run()
+    return _DiagramBuilder(trace, processes).run()
 
 
-class _Retelling:
+class _DiagramBuilder:
     def __init__(self, trace: Trace, processes: Iterable[Actor]) -> None:
         self.trace = trace
         self.states = {process.me: NodeState(process) for process in processes}
@@ -160,7 +160,7 @@ class _Retelling:
         self.latest: dict[Link, int] = {}
 
     def run(self) -> SpaceTime:
-        silent = unheard(self.trace.records)
+        silent = unheard_steps(self.trace.records)
         for index, record in enumerate(self.trace.records):
             node = self.states.get(record.node)
             if node is None:

@@ -48,14 +48,14 @@ def describe(before: Actor, event: TraceEvent, after: Actor, effects: Iterable[E
     The fields that a crash changes are left out.
     """
     changed = () if isinstance(event, Crash) else changes(before, after)
-    return " | ".join((headline(event, after.me), *changed, *all_told(effects)))
+    return " | ".join((headline(event, after.me), *changed, *describe_effects(effects)))
 
 
-def all_told(effects: Iterable[Effect]) -> Iterator[str]:
+def describe_effects(effects: Iterable[Effect]) -> Iterator[str]:
     """Describe effects; a message to several nodes is mentioned once."""
     for _, alike in groupby(effects, key=_broadcast):
         some = list(alike)
-        line = told(some[0])
+        line = describe_effect(some[0])
         if len(some) > 1 and isinstance(unwrapped(some[0]), Send):
             nodes = [effect.to for each in some if isinstance(effect := unwrapped(each), Send)]
             line = line.replace(f"→ {nodes[0]} ", f"→ {' '.join(map(str, nodes))} ", 1)
@@ -169,11 +169,11 @@ def _parts(was: Any, now: Any) -> list[tuple[str | int, Any, Any]]:
     return []
 
 
-def told(effect: Effect) -> str:
+def describe_effect(effect: Effect) -> str:
     """Describe an effect in one line; "" if `changes` covers it."""
     match effect:
         case By(role, inner):
-            line = told(inner)
+            line = describe_effect(inner)
             return f"{role}: {line}" if line else ""
         case Send(to, msg):
             return f"→ {to} {brief(msg)}"

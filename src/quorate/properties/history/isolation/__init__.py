@@ -11,11 +11,11 @@ VLDB 14(3) 2020 (inference from reads, and the names).
 from quorate.properties.history.isolation.checker import (
     MODELS,
     Anomaly,
-    Judgement,
+    IsolationResult,
     check_transactions,
 )
 from quorate.properties.history.isolation.levels import LEVELS, STRICTEST
-from quorate.properties.history.isolation.report import SHOWN_MAX, explain
+from quorate.properties.history.isolation.report import SHOWN_MAX, report_isolation
 from quorate.properties.history.isolation.transactions import (
     Transaction,
     read_transactions,

@@ -10,7 +10,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.properties.history.isolation.dependency_graph import Graph
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.values import shown
+from quorate.properties.history.values import format_value
 
 Key = Any
 Version = Any
@@ -61,7 +61,8 @@ def writers_of(transactions: Iterable[Transaction]) -> Writers:
             known = found.get((access.key, access.value))
             if known and "fail" not in (known.transaction.end, each.end):
                 raise UsageError(
-                    f"{shown(access.value)} is written to {shown(access.key)} twice, so reads do "
+                    f"{format_value(access.value)} is written to "
+                    f"{format_value(access.key)} twice, so reads do "
                     "not show which write they saw; each value must be written once"
                 )
             if known is None or each.end != "fail":
@@ -94,5 +95,5 @@ def note_lost_updates(findings: Findings, committed: Sequence[Transaction]) -> N
                 updates.setdefault((key, value), []).append(each)
     for (key, value), rivals in updates.items():
         if len(rivals) > 1:
-            why = f"all read {shown(key)} as {shown(value)}, and wrote to it"
+            why = f"all read {format_value(key)} as {format_value(value)}, and wrote to it"
             findings.note("lost-update", why, *rivals)

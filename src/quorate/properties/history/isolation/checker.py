@@ -26,7 +26,7 @@ from quorate.properties.history.isolation.transactions import Transaction
 MODELS = ("list-append", "rw-register")
 
 
-class Judgement(msgspec.Struct, frozen=True, kw_only=True):
+class IsolationResult(msgspec.Struct, frozen=True, kw_only=True):
     """The outcome of a check. `reason`: why the verdict is unknown."""
 
     verdict: Literal["holds", "violated", "unknown"]
@@ -39,7 +39,7 @@ class Judgement(msgspec.Struct, frozen=True, kw_only=True):
 
 def check_transactions(
     transactions: Sequence[Transaction], model: str, level: str = STRICTEST
-) -> Judgement:
+) -> IsolationResult:
     """Check whether transactions on a model in MODELS meet an isolation level in LEVELS.
 
     The verdict is unknown if nothing is known about their order. Raises UsageError if two writes to
@@ -55,7 +55,7 @@ def check_transactions(
     anomalies = [each for each in findings.anomalies.values() if each.name in demanded.forbids]
     _add_order(findings, transactions, demanded)
     anomalies += _cycles(findings, transactions, demanded)
-    return Judgement(
+    return IsolationResult(
         verdict="violated" if anomalies else "holds" if told else "unknown",
         model=model,
         level=level,

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.values import shown
+from quorate.properties.history.values import format_value
 
 WW, WR, RW, PROCESS, REALTIME = "ww", "wr", "rw", "process", "realtime"
 STARTS_MAX = 64
@@ -34,10 +34,13 @@ class Edge(NamedTuple):
     def why(self) -> str:
         """The reason, for people."""
         if self.kind == WW:
-            return f"{shown(self.old)} came before {shown(self.new)} in {shown(self.key)}"
+            return (
+                f"{format_value(self.old)} came before {format_value(self.new)} in "
+                f"{format_value(self.key)}"
+            )
         if self.kind in (WR, RW):
             seen = "was read" if self.kind == WR else "was not read yet"
-            return f"{shown(self.new)} in {shown(self.key)} {seen}"
+            return f"{format_value(self.new)} in {format_value(self.key)} {seen}"
         where = ", in the same process" if self.kind == PROCESS else ""
         return f"it ended before the other began{where}"
 

@@ -15,7 +15,7 @@ from quorate.properties.history.isolation.anomalies import (
 )
 from quorate.properties.history.isolation.dependency_graph import RW, WR, WW, Edge, Graph
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.values import shown
+from quorate.properties.history.values import format_value
 
 Versions = tuple[Version, ...]
 
@@ -70,12 +70,12 @@ def _orders(findings: Findings, committed: Sequence[Transaction]) -> dict[Key, V
     reads = [(a.key, a.value or (), t) for t in committed for a in t.accesses if a.reads]
     for key, value, reader in sorted(reads, key=lambda read: len(read[1]), reverse=True):
         if len(set(value)) < len(value):
-            why = f"read {shown(key)} as {shown(value)}, with repeated elements"
+            why = f"read {format_value(key)} as {format_value(value)}, with repeated elements"
             findings.note("duplicate-elements", why, reader)
             value = tuple(dict.fromkeys(value))
         known, other = longest.setdefault(key, (value, reader))
         if known[: len(value)] != value:
-            why = f"read {shown(key)} as {shown(known)} and as {shown(value)}"
+            why = f"read {format_value(key)} as {format_value(known)} and as {format_value(value)}"
             findings.note("incompatible-order", why, other, reader)
     return {key: value for key, (value, _) in longest.items()}
 
@@ -96,13 +96,19 @@ def _judge_within(findings: Findings, each: Transaction) -> None:
         value, mine = access.value or (), added.get(key, ())
         future = [v for v in own.get(key, ()) if v in value and v not in mine]
         if future:
-            why = f"read {shown(future[0])} in {shown(key)} before appending it"
+            why = f"read {format_value(future[0])} in {format_value(key)} before appending it"
             findings.note("future-read", why, each)
         elif key in base and value != base[key] + mine:
-            why = f"read {shown(key)} as {shown(value)} after {shown(base[key] + mine)}"
+            why = (
+                f"read {format_value(key)} as {format_value(value)} after "
+                f"{format_value(base[key] + mine)}"
+            )
             findings.note("internal", why, each)
         elif mine and value[-len(mine) :] != mine:
-            why = f"read {shown(key)} as {shown(value)} after appending {shown(mine)}"
+            why = (
+                f"read {format_value(key)} as {format_value(value)} after appending "
+                f"{format_value(mine)}"
+            )
             findings.note("internal", why, each)
         base.setdefault(key, value[: max(0, len(value) - len(mine))])
 
@@ -125,7 +131,7 @@ def _judge_reads(
             continue
         for value in doubtful[access.key].intersection(access.value or ()):
             writer = writers.get((access.key, value))
-            what = f"read {shown(value)} in {shown(access.key)}, which "
+            what = f"read {format_value(value)} in {format_value(access.key)}, which "
             if writer is None:
                 findings.note("garbage-read", what + "nobody appended", each)
             else:
@@ -133,7 +139,7 @@ def _judge_reads(
     for key, seen in reads_of(each):
         writer = writers.get((key, seen[-1])) if seen else None
         if writer and not writer.last and writer.transaction is not each:
-            what = f"read {shown(key)} as {shown(seen)}, between two appends"
+            what = f"read {format_value(key)} as {format_value(seen)}, between two appends"
             findings.note("G1b", what, each, writer.transaction)
 
 
@@ -147,6 +153,9 @@ def _note_dirty_updates(findings: Findings, orders: dict[Key, Versions], writers
             if writer.transaction.end == "fail":
                 aborted = writer.transaction
             elif aborted is not None and writer.transaction.end == "ok":
-                why = f"appended {shown(value)} to {shown(key)} after an append that was aborted"
+                why = (
+                    f"appended {format_value(value)} to {format_value(key)} after an append "
+                    "that was aborted"
+                )
                 findings.note("dirty-update", why, aborted, writer.transaction)
                 break

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from quorate.properties.history.isolation.checker import Judgement
+from quorate.properties.history.isolation.checker import IsolationResult
 from quorate.properties.history.report import wrapped
 
 SHOWN_MAX = 5
 
-MEANT = {
+COMMON_NAMES = {
     "G0": "write cycle",
     "G1a": "aborted read",
     "G1b": "intermediate read",
@@ -21,7 +21,9 @@ MEANT = {
 """Other names in the literature."""
 
 
-def explain(outcome: Judgement, width: int = 80, most: int | None = SHOWN_MAX) -> str:
+def report_isolation(
+    outcome: IsolationResult, width: int = 80, most: int | None = SHOWN_MAX
+) -> str:
     """Describe an outcome, with at most `most` anomalies (None: all).
 
     Lines have at most `width` columns, unless a word is longer.
@@ -29,7 +31,7 @@ def explain(outcome: Judgement, width: int = 80, most: int | None = SHOWN_MAX) -
     return wrapped(_lines(outcome, most), width, 8)
 
 
-def _lines(outcome: Judgement, most: int | None) -> Iterable[str]:
+def _lines(outcome: IsolationResult, most: int | None) -> Iterable[str]:
     count = f"{outcome.transactions:,} transactions"
     yield f"{outcome.model}, {outcome.level}: {outcome.verdict}; {count}"
     if outcome.reason:
@@ -39,7 +41,7 @@ def _lines(outcome: Judgement, most: int | None) -> Iterable[str]:
     for anomaly in outcome.anomalies[:most]:
         base = anomaly.name.removesuffix("-process").removesuffix("-realtime")
         yield ""
-        yield anomaly.name + (f" ({MEANT[base]})" if base in MEANT else "")
+        yield anomaly.name + (f" ({COMMON_NAMES[base]})" if base in COMMON_NAMES else "")
         for number, each in enumerate(anomaly.transactions, start=1):
             yield f"    T{number}  {each}"
         yield from (f"    {why}" for why in anomaly.why)

@@ -29,7 +29,7 @@ from quorate.properties.history.isolation.dependency_graph import (
 )
 from quorate.properties.history.isolation.levels import Level
 from quorate.properties.history.isolation.transactions import Transaction
-from quorate.properties.history.values import shown
+from quorate.properties.history.values import format_value
 
 Readers = dict[Version, list[Transaction]]
 Touch = tuple[Transaction, Version, Version]
@@ -67,8 +67,8 @@ def _initial(findings: Findings, key: Key, readers: Readers, writers: Writers) -
     """The initial value of the register: one that was read but never written, or None."""
     unwritten = [value for value in readers if (key, value) not in writers]
     if len(unwritten) > 1:
-        values = " and ".join(map(shown, unwritten))
-        why = f"read {values} in {shown(key)}, which nobody wrote"
+        values = " and ".join(map(format_value, unwritten))
+        why = f"read {values} in {format_value(key)}, which nobody wrote"
         findings.note("garbage-read", why, *(readers[value][0] for value in unwritten))
     return None if None in unwritten or not unwritten else unwritten[0]
 
@@ -114,8 +114,8 @@ def _judge_within(findings: Findings, each: Transaction) -> None:
     held: dict[Key, Version] = {}
     for access in each.accesses:
         if access.reads and held.get(access.key, access.value) != access.value:
-            known = shown(held[access.key])
-            why = f"read {shown(access.key)} as {shown(access.value)} after {known}"
+            known = format_value(held[access.key])
+            why = f"read {format_value(access.key)} as {format_value(access.value)} after {known}"
             findings.note("internal", why, each)
         held[access.key] = access.value
 
@@ -129,7 +129,7 @@ def _judge_reads(findings: Findings, each: Transaction, writers: Writers) -> Non
         writer = writers.get((key, value))
         if writer is None or (key, value) in written:
             continue
-        what = f"read {shown(value)} in {shown(key)}, which "
+        what = f"read {format_value(value)} in {format_value(key)}, which "
         if writer.transaction is each:
             findings.note("future-read", what + "it wrote only later", each)
         elif writer.transaction.end == "fail":

@@ -12,7 +12,7 @@ from quorate.errors import UsageError
 from quorate.properties.history.entries import Entry, pair
 from quorate.properties.history.parse import read_entries
 from quorate.properties.history.timestamps import moments
-from quorate.properties.history.values import frozen, shown
+from quorate.properties.history.values import format_value, freeze
 
 VERBS: dict[str | None, Literal["read", "write", "append"]] = {
     "r": "read",
@@ -37,7 +37,7 @@ class Access(msgspec.Struct, frozen=True):
         return self.verb == "read"
 
     def __str__(self) -> str:
-        return f"{self.verb} {shown(self.key)} {_shortened(self.value)}"
+        return f"{self.verb} {format_value(self.key)} {_shortened(self.value)}"
 
 
 class Transaction(msgspec.Struct, frozen=True):
@@ -87,12 +87,12 @@ def transactions_of(entries: Sequence[Entry]) -> tuple[Transaction, ...]:
 
 
 def _accesses(value: Any, at: int, with_reads: bool) -> Iterable[Access]:
-    accesses = () if value is None else frozen(value)
+    accesses = () if value is None else freeze(value)
     for each in accesses if isinstance(accesses, tuple) else (accesses,):
         name = str(each[0]).removeprefix(":") if isinstance(each, tuple) and each else None
         if name not in VERBS or len(each) not in (2, 3):
             raise UsageError(
-                f"entry {at}: {shown(each)} is not an access such as [r key value], "
+                f"entry {at}: {format_value(each)} is not an access such as [r key value], "
                 "[append key value] or [w key value]; if values are [key value], try --independent"
             )
         if with_reads or VERBS[name] != "read":
@@ -102,5 +102,8 @@ def _accesses(value: Any, at: int, with_reads: bool) -> Iterable[Access]:
 def _shortened(value: Any) -> str:
     """Format a value for people; a long list is shown by its first and last elements."""
     if isinstance(value, tuple) and len(value) > LONG:
-        return f"({shown(value[0])} {shown(value[1])} … {' '.join(map(shown, value[-4:]))})"
-    return shown(value)
+        return (
+            f"({format_value(value[0])} {format_value(value[1])} … "
+            f"{' '.join(map(format_value, value[-4:]))})"
+        )
+    return format_value(value)

@@ -18,7 +18,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.kernel.ballot_cycles import round_range, with_rounds
 from quorate.workbench.modelcheck.liveness.state_graph import Graph
-from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.world_model import Model
 
@@ -96,7 +96,7 @@ class Ballots:
                 low, high = min(low or known[0], known[0]), max(high, known[1])
         return low, high
 
-    def confirm(self, before: tuple[Local, ...], lap: Iterable[tuple[int, Any]]) -> None:
+    def confirm(self, before: tuple[LocalState, ...], lap: Iterable[tuple[int, Any]]) -> None:
         """Repeat the transitions of a lap, which begins in `before`, with higher rounds.
 
         Raises UsageError if that makes a difference.

@@ -21,14 +21,14 @@ import numpy as np
 
 from quorate.kernel import Header, Property, Trace
 from quorate.workbench.lint.actor_access import ActorsRead
-from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.evaluator import Judge
+from quorate.workbench.modelcheck.counterexample import records_of_path
+from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.liveness.ballot_folding import Ballots
 from quorate.workbench.modelcheck.liveness.scc import Components, Lasso
 from quorate.workbench.modelcheck.liveness.state_graph import Graph
-from quorate.workbench.modelcheck.local_state import Local
-from quorate.workbench.modelcheck.numpy_engine import ArraySearch
-from quorate.workbench.modelcheck.python_engine import PlainSearch
+from quorate.workbench.modelcheck.local_state import LocalState
+from quorate.workbench.modelcheck.numpy_engine import NumpySearch
+from quorate.workbench.modelcheck.python_engine import PythonSearch
 from quorate.workbench.modelcheck.result import Verdict
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
@@ -61,9 +61,9 @@ def runs_of(search: Search) -> list[Runs]:
 def explore(model: Model, limits: Limits, progress: Progress | None = None) -> Runs:
     """The runs of a model."""
     views = Views(model, by_event=True)
-    search = ArraySearch(views, Judge(model, ()), go_on=True, keep_max=sys.maxsize)
+    search = NumpySearch(views, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize)
     found = search.run(limits, progress)
-    return Runs(Graph(search, found.cut))
+    return Runs(Graph(search, found.stop_reason))
 
 
 def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Runs]:
@@ -73,11 +73,13 @@ def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Runs
             model = Model(of.world, of.network, of.crashes)
             model.queues = True  # take off messages that change nothing, or they would pile up
             views = Views(model, by_event=True)
-            search = PlainSearch(views, Judge(model, ()), go_on=True, keep_max=sys.maxsize)
+            search = PythonSearch(
+                views, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
+            )
             ballots = Ballots(views, flight_max)
             search.fold = ballots.fold
             found = search.run(Limits(states_max), progress)
-            yield Runs(Graph(search, found.cut), ballots)
+            yield Runs(Graph(search, found.stop_reason), ballots)
 
 
 class Runs:
@@ -120,8 +122,8 @@ class Runs:
             return f"it fails only where a bound holds: {bounds}"
         if self.ballots is not None:
             return "no run that repeats itself was found"
-        if self.graph.cut is not None:
-            return f"the search for runs ended at {self.graph.cut}"
+        if self.graph.stop_reason is not None:
+            return f"the search for runs ended at {self.graph.stop_reason}"
         return ""
 
     def run_in(self, states: Numbers) -> tuple[Lasso | None, bool]:
@@ -165,8 +167,8 @@ class Runs:
         if self.ballots is not None:
             before = self._locals([*start, *stem])
             self.ballots.confirm(before, [(p, event) for p, events in lap for event in events])
-        records = retrace(model, [*start, *stem, *lap])
-        loop = len(retrace(model, [*start, *stem])) if lap else None
+        records = records_of_path(model, [*start, *stem, *lap])
+        loop = len(records_of_path(model, [*start, *stem])) if lap else None
         return Trace(msgspec.structs.replace(header, loop=loop), records)
 
     def _events(self, transitions: Sequence[int], by: int) -> tuple[Path, int]:
@@ -183,8 +185,8 @@ class Runs:
             path.append((process, trace_events))
         return path, by
 
-    def _locals(self, path: Path) -> tuple[Local, ...]:
-        here = [Local(initial) for initial in self.graph.model.initials]
+    def _locals(self, path: Path) -> tuple[LocalState, ...]:
+        here = [LocalState(initial) for initial in self.graph.model.initials]
         for process, trace_events in path:
             for trace_event in trace_events:
                 here[process], _, _ = self.graph.model.happen(process, here[process], trace_event)

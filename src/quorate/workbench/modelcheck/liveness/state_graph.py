@@ -15,7 +15,7 @@ import numpy as np
 import numpy.typing as npt
 
 from quorate.kernel import Choice, Receive, Timeout, TraceEvent, View, address, core
-from quorate.workbench.lint.actor_access import Withheld
+from quorate.workbench.lint.actor_access import HiddenActors
 from quorate.workbench.modelcheck.evaluator import view_of
 from quorate.workbench.modelcheck.search import BEYOND, Search
 from quorate.workbench.modelcheck.state_table import BLOCK, Fields, Numbers, RowSet
@@ -31,12 +31,12 @@ class Graph:
 
     The transitions of state i are those from `first[i]` up to, but not including, `first[i + 1]`.
     `target`: the state that each leads to, or BEYOND if that was not explored. `label`: its class.
-    `cut`: what ended the search early, if anything.
+    `stop_reason`: what ended the search early, if anything.
     """
 
-    def __init__(self, search: Search, cut: str | None) -> None:
+    def __init__(self, search: Search, stop_reason: str | None) -> None:
         assert search.kept is not None
-        self.views, self.model, self.cut = search.views, search.views.model, cut
+        self.views, self.model, self.stop_reason = search.views, search.views.model, stop_reason
         model = self.model  # None for a specification
         self._lossy = bool(model and not (model.reliable or model.world.delivers))
         self._search = search
@@ -117,7 +117,7 @@ class Graph:
         """The view of a state for a property."""
         row = self.row(at)
         view = view_of(self.model, self.views.locals(row), self.views.observers(row))
-        return view if reads_actors else View(Withheld(""), view.emitted)
+        return view if reads_actors else View(HiddenActors(""), view.emitted)
 
     def where(
         self,

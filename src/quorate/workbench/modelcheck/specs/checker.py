@@ -1,4 +1,4 @@
-"""Checks a specification: searches its states, and gives a verdict on each promise."""
+"""Checks a specification: searches its states, and gives a verdict on each property."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ import numpy as np
 
 from quorate.errors import UsageError
 from quorate.kernel import Kind, truth
-from quorate.workbench.modelcheck.evaluator import fared
+from quorate.workbench.modelcheck.evaluator import state_verdict
 from quorate.workbench.modelcheck.search import (
     GRAPH_MAX,
     STATES_MAX,
     Limits,
     Progress,
-    _no_collecting,
+    gc_disabled,
 )
-from quorate.workbench.modelcheck.specs.lint import oversights
-from quorate.workbench.modelcheck.specs.result import Found, Judged, Step
-from quorate.workbench.modelcheck.specs.search import _Judge, _Search, _Views
+from quorate.workbench.modelcheck.specs.lint import find_warnings
+from quorate.workbench.modelcheck.specs.result import Result, Step, Verdict
+from quorate.workbench.modelcheck.specs.search import SpecEvaluator, SpecSearch, SpecViews
 from quorate.workbench.modelcheck.specs.successors import Actions
 from quorate.workbench.modelcheck.specs.variables import Row
-from quorate.workbench.spec import Promise, Spec, initials, members
+from quorate.workbench.spec import Property, Spec, declared, initial_states
 
 OF_RUNS = ("eventually", "leads to")
 
@@ -35,99 +35,105 @@ def check_spec(
     states_max: int = STATES_MAX,
     depth_max: int = 0,
     memory_max_bytes: int = 0,
-    go_on: bool = False,
+    keep_going: bool = False,
     symmetry: bool = False,
     progress: Progress | None = None,
     graph_max: int = GRAPH_MAX,
-) -> Found:
+) -> Result:
     """Explore every state of a specification, from the initial states of `spec` on.
 
-    `go_on`: look for a violation of every promise, not just the first. `symmetry`: one state
+    `keep_going`: look for a violation of every property, not just the first. `symmetry`: one state
     represents all that differ from it by a permutation of `Spec.symmetric`. Raises UsageError if
     such a permutation is found to make a difference.
     """
     began = time.perf_counter()
     if not spec.variables:
         raise UsageError(f"{type(spec).__name__} has no variables: declare them as in `n: int = 0`")
-    first = [state for state in initials(spec) if truth("within", state.within())]
+    first = [state for state in initial_states(spec) if truth("within", state.within())]
     if not first:
         raise UsageError(f"{type(spec).__name__} has no initial state within its limits")
-    views = _Views(first, type(spec))
+    views = SpecViews(first, type(spec))
     if symmetry:
         views.fold()
-    promises = members(type(spec), Promise)
-    judge: Any = _Judge(views.variables, promises)
-    judges_runs = not symmetry and any(promise.kind in OF_RUNS for promise in promises)
+    properties = declared(type(spec), Property)
+    judge: Any = SpecEvaluator(views.variables, properties)
+    judges_runs = not symmetry and any(prop.kind in OF_RUNS for prop in properties)
     keep_max = graph_max if judges_runs else 0
-    search = _Search(cast("Any", views), judge, go_on, keep_max=keep_max)
-    with _no_collecting():
+    search = SpecSearch(cast("Any", views), judge, keep_going, keep_max=keep_max)
+    with gc_disabled():
         extent = search.run(Limits(states_max, depth_max, memory_max_bytes), progress)
         views.actions.refuse_changed()
         search.refuse_fickle()
-        verdicts = tuple(_verdicts(search, promises, extent.cut))
-    return Found(
+        verdicts = tuple(_verdicts(search, properties, extent.stop_reason))
+    return Result(
         distinct=extent.distinct,
         generated=extent.transitions,
         depth=extent.depth,
-        cut=extent.cut,
+        stop_reason=extent.stop_reason,
         growing=extent.growing,
-        oversights=() if extent.cut else tuple(_oversights(search)),
+        warnings=() if extent.stop_reason else tuple(_warnings(search)),
         seconds=time.perf_counter() - began,
         verdicts=verdicts,
     )
 
 
-def _oversights(search: _Search) -> Iterator[str]:
+def _warnings(search: SpecSearch) -> Iterator[str]:
     taken = {label.name.partition("(")[0] for label in search.views.actions.labels}
     asked = (search.judge.everywhere.asked | search.judge.resting.asked).items()
-    blind = [promise.name for promise, table in asked if table.is_blind]
-    return oversights(search.views.spec, taken, [*blind, *search.blind])
+    blind = [prop.name for prop, table in asked if table.is_blind]
+    return find_warnings(search.views.spec, taken, [*blind, *search.blind])
 
 
-def _verdicts(search: _Search, promises: list[Promise], cut: str | None) -> Iterator[Judged]:
+def _verdicts(
+    search: SpecSearch, properties: list[Property], stop_reason: str | None
+) -> Iterator[Verdict]:
     runs = None
-    if cut is None and search.kept is not None and any(p.kind in OF_RUNS for p in promises):
-        # Imported here, because scipy takes a while to load and no other promise needs it.
+    if (
+        stop_reason is None
+        and search.kept is not None
+        and any(p.kind in OF_RUNS for p in properties)
+    ):
+        # Imported here, because scipy takes a while to load and no other property needs it.
         from quorate.workbench.modelcheck.specs.liveness import Runs
 
         runs = Runs(search, None)
-    for promise in promises:
-        if promise.kind not in OF_RUNS:
-            yield _of_states(search, promise, cut)
+    for prop in properties:
+        if prop.kind not in OF_RUNS:
+            yield _of_states(search, prop, stop_reason)
         elif runs is None:
             why = f"this needs the graph of over {search.keep_max:,} states"
-            why = why if cut is None else f"the search ended at {cut}"
+            why = why if stop_reason is None else f"the search ended at {stop_reason}"
             if search.views.folding is not None:
                 why = "runs are not judged under symmetry: check without it"
-            yield Judged(promise.name, promise.kind, "unknown", why)
+            yield Verdict(prop.name, prop.kind, "unknown", why)
         else:
-            yield _of_runs(search, promise, runs)
+            yield _of_runs(search, prop, runs)
 
 
-def _of_states(search: _Search, promise: Promise, cut: str | None) -> Judged:
-    verdict, reason = fared(promise.name, Kind(promise.kind), search.judge, cut)
-    broken = search.judge.broken.get(promise.name)
+def _of_states(search: SpecSearch, prop: Property, stop_reason: str | None) -> Verdict:
+    verdict, reason = state_verdict(prop.name, Kind(prop.kind), search.judge, stop_reason)
+    broken = search.judge.broken.get(prop.name)
     steps = () if broken is None else _steps(search, search.ancestry(broken.number))
-    return Judged(promise.name, promise.kind, verdict, reason, steps)
+    return Verdict(prop.name, prop.kind, verdict, reason, steps)
 
 
-def _of_runs(search: _Search, promise: Promise, runs: Any) -> Judged:
-    name, kind = promise.name, promise.kind
+def _of_runs(search: SpecSearch, prop: Property, runs: Any) -> Verdict:
+    name, kind = prop.name, prop.kind
     begins = np.zeros(len(search), bool)
-    if promise.source is None:
+    if prop.source is None:
         begins[: len(search.initials)] = True
     else:
-        begins = search.where(name, promise.source)
-    ends = search.where(name, promise.holds)
+        begins = search.where(name, prop.source)
+    ends = search.where(name, prop.holds)
     run = runs.avoiding(begins, ends)
     if run is not None:
-        return Judged(name, kind, "violated", steps=_steps(search, run[0]), loop=run[1])
+        return Verdict(name, kind, "violated", steps=_steps(search, run[0]), loop=run[1])
     if runs.leaves(begins, ends):
-        return Judged(name, kind, "unknown", "it fails only where `within` ends a run")
-    return Judged(name, kind, "holds", "" if begins.any() else "no state asks for it")
+        return Verdict(name, kind, "unknown", "it fails only where `within` ends a run")
+    return Verdict(name, kind, "holds", "" if begins.any() else "no state asks for it")
 
 
-def _steps(search: _Search, numbers: list[int]) -> tuple[Step, ...]:
+def _steps(search: SpecSearch, numbers: list[int]) -> tuple[Step, ...]:
     """The states of a run, each with the action that led to it."""
     views = search.views
     rows = views.run_through(search.rows(numbers))

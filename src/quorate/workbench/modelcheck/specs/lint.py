@@ -1,4 +1,4 @@
-"""Finds likely mistakes in a specification that break none of its promises."""
+"""Finds likely mistakes in a specification that break none of its properties."""
 
 from __future__ import annotations
 
@@ -10,16 +10,16 @@ from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
 from quorate.workbench.lint.introspection import returns_nothing
-from quorate.workbench.spec import Action, Promise, Spec, members
+from quorate.workbench.spec import Action, Property, Spec, declared
 
 
-def oversights(spec: type[Spec], taken: Collection[str], blind: Iterable[str]) -> Iterator[str]:
+def find_warnings(spec: type[Spec], taken: Collection[str], blind: Iterable[str]) -> Iterator[str]:
     """Warnings about a specification, after all of its states were seen.
 
-    `taken`: the names of the steps that happened, without arguments. `blind`: the names of promises
-    that read no variable.
+    `taken`: the names of the steps that happened, without arguments. `blind`: the names of
+    properties that read no variable.
     """
-    actions = {action.name: action.of for action in members(spec, Action)}
+    actions = {action.name: action.of for action in declared(spec, Action)}
     for name in sorted(actions.keys() - {*taken}):
         of = actions[name]
         why = "it is possible in no state"
@@ -36,8 +36,8 @@ def oversights(spec: type[Spec], taken: Collection[str], blind: Iterable[str]) -
             )
     for name in blind:
         yield f"{name!r} reads nothing"
-    if not members(spec, Promise):
-        yield f"{spec.__name__} promises nothing: states are only counted, not judged"
+    if not declared(spec, Property):
+        yield f"{spec.__name__} has no properties: states are only counted, not judged"
     for name in _unused(spec):
         yield f"{name} is never called: does it lack @action, or @always?"
 

@@ -1,4 +1,4 @@
-"""Checks promises about runs: whether every fair run gets from one kind of state to another."""
+"""Checks properties about runs: whether every fair run gets from one kind of state to another."""
 
 from __future__ import annotations
 

@@ -16,8 +16,8 @@ class Step(msgspec.Struct, frozen=True):
     state: Spec
 
 
-class Judged(msgspec.Struct, frozen=True):
-    """The verdict on a promise: "holds", "violated", or "unknown" with the reason.
+class Verdict(msgspec.Struct, frozen=True):
+    """The verdict on a property: "holds", "violated", or "unknown" with the reason.
 
     `loop`: the index of the first step that repeats forever.
     """
@@ -30,26 +30,26 @@ class Judged(msgspec.Struct, frozen=True):
     loop: int | None = None
 
 
-class Found(msgspec.Struct, frozen=True, kw_only=True):
+class Result(msgspec.Struct, frozen=True, kw_only=True):
     """The result of a search, with counts like those of TLC.
 
-    `generated`: the initial states and every successor. `depth`: the levels of the search. `cut`:
-    what ended it early, if anything; `growing`: the variables that kept growing until then.
-    `oversights`: likely mistakes that break no promise.
+    `generated`: the initial states and every successor. `depth`: the levels of the search.
+    `stop_reason`: what ended it early, if anything; `growing`: the variables that kept growing
+    until then. `warnings`: likely mistakes that break no property.
     """
 
     distinct: int
     generated: int
     depth: int
     seconds: float
-    cut: str | None
+    stop_reason: str | None
     growing: tuple[str, ...]
-    verdicts: tuple[Judged, ...]
-    oversights: tuple[str, ...] = ()
+    verdicts: tuple[Verdict, ...]
+    warnings: tuple[str, ...] = ()
 
     @property
-    def violation(self) -> Judged | None:
-        """The verdict on the first broken promise."""
+    def violation(self) -> Verdict | None:
+        """The verdict on the first broken property."""
         return next((v for v in self.verdicts if v.verdict == "violated"), None)
 
     @property
@@ -57,7 +57,7 @@ class Found(msgspec.Struct, frozen=True, kw_only=True):
         """0: all hold; 1: one is violated; 2: unknown."""
         if self.violation is not None:
             return 1
-        return 2 if self.cut or any(v.verdict == "unknown" for v in self.verdicts) else 0
+        return 2 if self.stop_reason or any(v.verdict == "unknown" for v in self.verdicts) else 0
 
     def to_json(self) -> dict[str, Any]:
         """The result as plain data; values are written as text."""

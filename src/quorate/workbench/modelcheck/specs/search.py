@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.numpy_engine import ArraySearch
+from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.search import (
     BEYOND,
     Reached,
@@ -19,13 +19,13 @@ from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Folding, shorten
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, Words
 from quorate.workbench.modelcheck.unbounded_growth import fields_of, risen, rising
-from quorate.workbench.spec import Promise, Spec
+from quorate.workbench.spec import Property, Spec
 
 SAMPLED = 1_000
 """How many states to examine for variables that keep growing."""
 
 
-class _Views:
+class SpecViews:
     """The states of a specification in the form that a search needs."""
 
     processes = 0
@@ -72,14 +72,14 @@ class _Views:
         return [((*row, *[0] * (width - len(row))), ()) for row in self._initials]
 
 
-class _Judge:
-    """Shows states to the promises about single states."""
+class SpecEvaluator:
+    """Shows states to the properties about single states."""
 
-    def __init__(self, variables: Variables, promises: list[Promise]) -> None:
+    def __init__(self, variables: Variables, properties: list[Property]) -> None:
         self.broken: dict[str, Reached] = {}
         self.reached: dict[str, Reached] = {}
-        self.everywhere = _Watch(self, variables, promises, "always", "sometimes")
-        self.resting = _Watch(self, variables, promises, "at rest")
+        self.everywhere = _PropertyGroup(self, variables, properties, "always", "sometimes")
+        self.resting = _PropertyGroup(self, variables, properties, "at rest")
         self.judges_rest = bool(self.resting.asked)
 
     @property
@@ -88,33 +88,33 @@ class _Judge:
         return any(table.is_asked for table in self.resting.asked.values())
 
 
-class _Watch:
-    """Promises that are judged in the same states."""
+class _PropertyGroup:
+    """Properties that are judged in the same states."""
 
     def __init__(
-        self, judge: _Judge, variables: Variables, promises: list[Promise], *kinds: str
+        self, judge: SpecEvaluator, variables: Variables, properties: list[Property], *kinds: str
     ) -> None:
         self._judge = judge
         self.successors: Successors
         self.asked = {
-            promise: asking(variables, promise.name, promise.holds)
-            for promise in promises
-            if promise.kind in kinds
+            prop: asking(variables, prop.name, prop.holds)
+            for prop in properties
+            if prop.kind in kinds
         }
 
     def show(self, words: Words, numbers: Numbers) -> None:
         """Show some states, each with its number."""
         rows = self.successors.rows(words)
-        for promise, table in list(self.asked.items()):
-            sought = promise.kind == "sometimes"
+        for prop, table in list(self.asked.items()):
+            sought = prop.kind == "sometimes"
             places = np.flatnonzero(table.of(rows) == sought)
             if places.size:
                 found = self._judge.reached if sought else self._judge.broken
-                found[promise.name] = Reached(int(numbers[places[0]]), ())
-                del self.asked[promise]
+                found[prop.name] = Reached(int(numbers[places[0]]), ())
+                del self.asked[prop]
 
 
-class _Search(ArraySearch):
+class SpecSearch(NumpySearch):
     """One search."""
 
     views: Any
@@ -130,7 +130,7 @@ class _Search(ArraySearch):
         self._everywhere, self._resting = self.judge.everywhere, self.judge.resting
         self._everywhere.successors = self._resting.successors = self._successors
         self.blind: list[str] = []
-        """The promises about runs that read no variable."""
+        """The properties about runs that read no variable."""
 
     def effort(self) -> int:
         """The number of values; with more entries, each state takes longer."""

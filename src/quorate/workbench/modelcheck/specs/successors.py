@@ -15,7 +15,7 @@ from quorate.workbench.modelcheck.numpy_successors import Wider
 from quorate.workbench.modelcheck.specs.memo import Growing, Narrow, Rows, Table
 from quorate.workbench.modelcheck.specs.variables import Reading, Row, Variables, Writes
 from quorate.workbench.modelcheck.state_table import Fields, Numbers, Words
-from quorate.workbench.spec import Action, Spec, members, named
+from quorate.workbench.spec import Action, Spec, declared, variables_of
 
 SPARE = 8  # the fewest columns kept free for new entries
 JOINT_MAX = 1 << 10
@@ -56,7 +56,7 @@ class Actions:
         self.tables = [Table(variables, *each) for each in self._asks]
 
     def _each(self, initials: list[Row]) -> Iterator[tuple[Action, dict[str, Any]]]:
-        for action in members(self.variables.spec, Action):
+        for action in declared(self.variables.spec, Action):
             state = self.variables.seen(initials[0])
             yield from ((action, given) for given in action.choices(state))
             self._given.append(state._reading)
@@ -98,7 +98,7 @@ class Actions:
         if not isinstance(state, self.variables.spec):
             raise UsageError(f"{label.name} gives {state!r}, not a state: use self.replace")
         if "_reading" not in vars(state):  # it was not made by `replace`
-            state = before.replace(**named(state))
+            state = before.replace(**variables_of(state))
         number = self._label_ids.setdefault(label, len(self.labels))
         if number == len(self.labels):
             self.labels.append(label)

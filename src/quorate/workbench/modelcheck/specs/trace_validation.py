@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from quorate.errors import UsageError
 from quorate.kernel import brief, truth
 from quorate.kernel.maps import Map
-from quorate.workbench.spec import Action, Promise, Spec, initials, members
+from quorate.workbench.spec import Action, Property, Spec, declared, initial_states
 
 STATES_MAX = 100_000
 Line = dict[str, Any]
@@ -27,13 +27,13 @@ class Move(NamedTuple):
     unlike: tuple[str, ...] = ()
 
 
-class Followed(NamedTuple):
+class Validation(NamedTuple):
     """The result of following a log.
 
     `lines`: how many were followed. `line`: the first that the specification does not allow, or
-    that breaks a promise; 0 if there is none. `broken`: that promise. `before`: a state in which
-    the system may have been then; `moves`: its possible next steps. `cut`: what ended the search,
-    if anything. `unread`: entries of the log that the specification does not know.
+    that breaks a property; 0 if there is none. `broken`: that property. `before`: a state in which
+    the system may have been then; `moves`: its possible next steps. `stop_reason`: what ended the
+    search, if anything. `unread`: entries of the log that the specification does not know.
     """
 
     lines: int
@@ -41,22 +41,22 @@ class Followed(NamedTuple):
     broken: str = ""
     before: Spec | None = None
     moves: tuple[Move, ...] = ()
-    cut: str = ""
+    stop_reason: str = ""
     unread: tuple[str, ...] = ()
 
     @property
     def exit_code(self) -> int:
         """0: the specification allows the whole log; 1: it does not; 2: unknown."""
-        return 1 if self.line else 2 if self.cut else 0
+        return 1 if self.line else 2 if self.stop_reason else 0
 
 
-def follow(
+def validate_log(
     spec: Spec,
     log: Iterable[tuple[int, Line]],
     *,
     unlogged: Iterable[str] = (),
     states_max: int = STATES_MAX,
-) -> Followed:
+) -> Validation:
     """Follow a log, given as numbered lines, from the initial states of `spec` on.
 
     `Spec.from_log` says what a line means. A line may name an action, or a name given by `next`,
@@ -65,7 +65,7 @@ def follow(
     in `before` apply before the step. `unlogged` actions may happen between any two lines.
     """
     reader = _Reader(type(spec), frozenset(unlogged))
-    states = dict.fromkeys(initials(spec))
+    states = dict.fromkeys(initial_states(spec))
     count = 0
     for number, raw in log:
         line = spec.from_log(raw)
@@ -75,27 +75,27 @@ def follow(
         count += 1
         before = reader.settled(states, states_max)
         if len(before) > states_max:
-            return Followed(count, cut=f"{states_max:,} possible states at line {number}")
+            return Validation(count, stop_reason=f"{states_max:,} possible states at line {number}")
         states = {move.state: None for state in before for move in reader.explain(state, line)}
         if not states:
             state, moves = reader.nearest(before, line)
-            return Followed(count, number, before=state, moves=moves, unread=reader.unread)
-        for promise in reader.invariants:
+            return Validation(count, number, before=state, moves=moves, unread=reader.unread)
+        for prop in reader.invariants:
             broken = next(iter(states))
-            states = {s: None for s in states if truth(promise.name, promise.holds(s))}
+            states = {s: None for s in states if truth(prop.name, prop.holds(s))}
             if not states:
-                return Followed(count, number, promise.name, broken)
+                return Validation(count, number, prop.name, broken)
     if not count or not reader.read:
         raise UsageError("the log says nothing about this specification: see Spec.from_log")
-    return Followed(count, unread=reader.unread)
+    return Validation(count, unread=reader.unread)
 
 
 class _Reader:
     """Interprets lines for one specification."""
 
     def __init__(self, spec: type[Spec], unlogged: frozenset[str]) -> None:
-        self.actions = {action.name: action for action in members(spec, Action)}
-        self.invariants = [each for each in members(spec, Promise) if each.kind == "always"]
+        self.actions = {action.name: action for action in declared(spec, Action)}
+        self.invariants = [each for each in declared(spec, Property) if each.kind == "always"]
         self.spec, self.unlogged = spec, unlogged
         self._others: dict[str, None] = {}
         self.read = False
@@ -190,23 +190,23 @@ class _Reader:
             if name in ("action", "before") or (action and name in action.over):
                 continue
             if self._has(name):
-                yield from unlike(name, said, getattr(state, name))
+                yield from mismatches(name, said, getattr(state, name))
 
 
 def _agree(line: Line, given: dict[str, Any]) -> bool:
-    return all(not any(unlike("", line[k], value)) for k, value in given.items() if k in line)
+    return all(not any(mismatches("", line[k], value)) for k, value in given.items() if k in line)
 
 
-def unlike(name: str, said: Any, value: Any) -> Iterator[str]:
+def mismatches(name: str, said: Any, value: Any) -> Iterator[str]:
     """The differences between plain data and a value.
 
     For a Map or record, only the entries named in the data count. A set is a list in any order.
     """
     if isinstance(said, Mapping):
         for key, inner in said.items():
-            yield from unlike(f"{name}[{key}]", inner, _entry(value, key))
+            yield from mismatches(f"{name}[{key}]", inner, _entry(value, key))
     elif isinstance(value, frozenset) and isinstance(said, list | tuple):
-        alike = [[not any(unlike("", item, member)) for member in value] for item in said]
+        alike = [[not any(mismatches("", item, member)) for member in value] for item in said]
         if len(said) != len(value) or not all(map(any, [*alike, *zip(*alike, strict=True)])):
             yield f"{name} {brief(value)}; the log has {brief(said)}"
     elif isinstance(value, tuple) and isinstance(said, list | tuple):
@@ -214,7 +214,7 @@ def unlike(name: str, said: Any, value: Any) -> Iterator[str]:
             yield f"{name} {brief(value)}; the log has {brief(said)}"
         else:
             for place, pair in enumerate(zip(said, value, strict=True)):
-                yield from unlike(f"{name}[{place}]", *pair)
+                yield from mismatches(f"{name}[{place}]", *pair)
     else:
         plain = value.value if isinstance(value, Enum) else value
         if said != plain or isinstance(said, bool) != isinstance(plain, bool):

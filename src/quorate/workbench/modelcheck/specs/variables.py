@@ -15,8 +15,8 @@ from msgspec import Struct, structs
 
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
-from quorate.properties.history.values import marked
-from quorate.workbench.spec import Spec, named
+from quorate.properties.history.values import with_type
+from quorate.workbench.spec import Spec, variables_of
 
 Row = tuple[int, ...]
 Writes = tuple[tuple[int, int], ...]
@@ -44,7 +44,7 @@ class Values:
 
     def _new(self, value: Any) -> int:
         value = settled(value)
-        key = value if type(value) is str or type(value) is int else marked(value)
+        key = value if type(value) is str or type(value) is int else with_type(value)
         try:
             known = self._numbers.setdefault(key, len(self.values))
         except TypeError as error:
@@ -113,7 +113,7 @@ class Variables:
     def row(self, state: Spec) -> Row:
         """A state as numbers."""
         row = {}
-        for name, value in named(state).items():
+        for name, value in variables_of(state).items():
             entries, kind = _entries(value)
             base = self.bases[name]
             row[base] = self.columns[base].number(value if kind is None else kind)

@@ -18,7 +18,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Map, NodeId, Process, Timer, World, plan_of, roles_of
-from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.modelcheck.local_state import LocalState
 
 
 class Declared:
@@ -89,10 +89,10 @@ class Renaming:
             return Map((self(k, declared), self(item, declared)) for k, item in value.items())
         return value
 
-    def local(self, local: Local) -> Local:
+    def local(self, local: LocalState) -> LocalState:
         """A process between two steps, renamed."""
         offers = ((self(role), self._own(key), map(self, some)) for role, key, some in local.offers)
-        return Local(
+        return LocalState(
             actor=self(local.actor),
             timers=frozenset((self(role), self._about(timer)) for role, timer in local.timers),
             offers=_settled(offers),
@@ -166,7 +166,7 @@ class Renaming:
         return tuple(self._field(kind, field, value) for field, value in fields)
 
 
-def settled(local: Local) -> Local:
+def settled(local: LocalState) -> LocalState:
     """A local state with its options in an order that does not depend on names."""
     return local._replace(offers=_settled(local.offers))
 

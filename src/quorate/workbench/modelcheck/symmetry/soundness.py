@@ -7,8 +7,8 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.kernel import Network, World, brief
-from quorate.workbench.modelcheck.evaluator import Judge, Locals
-from quorate.workbench.modelcheck.local_state import Local, Move
+from quorate.workbench.modelcheck.evaluator import Evaluator, Locals
+from quorate.workbench.modelcheck.local_state import LocalState, Move
 from quorate.workbench.modelcheck.observer_states import Observers
 from quorate.workbench.modelcheck.symmetry.group import NOT_ALIKE, Permutation, Symmetry, compose
 from quorate.workbench.modelcheck.symmetry.renaming import settled
@@ -51,7 +51,7 @@ class SymmetricModel(Model):
     def crash_taking(self, envelope: int, local: int) -> tuple[Move, ...]:
         return self._sure_of(("crash_taking", envelope, local))
 
-    def intern(self, process: int, state: Local) -> int:
+    def intern(self, process: int, state: LocalState) -> int:
         return super().intern(process, settled(state))
 
     def _sure_of(self, question: Question) -> tuple[Move, ...]:
@@ -150,7 +150,7 @@ class SymmetricModel(Model):
         """Describe the first of some moves for people."""
         if not moves:
             return "nothing"
-        before = Local(self.initials[process])
+        before = LocalState(self.initials[process])
         if question[0] != "start":
             before = self.locals[process][question[2]]
         trace_event = moves[0].trace_events[0]
@@ -169,7 +169,7 @@ class _SureObservers(Observers):
         return super().after(state, emitted)
 
 
-class OrbitJudge(Judge):
+class OrbitEvaluator(Evaluator):
     """Judges every member of a state's orbit, so that properties need not be symmetric.
 
     A member is identified by the state and the permutation that leads to it.

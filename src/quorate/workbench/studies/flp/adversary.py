@@ -34,8 +34,8 @@ from quorate.kernel import (
     core,
 )
 from quorate.workbench import display
-from quorate.workbench.modelcheck.counterexample import retrace
-from quorate.workbench.modelcheck.local_state import Local
+from quorate.workbench.modelcheck.counterexample import records_of_path
+from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.world_model import Envelope, Model
 from quorate.workbench.studies.flp.theorem import Decision, decision_of
 
@@ -63,7 +63,7 @@ class Stall(msgspec.Struct, frozen=True):
 
 
 class _State(NamedTuple):
-    locals: tuple[Local, ...]
+    locals: tuple[LocalState, ...]
     flight: tuple[Envelope, ...] = ()  # in the order of sending
 
 
@@ -95,7 +95,7 @@ def stall(
             path += steps
             turns[names[process]] += 1
         completed += 1
-    records = retrace(adversary.model, [(process, (event,)) for process, event in path])
+    records = records_of_path(adversary.model, [(process, (event,)) for process, event in path])
     trace = Trace(header or Header(protocol="", executor="check"), records)
     return Stall(completed, turns, tuple(sorted(decisions, key=str)), stuck, trace)
 
@@ -104,12 +104,14 @@ class _Adversary:
     def __init__(self, world: World, decision: Decision) -> None:
         self.model = Model(world, Network.MULTISET, 0)
         self._decision = decision
-        self._known: dict[tuple[int, Local, Event], tuple[Local, tuple[Envelope, ...]]] = {}
+        self._known: dict[
+            tuple[int, LocalState, Event], tuple[LocalState, tuple[Envelope, ...]]
+        ] = {}
         self._reachable: dict[_State, frozenset[Hashable]] = {}
 
     def begin(self) -> tuple[_State, list[Step]]:
         """The state after every process has started, and the steps to it."""
-        state = _State(tuple(Local(initial) for initial in self.model.initials))
+        state = _State(tuple(LocalState(initial) for initial in self.model.initials))
         path: list[Step] = [(process, Start()) for process in range(len(self.model.initials))]
         for step in path:
             state = self.after(state, step)
@@ -206,7 +208,7 @@ def _is_timer(event: Event) -> bool:
 
 def show(run: Stall) -> None:
     """Print the run, and the number of turns of each process."""
-    display.narrate(display.lines_of(run.trace), None, "", None)
+    display.print_steps(display.lines_of(run.trace), None, "", None)
     print()
     terminal.say(f"{run.stages} stages, {len(run.trace.records)} steps, and nothing is decided.")
     reachable = ", ".join(map(str, run.decisions)) or "none"

@@ -75,8 +75,8 @@ def points_of_no_return(
     links = world.network if network is None else network
     runs = explore(Model(world, links, 0), Limits(states_max), progress)
     graph = runs.graph
-    if graph.cut is not None:
-        raise UsageError(f"the world is too large to be explored to its end: {graph.cut}")
+    if graph.stop_reason is not None:
+        raise UsageError(f"the world is too large to be explored to its end: {graph.stop_reason}")
     where, decisions = graph.where, set[Hashable]()
 
     def decided(view: View) -> set[Hashable]:
@@ -147,6 +147,6 @@ def show(found: PointsOfNoReturn) -> None:
             f"reached. In the whole state space such a step is: {kinds}."
         )
         print()
-        display.narrate(display.lines_of(each.trace), None, "", None)
+        display.print_steps(display.lines_of(each.trace), None, "", None)
     if not found.points:
         print("no step settles a decision before a limit of the world does")

@@ -24,7 +24,7 @@ from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
 from quorate.workbench.modelcheck.liveness.fairness import Runs, explore, explore_folded
 from quorate.workbench.modelcheck.liveness.scc import Lasso
-from quorate.workbench.modelcheck.local_state import Local, Way
+from quorate.workbench.modelcheck.local_state import LocalState, RawMove
 from quorate.workbench.modelcheck.search import Limits, Progress
 from quorate.workbench.modelcheck.world_model import Model
 
@@ -119,7 +119,7 @@ def flp(
         for runs in _explored(world, links, states_max, progress):
             search = _Search(runs, decision)
             decisions |= search.decisions
-            complete = runs.graph.cut is None and runs.ballots is None
+            complete = runs.graph.stop_reason is None and runs.ballots is None
             if not complete or world.bounds:
                 excluded.clear()
             for violation, trace in search.violations(header):
@@ -141,10 +141,12 @@ class _Stopping(Model):
         super().__init__(world, network, crashes)
         self.stops = True
 
-    def _end(self, process: int, before: Local, crash: Crash, budget: int) -> Iterator[Way]:
+    def _end(
+        self, process: int, before: LocalState, crash: Crash, budget: int
+    ) -> Iterator[RawMove]:
         down, effects, sent = self.happen(process, before, crash)
-        stopped = Local(self.initials[process], outputs=down.outputs, up=False)
-        yield Way((crash,), stopped, sent, self.said(process, effects), 1)
+        stopped = LocalState(self.initials[process], outputs=down.outputs, up=False)
+        yield RawMove((crash,), stopped, sent, self.said(process, effects), 1)
 
 
 def _explored(
@@ -239,6 +241,6 @@ def show(result: FlpResult) -> None:
     given_up = result.given_up
     if given_up is not None and given_up.trace is not None:
         print(f"\n{given_up.name[0].upper()}{given_up.name[1:]}:\n")
-        display.draw(given_up.trace)
+        display.print_diagram(given_up.trace)
         print()
-        display.narrate(display.lines_of(given_up.trace), None, "", given_up.trace.header.loop)
+        display.print_steps(display.lines_of(given_up.trace), None, "", given_up.trace.header.loop)

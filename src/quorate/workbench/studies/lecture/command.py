@@ -119,7 +119,7 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
             print(f"  $ {finding.command}")
         if finding.trace is not None:
             print()
-            display.draw(finding.trace, LINES_MAX)
+            display.print_diagram(finding.trace, LINES_MAX)
 
 
 def _result(finding: Finding) -> str:

@@ -9,7 +9,7 @@ from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.scenario import Act, Deed
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import SpaceTime, retell
+from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
 VIEWS = "views"
 SECTION = "Aside: View Changes"
@@ -27,7 +27,7 @@ def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -
     header = Header(protocol=VIEWS, world=world, settings=settings, executor="sim")
     trace = simulate(built, seed=0, faults=faults, header=header, acts=acts).trace
     assert trace is not None  # a run with a header is traced
-    return retell(trace, built.processes)
+    return build_diagram(trace, built.processes)
 
 
 def _soon(members: int) -> Finding:

@@ -12,7 +12,7 @@ from quorate.workbench.sim.scripted import Down, Moment, Split, run_exactly
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.studies.cost import expected
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated, staged
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 
 LYNCH = "Lynch, Distributed Algorithms, 1996"
 FLOODING, PAXOS, LOG, PBFT = "flooding_consensus", "paxos", "multi_paxos", "pbft"
@@ -52,7 +52,7 @@ def _written(protocol: str) -> Finding:
     """How long a failure-free run takes if a message takes 1 ms and a forced write 10 ms."""
     cost = expected(find(protocol), {})
     world, trace = _timed(protocol, find(protocol).failure_free, disk_us=DISK_MS * 1_000)
-    steps = zip(trace.records, retell(trace, world.processes).steps, strict=False)
+    steps = zip(trace.records, build_diagram(trace, world.processes).steps, strict=False)
     last_us = max(record.at_us for record, step in steps if step.outputs)
     return Finding(
         what=f"{protocol}: ms until all have decided, if a message takes 1 and a write {DISK_MS}",

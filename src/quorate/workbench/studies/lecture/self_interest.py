@@ -17,7 +17,7 @@ from quorate.workbench.adversary import arm
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.scripted import run_exactly
 from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
-from quorate.workbench.traces.spacetime import retell
+from quorate.workbench.traces.spacetime import build_diagram
 
 SECTION = "Node faults and failures"
 BAR = "Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005"
@@ -56,7 +56,7 @@ def saving(world: World, kinds: dict[NodeId, frozenset[str]]) -> World:
 def outcome(world: World, node: NodeId, until_ms: int) -> list[tuple[int, NodeId, Output]]:
     """The outputs of a node in a failure-free run, with their times."""
     ran = run_exactly(world, until_ms=until_ms)
-    steps = retell(ran.trace, world.processes).steps
+    steps = build_diagram(ran.trace, world.processes).steps
     names = [process.me for process in world.processes]
     return [
         (step.at_us, role, output)
