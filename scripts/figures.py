@@ -256,7 +256,7 @@ def _campaigns() -> str:
 def _hunts(found: list[dict[str, Any]]) -> list[tuple[object, ...]]:
     import msgspec
 
-    from quorate.workbench.studies.ablation import SearchResult, by_mutant
+    from quorate.workbench.studies.mutant_search import SearchResult, by_mutant
 
     rows: list[tuple[object, ...]] = []
     for names, hunts in by_mutant(msgspec.convert(found, list[SearchResult])).items():
@@ -274,7 +274,7 @@ MEASURED: Mapping[str, Callable[[], str]] = {
     "speed": _speed,
     "locks": _locks,
     "service-under-faults": _faults,
-    "uniformity": partial(_shown, "uniformity", f"{STUDIES}.uniformity", "UniformityFigures"),
+    "uniformity": partial(_shown, "uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
     "byzantine": partial(
         _shown, "byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"
     ),

@@ -23,7 +23,7 @@ from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.protocols import build_world
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.run import simulate
+from quorate.workbench.sim.single_run import simulate
 
 NODES = 5
 SEED_EVENTS = 1_000
@@ -32,7 +32,7 @@ BUSY_STEPS = 20_000
 BUSY = {"nodes": NODES, "clients": 16, "values": 1_000_000, "truncate": 100}
 NO_FAULTS = Faults(unsafe_ms=3_600_000, heal_ms=0)
 CHAOS = Faults(  # as in the campaign of simloop's Raft example
-    loss=0.02,
+    drop=0.02,
     duplicate=0.02,
     delay_us=(10_000, 50_000),
     partition_rate=0.33,

@@ -76,7 +76,7 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
             "give --seed or --scenario for one run",
         ),
         (("simulate", "paxos", "--set", "lost=1"), "There is: proposers=2, acceptors=3"),
-        (("simulate", "paxos", "--set", "loss=x", "--seeds", "1"), "setting loss: 'x' is not"),
+        (("simulate", "paxos", "--set", "drop=x", "--seeds", "1"), "setting drop: 'x' is not"),
         (("check", "paxos", "--set", "rounds", "=", "1"), "--set NAME=VALUE, without spaces"),
         (("check", "paxos", "rounds=1"), "--set NAME=VALUE, without spaces"),
         (("check", "paxos", "--set", "rounds=1,proposers=1"), "give each setting its own --set"),

@@ -29,7 +29,7 @@ from quorate.protocols.dynamic_paxos_commit import (
 )
 from quorate.protocols.paxos_commit import Accept, Promise
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim.scripted import Down, run_exactly
+from quorate.workbench.sim.scripted import Crash, run_scripted
 
 TX = Transaction((), Majority(("a1", "a2", "a3")), ("l1", "l2"), "reg")
 SET: Values = (("reg", ("rm1", "rm2")),)
@@ -145,12 +145,12 @@ def test_any_registrar_acceptor_or_leader_may_stop_after_all_have_joined() -> No
     world = build_world("dynamic_paxos_commit")
     found: Counter[str] = Counter()
     joined = False
-    for moment, count in run_exactly(world, (), UNTIL_MS).steps:
+    for moment, count in run_scripted(world, (), UNTIL_MS).steps:
         joined |= moment.event == "prepare"
         if joined and moment.node in ("n1", "n2", "a3"):
             for sent in (*range(count), None):
-                ran = run_exactly(world, (Down(at=moment, sent=sent),), UNTIL_MS)
-                found[ending(ran.judge.view())] += 1
+                ran = run_scripted(world, (Crash(at=moment, sent=sent),), UNTIL_MS)
+                found[ending(ran.monitor.view())] += 1
     assert set(found) == {"commits", "aborts"}
 
 

@@ -20,18 +20,27 @@ from quorate.kernel import Actor, Context, World
 from quorate.properties.commit import Outcome, ending
 from quorate.protocols import three_phase_commit
 from quorate.workbench.mutants import build_world, swapped
-from quorate.workbench.sim.scripted import Down, Fate, Fault, Moment, Pause, Ran, Split, run_exactly
+from quorate.workbench.sim.scripted import (
+    Crash,
+    Delivery,
+    Fault,
+    Moment,
+    Partition,
+    Pause,
+    ScriptedRun,
+    run_scripted,
+)
 
 TWO, THREE, PAXOS = "two_phase_commit", "three_phase_commit", "paxos_commit"
 ASKS = "cooperative_termination"
 BACK_MS = 8_000
-BACK: dict[str, Any] = {"back_ms": BACK_MS}
+BACK: dict[str, Any] = {"restart_ms": BACK_MS}
 LATE_MS = 5_000
 UNTIL_MS = 20_000
 
 
-def run(protocol: str, faults: tuple[Fault, ...] = (), /, **settings: Any) -> Ran:
-    return run_exactly(build_world(protocol, settings=settings), faults, UNTIL_MS)
+def run(protocol: str, faults: tuple[Fault, ...] = (), /, **settings: Any) -> ScriptedRun:
+    return run_scripted(build_world(protocol, settings=settings), faults, UNTIL_MS)
 
 
 def settings_of(protocol: str, **more: Any) -> dict[str, Any]:
@@ -43,8 +52,8 @@ def end(protocol: str, *faults: Fault, **settings: Any) -> str:
     """How a run ends, by default with two participants. Paxos Commit has three acceptors, and each
     role on a node of its own."""
     ran = run(protocol, faults, **settings_of(protocol, **settings))
-    how = ending(ran.judge.view())
-    assert (how == "inconsistent") == bool(ran.judge.broken)
+    how = ending(ran.monitor.view())
+    assert (how == "inconsistent") == bool(ran.monitor.broken)
     return how
 
 
@@ -52,32 +61,32 @@ def at(node: str, event: str, nth: int = 1) -> Moment:
     return Moment(node=node, event=event, nth=nth)
 
 
-def down(node: str, event: str, nth: int = 1, **how: Any) -> Down:
-    return Down(at=at(node, event, nth), **how)
+def down(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
+    return Crash(at=at(node, event, nth), **how)
 
 
 def crashes(
-    protocol: str, first: Down | None = None, nodes: tuple[str, ...] = (), **settings: Any
-) -> Iterator[Down]:
+    protocol: str, first: Crash | None = None, nodes: tuple[str, ...] = (), **settings: Any
+) -> Iterator[Crash]:
     return crashes_of(build_world(protocol, settings=settings), first, nodes)
 
 
 def crashes_of(
-    world: World, first: Down | None = None, nodes: tuple[str, ...] = ()
-) -> Iterator[Down]:
+    world: World, first: Crash | None = None, nodes: tuple[str, ...] = ()
+) -> Iterator[Crash]:
     """Every crash of some or all nodes, at each step: before it, after each of its sends, and after
     it. The run has no other fault, or only the `first`."""
-    steps = run_exactly(world, (), UNTIL_MS).steps
+    steps = run_scripted(world, (), UNTIL_MS).steps
     if first is not None:
         before = [moment for moment, _ in steps].index(first.at)
-        steps = run_exactly(world, (first,), UNTIL_MS).steps[before:]
+        steps = run_scripted(world, (first,), UNTIL_MS).steps[before:]
     for moment, sends in steps:
         if (nodes and moment.node not in nodes) or (first and moment == first.at):
             continue
         if moment.event != "start":
-            yield Down(at=moment, before=True)
-        yield from (Down(at=moment, sent=sent) for sent in range(sends))
-        yield Down(at=moment)
+            yield Crash(at=moment, before=True)
+        yield from (Crash(at=moment, sent=sent) for sent in range(sends))
+        yield Crash(at=moment)
 
 
 # Every single crash.
@@ -87,12 +96,12 @@ def crashes_of(
 def test_2pc_blocks_only_if_the_coordinator_stops_before_telling_all(
     participants: int,
 ) -> None:
-    told = Down(at=at("tm", "commit"))
+    told = Crash(at=at("tm", "commit"))
     for crash in crashes(TWO, participants=participants):
         how = end(TWO, crash, participants=participants)
         if crash.at.node == "tm" and crash != told:
             assert how == "blocks", crash
-            back = msgspec.structs.replace(crash, back_ms=BACK_MS)
+            back = msgspec.structs.replace(crash, restart_ms=BACK_MS)
             decided = crash.at.event == "commit" and not crash.before
             after = "commits" if decided else "aborts"
             assert end(TWO, back, participants=participants) == after, crash
@@ -109,7 +118,7 @@ def test_a_participant_that_asks_the_others_blocks_only_if_all_are_uncertain(
         ran = run(ASKS, (crash,), participants=participants)
         all_voted = len([m for m in ran.messages if m.message == "Prepared"]) == participants
         told = any(m.message in ("Commit", "Abort") for m in ran.messages)
-        blocked = ending(ran.judge.view()) == "blocks"
+        blocked = ending(ran.monitor.view()) == "blocks"
         assert blocked == (crash.at.node == "tm" and all_voted and not told), crash
 
 
@@ -130,14 +139,14 @@ def test_3pc_survives_every_two_crashes_of_a_run_with_timely_messages() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("back_ms", [pytest.param(1, marks=pytest.mark.nightly), LATE_MS])
-def test_3pc_survives_every_two_crashes_of_nodes_that_come_back(back_ms: int) -> None:
+@pytest.mark.parametrize("restart_ms", [pytest.param(1, marks=pytest.mark.nightly), LATE_MS])
+def test_3pc_survives_every_two_crashes_of_nodes_that_come_back(restart_ms: int) -> None:
     # With as many crashes as participants, this includes a total failure.
     for one in crashes(THREE, participants=2):
-        first = msgspec.structs.replace(one, back_ms=back_ms)
+        first = msgspec.structs.replace(one, restart_ms=restart_ms)
         for other in crashes(THREE, first, participants=2):
-            for two in (other, msgspec.structs.replace(other, back_ms=BACK_MS)):
-                alone = two.back_ms is None and {one.at.node, two.at.node} == {"rm1", "rm2"}
+            for two in (other, msgspec.structs.replace(other, restart_ms=BACK_MS)):
+                alone = two.restart_ms is None and {one.at.node, two.at.node} == {"rm1", "rm2"}
                 ends = ("commits", "aborts", "blocks") if alone else ("commits", "aborts")
                 assert end(THREE, first, two) in ends, (first, two)
 
@@ -164,11 +173,11 @@ def test_3pc_survives_every_two_crashes_without_acknowledgements(without: type[A
     world = swapped(three_phase_commit.world(2), without)
     for one in crashes_of(world):
         for two in crashes_of(world, one):
-            ran = run_exactly(world, (one, two), UNTIL_MS)
-            assert ending(ran.judge.view()) in ("commits", "aborts"), (one, two)
+            ran = run_scripted(world, (one, two), UNTIL_MS)
+            assert ending(ran.monitor.view()) in ("commits", "aborts"), (one, two)
     mutant = build_world(THREE, mutant="commits_at_once", settings={"participants": 2})
     crash = down("tm", "commit", sent=0)
-    assert ending(run_exactly(mutant, [crash], UNTIL_MS).judge.view()) == "inconsistent"
+    assert ending(run_scripted(mutant, [crash], UNTIL_MS).monitor.view()) == "inconsistent"
 
 
 @pytest.mark.slow
@@ -193,29 +202,29 @@ def row(what: str, protocol: str, ends: str, *faults: Fault, **settings: Any) ->
 
 ROW = "1 a participant, before it writes that it is prepared"
 for back in (None, 100, LATE_MS):
-    row(ROW, TWO, "aborts", down("rm2", "Prepare", before=True, back_ms=back))
-    row(ROW, PAXOS, "aborts", down("rm2", "Prepare", before=True, back_ms=back))
-    row(ROW, THREE, "aborts", down("rm2", "Prepare", before=True, back_ms=back))
+    row(ROW, TWO, "aborts", down("rm2", "Prepare", before=True, restart_ms=back))
+    row(ROW, PAXOS, "aborts", down("rm2", "Prepare", before=True, restart_ms=back))
+    row(ROW, THREE, "aborts", down("rm2", "Prepare", before=True, restart_ms=back))
 
 ROW = "2 a participant, after it writes that it is prepared, before it says so"
 for back, ends in ((None, "aborts"), (LATE_MS, "aborts"), (100, "commits")):  # 100: in time
-    row(ROW, TWO, ends, down("rm2", "Prepare", sent=0, back_ms=back))
-    row(ROW, PAXOS, "aborts", down("rm2", "Prepare", sent=0, back_ms=back))
-    row(ROW, THREE, "aborts", down("rm2", "Prepare", sent=0, back_ms=back))
-row(ROW, PAXOS, "commits", down("rm2", "Prepare", sent=1, back_ms=None))  # one acceptor knows
+    row(ROW, TWO, ends, down("rm2", "Prepare", sent=0, restart_ms=back))
+    row(ROW, PAXOS, "aborts", down("rm2", "Prepare", sent=0, restart_ms=back))
+    row(ROW, THREE, "aborts", down("rm2", "Prepare", sent=0, restart_ms=back))
+row(ROW, PAXOS, "commits", down("rm2", "Prepare", sent=1, restart_ms=None))  # one acceptor knows
 
 ROW = "3 a participant, between its vote and the outcome"
 for back in (None, 100, LATE_MS):
-    row(ROW, TWO, "commits", down("rm2", "Prepare", back_ms=back))
-    row(ROW, PAXOS, "commits", down("rm2", "Prepare", back_ms=back))
-    row(ROW, THREE, "commits", down("rm2", "Prepare", back_ms=back))
+    row(ROW, TWO, "commits", down("rm2", "Prepare", restart_ms=back))
+    row(ROW, PAXOS, "commits", down("rm2", "Prepare", restart_ms=back))
+    row(ROW, THREE, "commits", down("rm2", "Prepare", restart_ms=back))
 
 ROW = "4 a participant, while it commits"
 for back in (None, 100, LATE_MS):
     for before in (True, False):
-        row(ROW, TWO, "commits", down("rm2", "Commit", before=before, back_ms=back))
-        row(ROW, PAXOS, "commits", down("rm2", "Commit", before=before, back_ms=back))
-        row(ROW, THREE, "commits", down("rm2", "Commit", before=before, back_ms=back))
+        row(ROW, TWO, "commits", down("rm2", "Commit", before=before, restart_ms=back))
+        row(ROW, PAXOS, "commits", down("rm2", "Commit", before=before, restart_ms=back))
+        row(ROW, THREE, "commits", down("rm2", "Commit", before=before, restart_ms=back))
 
 ROW = "5 the coordinator, before it asks anybody to prepare"
 row(ROW, TWO, "blocks aborts", down("tm", "Prepared", before=True))
@@ -262,7 +271,7 @@ row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=1), down("rm1", "Commit"))
 row(ROW, PAXOS, "commits", down("l1", "Accepted", 2, sent=1), down("rm1", "Commit"))
 
 ROW = "11 the coordinator, and its disk"
-LOST: dict[str, Any] = {"back_ms": 100, "loses_disk": True}
+LOST: dict[str, Any] = {"restart_ms": 100, "loses_disk": True}
 row(ROW, TWO, "inconsistent", down("tm", "commit", sent=1, **LOST))
 row(ROW, THREE, "commits", down("tm", "Ack", 2, sent=1))  # for good
 row(ROW, THREE, "inconsistent", down("tm", "Ack", 2, sent=1, **LOST))
@@ -312,24 +321,24 @@ for how, after in (({"before": True}, "aborts"), ({"sent": 0}, "commits")):
 ROW = "16 an acceptor, and its disk"
 AMNESIA = (
     down("l1", "Accepted", 2, sent=1),  # rm1 commits
-    Fate(arrives_ms=(), to="a1", message="Lead"),  # a1 is too slow for the next ballot
+    Delivery(arrives_ms=(), to="a1", message="Lead"),  # a1 is too slow for the next ballot
 )
 row(ROW, PAXOS, "inconsistent", *AMNESIA, down("a2", "Vote", 2, **LOST))
-row(ROW, PAXOS, "commits", *AMNESIA, down("a2", "Vote", 2, back_ms=100))
+row(ROW, PAXOS, "commits", *AMNESIA, down("a2", "Vote", 2, restart_ms=100))
 row(ROW, PAXOS, "blocks commits", *AMNESIA, down("a2", "Vote", 2))  # its log refuses it
 
 ROW = "17 an acceptor, after it writes its votes, before it says so"
 for name in ("a1", "a2"):
-    row(ROW, PAXOS, "commits", down(name, "Vote", 2, sent=0, back_ms=100))
+    row(ROW, PAXOS, "commits", down(name, "Vote", 2, sent=0, restart_ms=100))
 
 ROW = "18 nobody, but the coordinator is taken to have failed: two lead"
 # In two-phase commit, no other node can take over, so all wait. A second coordinator with its own
 # log would be like the one that has lost its disk, in row 11.
-row(ROW, TWO, "commits", Fate(arrives_ms=(LATE_MS,), message="Commit"))
-SLOW = Fate(arrives_ms=(LATE_MS,), message="PreCommit", in_order=True)
+row(ROW, TWO, "commits", Delivery(arrives_ms=(LATE_MS,), message="Commit"))
+SLOW = Delivery(arrives_ms=(LATE_MS,), message="PreCommit", in_order=True)
 row(ROW, THREE, "aborts", SLOW)  # it commits only if a participant has acknowledged
 row(ROW, THREE, "inconsistent", msgspec.structs.replace(SLOW, to="rm1"), asks=False)
-UNHEARD = (Fate(arrives_ms=(), message="Accepted", src=name, nth=1) for name in ("a1", "a2"))
+UNHEARD = (Delivery(arrives_ms=(), message="Accepted", src=name, nth=1) for name in ("a1", "a2"))
 row(ROW, PAXOS, "commits", *UNHEARD)
 
 ROW = "19 nobody, but a coordinator is paused until another has ended the transaction"
@@ -339,7 +348,7 @@ row(
     ROW,
     THREE,
     "inconsistent",
-    Fate(arrives_ms=(), message="PreCommit", to="rm2"),
+    Delivery(arrives_ms=(), message="PreCommit", to="rm2"),
     *(Pause(at=at(*one), pause_ms=LATE_MS) for one in (("tm", "Ack"), ("rm1", "PreCommit"))),
 )
 OLD = (Pause(at=at("l1", "lead"), pause_ms=LATE_MS), down("rm2", "Prepare", before=True))
@@ -348,56 +357,60 @@ row(ROW, PAXOS, "aborts", *OLD)
 # Rows of network faults. If a run blocks, the second word is how it ends after the network heals.
 
 RM3 = frozenset({"rm3"})
-ALONE = Split(side=frozenset({"rm1"}), since_ms=3)
+ALONE = Partition(side=frozenset({"rm1"}), since_ms=3)
 
 ROW = "a Prepare that comes after the Abort"
-SLOW = Fate(arrives_ms=(900,), message="Prepare", to="rm2")  # but before it has aborted by itself
-FIRST = Fate(arrives_ms=(), message="Abort", to="rm2", nth=1)
+SLOW = Delivery(
+    arrives_ms=(900,), message="Prepare", to="rm2"
+)  # but before it has aborted by itself
+FIRST = Delivery(arrives_ms=(), message="Abort", to="rm2", nth=1)
 for protocol in (TWO, THREE, PAXOS):
     row(ROW, protocol, "aborts", SLOW)
     row(ROW, protocol, "aborts", SLOW, FIRST)
 
 ROW = "a PreCommit that is late, if links keep the order"
 for to in ("rm1", "rm2"):
-    late = Fate(arrives_ms=(LATE_MS,), message="PreCommit", to=to, in_order=True)
+    late = Delivery(arrives_ms=(LATE_MS,), message="PreCommit", to=to, in_order=True)
     row(ROW, THREE, "inconsistent", late, asks=False)
     row(ROW, THREE, "commits", late)
-    for silent in (Fate(arrives_ms=(LATE_MS,), message=kind) for kind in ("StateReq", "State")):
+    for silent in (Delivery(arrives_ms=(LATE_MS,), message=kind) for kind in ("StateReq", "State")):
         row(ROW, THREE, "inconsistent", late, silent)
 
 ROW = "a partition, the coordinator with a majority"
 for side in (RM3, frozenset({"tm", "rm1", "rm2"})):
-    row(ROW, TWO, "blocks commits", Split(side=side, since_ms=3), participants=3)
-    row(ROW, THREE, "inconsistent", Split(side=side, since_ms=3), participants=3)
-row(ROW, PAXOS, "blocks commits", Split(side=RM3, since_ms=3), participants=3)
+    row(ROW, TWO, "blocks commits", Partition(side=side, since_ms=3), participants=3)
+    row(ROW, THREE, "inconsistent", Partition(side=side, since_ms=3), participants=3)
+row(ROW, PAXOS, "blocks commits", Partition(side=RM3, since_ms=3), participants=3)
 row(ROW, THREE, "inconsistent", ALONE)  # one participant, when PreCommit is on its way
 
 ROW = "a partition, the coordinator with a minority"
-row(ROW, TWO, "blocks aborts", Split(side=frozenset({"tm"}), since_ms=2))
-row(ROW, TWO, "blocks commits", Split(side=frozenset({"tm"}), since_ms=3))
-row(ROW, THREE, "inconsistent", Split(side=frozenset({"tm", "rm1"}), since_ms=3), participants=3)
+row(ROW, TWO, "blocks aborts", Partition(side=frozenset({"tm"}), since_ms=2))
+row(ROW, TWO, "blocks commits", Partition(side=frozenset({"tm"}), since_ms=3))
+row(
+    ROW, THREE, "inconsistent", Partition(side=frozenset({"tm", "rm1"}), since_ms=3), participants=3
+)
 FEW = frozenset({"l1", "a1", "rm1"})
-row(ROW, PAXOS, "blocks commits", Split(side=FEW, since_ms=3))
+row(ROW, PAXOS, "blocks commits", Partition(side=FEW, since_ms=3))
 
 ROW = "a partition that leaves no majority"
-ALONE_2 = Split(side=frozenset({"rm2"}), since_ms=3)
-ISLANDS = [Split(side=frozenset({name}), since_ms=3) for name in ("tm", "rm1", "rm2")]
+ALONE_2 = Partition(side=frozenset({"rm2"}), since_ms=3)
+ISLANDS = [Partition(side=frozenset({name}), since_ms=3) for name in ("tm", "rm1", "rm2")]
 row(ROW, TWO, "blocks commits", *ISLANDS)
 row(ROW, THREE, "aborts", *ISLANDS)  # no PreCommit arrives, and so none is acknowledged
-ALL_BUT_ONE_KNOW = (Split(side=frozenset({"tm"}), since_ms=5), ALONE_2)
+ALL_BUT_ONE_KNOW = (Partition(side=frozenset({"tm"}), since_ms=5), ALONE_2)
 row(ROW, THREE, "inconsistent", *ALL_BUT_ONE_KNOW)
-APART = (Split(side=frozenset({name}), since_ms=1) for name in ("a1", "a2", "a3"))
+APART = (Partition(side=frozenset({name}), since_ms=1) for name in ("a1", "a2", "a3"))
 row(ROW, PAXOS, "blocks aborts", *APART)
 
 ROW = "a link that carries in one direction only"
-row(ROW, TWO, "aborts", Split(side=frozenset({"rm2"}), mute=True))
-row(ROW, TWO, "blocks commits", Split(side=frozenset({"tm"}), mute=True, since_ms=3))
-row(ROW, THREE, "aborts", Split(side=frozenset({"tm"}), mute=True, since_ms=3))
-row(ROW, THREE, "inconsistent", Split(side=frozenset({"tm", "rm2"}), mute=True, since_ms=3))
-row(ROW, PAXOS, "commits", Split(side=frozenset({"l1"}), mute=True, since_ms=2))
-row(ROW, PAXOS, "commits", Split(side=frozenset({"a1"}), mute=True))
+row(ROW, TWO, "aborts", Partition(side=frozenset({"rm2"}), one_way=True))
+row(ROW, TWO, "blocks commits", Partition(side=frozenset({"tm"}), one_way=True, since_ms=3))
+row(ROW, THREE, "aborts", Partition(side=frozenset({"tm"}), one_way=True, since_ms=3))
+row(ROW, THREE, "inconsistent", Partition(side=frozenset({"tm", "rm2"}), one_way=True, since_ms=3))
+row(ROW, PAXOS, "commits", Partition(side=frozenset({"l1"}), one_way=True, since_ms=2))
+row(ROW, PAXOS, "commits", Partition(side=frozenset({"a1"}), one_way=True))
 
-LATER: dict[str, Any] = {"back_ms": 10_000}  # after the nodes that returned earlier have ended
+LATER: dict[str, Any] = {"restart_ms": 10_000}  # after the nodes that returned earlier have ended
 ALONE_KNOWS = (
     down("tm", "Ack", 2, sent=0, **LATER),  # it has committed
     down("rm1", "PreCommit", **BACK),
@@ -408,7 +421,7 @@ ALONE_KNOWS = (
 def test_3pc_needs_precommit_on_disk_to_survive_a_total_failure() -> None:
     forgetful = build_world(THREE, mutant="forgets_precommit")
     for world, how in ((three_phase_commit.small(), "commits"), (forgetful, "inconsistent")):
-        assert ending(run_exactly(world, ALONE_KNOWS, UNTIL_MS).judge.view()) == how
+        assert ending(run_scripted(world, ALONE_KNOWS, UNTIL_MS).monitor.view()) == how
 
 
 class ForgetsConclusion(three_phase_commit.Participant):
@@ -421,7 +434,7 @@ class TakesPart(three_phase_commit.Participant):
 
 
 # tm stops after telling rm1, which stops too. rm2 aborts, and stops before it tells anybody.
-ONE_KNOWS = (down("tm", "commit", sent=1), down("rm1", "PreCommit", back_ms=LATE_MS))
+ONE_KNOWS = (down("tm", "commit", sent=1), down("rm1", "PreCommit", restart_ms=LATE_MS))
 GUARDS: list[tuple[type[Actor], int, tuple[Fault, ...]]] = [
     (ForgetsConclusion, 2, (*ONE_KNOWS, down("rm2", "collect", sent=0, **BACK))),
     (TakesPart, 3, (*ONE_KNOWS, down("rm2", "collect", sent=0))),
@@ -434,7 +447,7 @@ def test_3pc_is_inconsistent_if_restarted_nodes_take_part_or_forget(
 ) -> None:
     world = three_phase_commit.world(participants)
     for one, how in ((world, "aborts"), (swapped(world, without), "inconsistent")):
-        assert ending(run_exactly(one, faults, UNTIL_MS).judge.view()) == how
+        assert ending(run_scripted(one, faults, UNTIL_MS).monitor.view()) == how
 
 
 CELLS = [(what, protocol) for what, cells in ROWS.items() for protocol in cells]
@@ -451,9 +464,9 @@ def test_each_row_ends_as_the_papers_say(what: str, protocol: str) -> None:
 
 def repaired(fault: Fault) -> Fault:
     """The same fault, but temporary."""
-    if isinstance(fault, Down):
+    if isinstance(fault, Crash):
         return msgspec.structs.replace(fault, **BACK)
-    if isinstance(fault, Split):
+    if isinstance(fault, Partition):
         return msgspec.structs.replace(fault, until_ms=BACK_MS)
     return fault
 
@@ -480,9 +493,9 @@ def test_3pc_breaks_by_one_late_message_or_by_two_with_inquiries(asks: bool) -> 
     world = build_world(THREE, settings={"participants": 2, "asks": asks})
     broken: set[frozenset[str]] = set()
 
-    def delay(faults: tuple[Fate, ...], first: int, more: int) -> None:
-        ran = run_exactly(world, faults, UNTIL_MS)
-        if ending(ran.judge.view()) == "inconsistent":
+    def delay(faults: tuple[Delivery, ...], first: int, more: int) -> None:
+        ran = run_scripted(world, faults, UNTIL_MS)
+        if ending(ran.monitor.view()) == "inconsistent":
             broken.add(frozenset(f"{fate.message} {fate.src} {fate.to}" for fate in faults))
         elif more:
             for index, fate in enumerate(ran.messages[first:], first + 1):

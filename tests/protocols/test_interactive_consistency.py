@@ -34,7 +34,7 @@ from quorate.properties.consensus import (
 )
 from quorate.protocols import build_world, byzantine_generals, command_consensus
 from quorate.protocols.interactive_consistency import Collector, Selector, roles
-from quorate.workbench.adversary import STRATEGIES, arm
+from quorate.workbench.adversary import STRATEGIES, with_adversaries
 from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.sim import Faults, Run, simulate
 
@@ -166,9 +166,12 @@ def test_oral_messages_cost_one_run_for_each_node(nodes: int, faults: int) -> No
 @pytest.mark.parametrize("adversary", sorted(STRATEGIES.keys() - {"anonymous"}))
 def test_oral_messages_withstand_one_traitor_among_four(adversary: str) -> None:
     for seed in range(5):
-        assert played(arm(oral(4, 1), [("n3", adversary)]), seed).violated is None
+        assert played(with_adversaries(oral(4, 1), [("n3", adversary)]), seed).violated is None
 
 
 def test_a_traitor_among_three_is_too_many() -> None:
-    broken = {played(arm(oral(3, 1), [("n3", "equivocator")]), seed).violated for seed in range(5)}
+    broken = {
+        played(with_adversaries(oral(3, 1), [("n3", "equivocator")]), seed).violated
+        for seed in range(5)
+    }
     assert broken & {"agreement", "completeness"}

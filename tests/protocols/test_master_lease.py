@@ -47,7 +47,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.master_lease import HoldsOn
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.scenario import SENDER, Act, Deed
+from quorate.workbench.sim.scenario import SENDER, Act, Action
 
 NODES = ("n1", "n2", "n3")
 QUORUM = Majority(NODES)
@@ -219,11 +219,11 @@ def test_clocks_beyond_the_drift_limit_lead_to_two_masters() -> None:
 
 
 NODES_2_3 = ("n2", "n3")
-CUT = Act(do=Deed.PARTITION, at_ms=2_000, once="Heartbeat", sides=((SENDER, "c2"), ("rest",)))
+CUT = Act(do=Action.PARTITION, at_ms=2_000, once="Heartbeat", sides=((SENDER, "c2"), ("rest",)))
 # The node with the fastest clock tends to lead. Here, it asks while nobody answers.
-LATE = (Act(do=Deed.PAUSE, nodes=NODES_2_3), Act(do=Deed.RESUME, at_ms=1_500, nodes=NODES_2_3))
-PAUSE = Act(do=Deed.PAUSE, at_ms=2_000, once="Heartbeat", nodes=(SENDER,))
-WAKE = Act(do=Deed.RESUME, at_ms=5_000, nodes=NODES)
+LATE = (Act(do=Action.PAUSE, nodes=NODES_2_3), Act(do=Action.RESUME, at_ms=1_500, nodes=NODES_2_3))
+PAUSE = Act(do=Action.PAUSE, at_ms=2_000, once="Heartbeat", nodes=(SENDER,))
+WAKE = Act(do=Action.RESUME, at_ms=5_000, nodes=NODES)
 SLOW_MASTER = range(22, 26)  # with one of these seeds, only n1 has a slow clock
 
 

@@ -33,7 +33,7 @@ from quorate.protocols.paxos_commit import (
 )
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepare
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim.scripted import Down, Moment, run_exactly
+from quorate.workbench.sim.scripted import Crash, Moment, run_scripted
 
 TX = Transaction(("rm1", "rm2"), Majority(("a1", "a2", "a3")), ("l1", "l2"))
 BOTH: Values = (("rm1", "prepared"), ("rm2", "prepared"))
@@ -163,8 +163,8 @@ def test_a_leader_has_the_others_asked_before_it_takes_over() -> None:
 def test_inquiries_do_not_delay_the_leader_that_takes_over() -> None:
     world = build_world("paxos_commit", settings={"participants": 30, "apart": True})
     start = Moment(node="l1", event="start")
-    ran = run_exactly(world, [Down(at=start)], until_ms=2_000)
-    assert ending(ran.judge.view()) == "commits"
+    ran = run_scripted(world, [Crash(at=start)], until_ms=2_000)
+    assert ending(ran.monitor.view()) == "commits"
 
 
 def test_with_no_faults_tolerated_it_is_two_phase_commit_with_one_acceptor() -> None:

@@ -140,9 +140,9 @@ def throughput(**settings: bool) -> float:
     )
     simulation = Simulation(task.build(), 0, task.faults(0))
     simulation.start()
-    while simulation.judge.settled() is not None:
+    while simulation.monitor.settled() is not None:
         simulation.run(simulation.now_us + 100_000, 1_000_000)
-    assert simulation.judge.violated is None
+    assert simulation.monitor.violated is None
     return 200_000_000 / simulation.now_us
 
 
@@ -214,8 +214,8 @@ def is_answered(longest_ms: int, *new: type[Replica], paced: bool = False) -> bo
     simulation.links.longest_us, simulation.links.open = longest_ms * 1_000, False
     simulation.start()
     simulation.run(600_000_000, 1_000_000)
-    simulation.judge.look()
-    return "a result is accepted" in simulation.judge.reached
+    simulation.monitor.look()
+    return "a result is accepted" in simulation.monitor.reached
 
 
 class Impatient(Replica):

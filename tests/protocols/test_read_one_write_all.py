@@ -25,7 +25,7 @@ from quorate.protocols.read_one_write_all import (
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.scripted import Split, run_exactly
+from quorate.workbench.sim.scripted import Partition, run_scripted
 
 NODES = ("s1", "s2", "s3")
 ALL = frozenset(NODES)
@@ -179,9 +179,11 @@ def test_after_writes_on_both_sides_the_client_learns_of_the_conflict() -> None:
 def test_both_sides_of_a_partition_accept_writes_and_conflicts_are_noticed() -> None:
     world = build_world("read_one_write_all", settings={"tasks": "wwwrwwww rwrwrwrw"})
     minority = frozenset({"c2", "s3"})
-    ran = run_exactly(world, [Split(side=minority, since_ms=100, until_ms=1_000)])
-    assert ran.judge.broken == {"atomic", "no conflict"}
-    ends = [op.returned for history in ran.judge.view().roles(History) for op in history.operations]
+    ran = run_scripted(world, [Partition(side=minority, since_ms=100, until_ms=1_000)])
+    assert ran.monitor.broken == {"atomic", "no conflict"}
+    ends = [
+        op.returned for history in ran.monitor.view().roles(History) for op in history.operations
+    ]
     assert None not in ends
 
 

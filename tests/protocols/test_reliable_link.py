@@ -155,7 +155,7 @@ def _arrivals(outcome: Run, kind: type) -> list[Any]:
 
 def test_a_reliable_link_hides_the_faults_of_the_network() -> None:
     for seed in range(20):
-        outcome = _run(seed, loss=0.3, duplicate=0.3, slow=0.3)
+        outcome = _run(seed, drop=0.3, duplicate=0.3, delay=0.3)
         assert outcome.violated is None
         assert outcome.reached == ("all is delivered",)
         assert outcome.trace is not None

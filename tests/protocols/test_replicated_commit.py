@@ -20,7 +20,7 @@ from quorate.protocols.replicated_commit import (
 )
 from quorate.protocols.two_phase_commit import Commit, Prepared
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim.scripted import Down, run_exactly
+from quorate.workbench.sim.scripted import Crash, run_scripted
 
 RMS = ("rm1", "rm2")
 TX = Transaction(RMS, Majority(("a1", "a2", "a3")), ("l1", "l2"), "tm")
@@ -91,11 +91,11 @@ def endings(protocol: str, nodes: tuple[str, ...]) -> Counter[str]:
     of its sends, or after the step."""
     world = build_world(protocol)
     found: Counter[str] = Counter()
-    for moment, count in run_exactly(world, (), UNTIL_MS).steps:
+    for moment, count in run_scripted(world, (), UNTIL_MS).steps:
         if moment.node in nodes:
             for sent in (*range(count), None):
-                ran = run_exactly(world, (Down(at=moment, sent=sent),), UNTIL_MS)
-                found[ending(ran.judge.view())] += 1
+                ran = run_scripted(world, (Crash(at=moment, sent=sent),), UNTIL_MS)
+                found[ending(ran.monitor.view())] += 1
     return found
 
 

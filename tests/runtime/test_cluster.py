@@ -9,7 +9,7 @@ from quorate.kernel import NodeId, Output, Process
 from quorate.properties.consensus import Decided
 from quorate.protocols.paxos import colocated
 from quorate.runtime import Node, run
-from quorate.workbench.sim.replay import load
+from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from runtime.parts import CLUSTER, free_addresses
 
@@ -57,7 +57,7 @@ def test_three_nodes_decide_over_tcp_and_their_recordings_can_be_replayed(tmp_pa
 
     run(main())
     assert len(set(decided.values())) == 1
-    lives = [load(tmp_path / f"{process.me}.trace") for process in world.processes]
+    lives = [load_recording(tmp_path / f"{process.me}.trace") for process in world.processes]
     assert [actor for actor, _ in lives] == list(world.processes)
     merged, departure = merge(lives)
     assert departure is None

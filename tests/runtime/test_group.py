@@ -10,7 +10,7 @@ from quorate.properties.delivery import Entered
 from quorate.properties.views import Installed, View
 from quorate.protocols import build_world
 from quorate.runtime import Node, run
-from quorate.workbench.sim.replay import load
+from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from runtime.parts import CLUSTER, free_addresses
 
@@ -68,5 +68,5 @@ def test_a_group_continues_without_a_node_and_readmits_it_with_what_it_missed(
     run(main())
     assert len({frozenset(history) for history in histories.values()}) == 1
     for last in ("n1", "n1.again"):
-        lives = [load(tmp_path / f"{name}.trace") for name in (last, "n2", "n3")]
+        lives = [load_recording(tmp_path / f"{name}.trace") for name in (last, "n2", "n3")]
         assert merge(lives).departure is None

@@ -16,7 +16,7 @@ from quorate.kernel import Actor, Context, Message, NodeId, Output, Stable, Time
 from quorate.runtime import Address, Node, Transport, Wal, run
 from quorate.runtime.node import FULL_DISK_SHARE, OWN_MAX
 from quorate.runtime.wal import SPARE_BYTES
-from quorate.workbench.sim.replay import load
+from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from runtime.parts import (
     CLUSTER,
@@ -511,7 +511,7 @@ def test_choices_come_at_once_and_timers_fire_once_in_order_unless_cancelled(
 
     watch = play(main)
     assert [output for _, output in watch.outputs] == [Seen("coin"), Seen("early"), Seen("late")]
-    merged, departure = merge([load(tmp_path / "trace")])
+    merged, departure = merge([load_recording(tmp_path / "trace")])
     assert departure is None
     assert len(merged.records) == 4
 
@@ -529,12 +529,16 @@ def test_a_recording_that_begins_with_recovery_verifies_and_an_altered_one_does_
 
     play(main)
     path = tmp_path / "1.trace"
-    merged, departure = merge([load(path)])
+    merged, departure = merge([load_recording(path)])
     assert departure is None
     assert len(merged.records) == 6
     lines = path.read_bytes().splitlines(keepends=True)
     path.write_bytes(b"".join(lines[:3] + lines[4:]))
-    assert merge([load(path)]).departure == (0, 2, "its effects differ from those recorded")
+    assert merge([load_recording(path)]).departure == (
+        0,
+        2,
+        "its effects differ from those recorded",
+    )
 
 
 def test_a_recording_of_another_version_is_refused_with_a_clear_message(tmp_path: Path) -> None:
@@ -547,7 +551,7 @@ def test_a_recording_of_another_version_is_refused_with_a_clear_message(tmp_path
     path = tmp_path / "trace"
     path.write_bytes(path.read_bytes().replace(b'"me":"a"', b'"me":"a","later":1', 1))
     with pytest.raises(UsageError, match=r"is of another version of Quorate.*'later'"):
-        load(path)
+        load_recording(path)
 
 
 def test_a_recording_is_up_to_date_while_its_node_runs(tmp_path: Path) -> None:
@@ -619,4 +623,4 @@ def test_messages_from_other_threads_or_before_the_start_are_handled_in_order(
 
     watch = play(main)
     assert watch.outputs == [("a", Saved(1, 1)), ("a", Saved(2, 2))]
-    assert merge([load(tmp_path / "trace")]).departure is None
+    assert merge([load_recording(tmp_path / "trace")]).departure is None

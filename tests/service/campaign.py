@@ -25,7 +25,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
-from quorate.testing import KINDS, World, run_seed
+from quorate.testing import FaultKind, World, run_seed
 from service.coordination import Holders, Watchers, meet, write_last
 from service.simulated import NAMES, SPECIAL, WAIT_MAX_S, Operator, Violated, limits, start_replicas
 from service.writers import Writers
@@ -38,7 +38,7 @@ SIZES = ((0,), (0,), (0,), (0, 1_000, 50_000), (0,) * 9 + (500_000,))
 
 async def judged(
     world: World,
-    kinds: Sequence[str] = tuple(KINDS),
+    kinds: Sequence[str] = tuple(FaultKind),
     at_once: int = 1,
     faults_s: float = 10.0,
     pause_s: float = 0.5,
@@ -89,7 +89,7 @@ async def judged(
 
 
 def campaign(
-    first: int, end: int, at_once: int = 1, kinds: str = ",".join(KINDS)
+    first: int, end: int, at_once: int = 1, kinds: str = ",".join(FaultKind)
 ) -> dict[str, Any]:
     """Run these seeds, and return the results. Failures are also printed to standard error."""
     scenario = partial(judged, kinds=kinds.split(","), at_once=at_once)
@@ -98,7 +98,7 @@ def campaign(
         run = run_seed(scenario, seed)
         operations += run.result or 0
         seconds += run.seconds
-        struck += run.struck
+        struck += run.counts
         if run.error is not None:
             text = " ".join(f"{type(run.error).__name__}: {run.error}".split())[:200]
             failures.append(f"seed {seed}: {text}")

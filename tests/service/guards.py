@@ -166,11 +166,11 @@ def nothing(_: Any) -> Any:
 
 
 OUTAGES: dict[str, Any] = {"kinds": ("outages",), "at_once": 3}
-SILENT: dict[str, Any] = {"kinds": ("pause", "isolation", "link forgets connections")}
+SILENT: dict[str, Any] = {"kinds": ("pause", "isolation", "connection drop")}
 LONG: dict[str, Any] = {"kinds": ("isolation",), "lasts_s": (8.0,)}
-RESTARTS: dict[str, Any] = {"kinds": ("kill", "link resets connections"), "pause_s": 0.3}
+RESTARTS: dict[str, Any] = {"kinds": ("crash", "connection reset"), "pause_s": 0.3}
 LOST: dict[str, Any] = {
-    "kinds": ("emptied disk", "link forgets connections", "isolation", "no more files"),
+    "kinds": ("disk loss", "connection drop", "isolation", "out of files"),
     "at_once": 2,
     "faults_s": 6.0,
     "lasts_s": (3.0,),

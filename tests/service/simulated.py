@@ -13,8 +13,7 @@ from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import state_transfer
 from quorate.service.store import state_machine
-from quorate.testing import LOSSES, Fault, World
-from quorate.testing.service import start_service
+from quorate.testing import DATA_LOSS_FAULTS, Fault, World, start_service
 
 NAMES = ("n1", "n2", "n3")
 ENDPOINTS = [f"{name}:7001" for name in NAMES]
@@ -62,9 +61,9 @@ class Operator:
 
     def spares(self, fault: Fault) -> bool:
         """Whether a fault must not strike now."""
-        if self._lost and (self._at_once == 1 or fault.kind in LOSSES):
+        if self._lost and (self._at_once == 1 or fault.kind in DATA_LOSS_FAULTS):
             return True
-        if fault.kind in LOSSES:
+        if fault.kind in DATA_LOSS_FAULTS:
             self._lost[fault.host] = fault.at_s + fault.for_s
         return False
 
@@ -86,9 +85,9 @@ class Operator:
         if name not in self._lost:
             raise Violated("replicas", f"{name} reports a lost disk, but lost none")
         host = self._world.host(name)
-        host.kill()
+        host.crash()
         host.disk.empty()
-        host.start()
+        host.restart()
 
 
 async def cut_off(world: World, until_s: float) -> None:
@@ -107,7 +106,7 @@ async def unreachable(world: World, until_s: float) -> None:
         one = random.choice(NAMES)
         for client in ("w1", "w2", "l1", "l2", "v1"):
             ends = random.sample((client, one), 2)
-            world.link(*ends).cut(one_way=random.random() < 0.5)
+            world.link(*ends).partition(one_way=random.random() < 0.5)
         await asyncio.sleep(min(random.choice((1, 3, 12)), until_s - world.now))
         world.heal()
         await asyncio.sleep(random.uniform(0, 1))
@@ -123,7 +122,7 @@ async def outages(world: World, until_s: float) -> None:
         for host in hosts:
             host.lose_power()
         for host in hosts:
-            host.start()
+            host.restart()
     for host in hosts:
         host.disk.slow()
 
@@ -136,16 +135,16 @@ async def emptied(world: World, until_s: float, older: bool = False) -> None:
         world.host(blank).disk.back_up()
     world.host(late).isolate()
     await asyncio.sleep(random.uniform(1, 4))
-    world.host(blank).kill()
+    world.host(blank).crash()
     if older:
         world.host(blank).disk.restore()
     else:
         world.host(blank).disk.empty()
-    world.host(late).rejoin()
+    world.host(late).heal()
     world.host(whole).isolate()
-    world.host(blank).start()
+    world.host(blank).restart()
     await asyncio.sleep(until_s - world.now)
-    world.host(whole).rejoin()
+    world.host(whole).heal()
 
 
 SPECIAL = {

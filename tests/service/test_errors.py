@@ -11,8 +11,7 @@ from quorate import AsyncClient, Code, RequestFailed, ServiceError
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
 from quorate.service.replication import paxos
-from quorate.testing import World, simulate
-from quorate.testing.service import start_service
+from quorate.testing import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
 

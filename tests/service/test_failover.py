@@ -10,8 +10,7 @@ import pytest
 
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.testing import World, simulate
-from quorate.testing.service import start_service
+from quorate.testing import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
 FAILS_S = 3.0
@@ -39,12 +38,12 @@ async def longest_gap(world: World, fault: str) -> float:
     await asyncio.sleep(FAILS_S - 1)
     leader = await world.host("other client").run(leader_of, endpoints)
     if fault == "killed":
-        world.host(leader).kill()
+        world.host(leader).crash()
     elif fault == "paused":
         world.host(leader).pause()
     elif fault == "cut off":
         for name in set(NAMES) - {leader}:
-            world.link(leader, name).cut()
+            world.link(leader, name).partition()
     else:
         world.host(leader).disk.slow(5.0, 5.0)
     await writing
@@ -64,7 +63,7 @@ def test_a_client_reaches_the_leader_through_a_replica_that_does_not_hear_it() -
             await client.put("key", "value")
         leader = await leader_of(endpoints)
         other = next(name for name in NAMES if name != leader)
-        world.link(leader, other).cut()
+        world.link(leader, other).partition()
         await asyncio.sleep(3)
         async with AsyncClient(f"{other}:7001") as client:
             return await client.put("key", "value")
@@ -78,7 +77,7 @@ def test_a_firewall_that_drops_idle_connections_does_not_delay_an_election() -> 
         async with AsyncClient(endpoints, timeout=30) as client:
             await client.put("key", "value")
             leader = await leader_of(endpoints)
-            world.link(*(name for name in NAMES if name != leader)).forget()
+            world.link(*(name for name in NAMES if name != leader)).drop_connections()
             await asyncio.sleep(35)
             world.host(leader).pause()
             failed = world.now

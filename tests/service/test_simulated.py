@@ -38,7 +38,7 @@ from quorate.service.replication.state_transfer import StateTransfer
 from quorate.service.server import replica as server
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import StateMachine
-from quorate.testing import KINDS, World, run_seed, simulate
+from quorate.testing import FaultKind, World, run_seed, simulate
 from quorate.testing.loop import Loop
 from quorate.testing.service import _replica, start_service
 from service.campaign import judged
@@ -67,7 +67,7 @@ def test_the_service_keeps_its_promises_whatever_fails(at_once: int, part: int) 
     assert sum(run.result for run in runs) > 40 * SEEDS
 
 
-EARLIER = tuple(kind for kind in KINDS if kind != "damaged disk")
+EARLIER = tuple(kind for kind in FaultKind if kind != "disk corruption")
 
 
 @pytest.mark.slow
@@ -79,29 +79,29 @@ EARLIER = tuple(kind for kind in KINDS if kind != "damaged disk")
         # A backup was mistaken for the original, which had continued since.
         (0, 2, ("older",)),
         # A replica with a damaged snapshot did not say what to do about it.
-        (1, 1, ("damaged disk",)),
+        (1, 1, ("disk corruption",)),
         # A replica with a slow disk let the store's time jump ahead before it was known to lead.
         # Leases ended early, and later ones never.
-        (20, 2, tuple(KINDS)),
+        (20, 2, tuple(FaultKind)),
         (0, 2, ("emptied",)),
         # A power loss undid how a disk had been told from its copy, so it was mistaken for another.
-        (401, 2, tuple(KINDS)),
+        (401, 2, tuple(FaultKind)),
         # A leader waited for a change of members that it had learned of during its election.
-        (35, 2, tuple(KINDS)),
+        (35, 2, tuple(FaultKind)),
         # An emptied replica truncated its log before it knew the members, and then forgot that.
-        (1375, 2, tuple(KINDS)),
+        (1375, 2, tuple(FaultKind)),
         # A client read the leader's clock only once. After a minute of drift, all writes were late.
-        (905, 1, tuple(KINDS)),
+        (905, 1, tuple(FaultKind)),
         # A disk that had been full accepted no large writes, although it had space again.
-        (1769, 2, tuple(KINDS)),
+        (1769, 2, tuple(FaultKind)),
         # A greeting delayed for seconds by a cut link took the vote of the sender's new disk.
-        (1623, 2, tuple(KINDS)),
+        (1623, 2, tuple(FaultKind)),
         # A replica that started without spare files served no clients, but led.
-        (5266, 2, tuple(KINDS)),
+        (5266, 2, tuple(FaultKind)),
         # A replica that lagged behind mistook a disk that was new to it for an older copy.
-        (5290, 2, tuple(KINDS)),
+        (5290, 2, tuple(FaultKind)),
         # A replica that returned had to learn that members had changed, but no replica led.
-        (5747, 2, tuple(KINDS)),
+        (5747, 2, tuple(FaultKind)),
         # A client that could not reach the leader waited, although it reached the others.
         (14, 1, ("unreachable",)),
     ],
@@ -175,13 +175,13 @@ def test_a_cluster_that_was_copied_as_a_whole_continues(blank: str | None) -> No
         await asyncio.sleep(1)
         hosts = [world.host(name) for name in NAMES]
         for host in hosts:
-            host.kill()
+            host.crash()
             host.disk.back_up()
             host.disk.restore()
             if host.name == blank:
                 host.disk.empty()
         for host in hosts:
-            host.start()
+            host.restart()
         assert await world.host("client").run(read) == b"value"
 
     simulate(scenario, seeds=3)
@@ -201,14 +201,14 @@ def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state(
                 for host in copied:
                     host.disk.back_up()
             for host in hosts:
-                host.kill()
+                host.crash()
             for host in hosts:
                 host.disk.restore()
-                host.start()
+                host.restart()
             await asyncio.sleep(0.2)
             hosts[2].isolate()
             await asyncio.sleep(5)
-            hosts[2].rejoin()
+            hosts[2].heal()
             item = await client.get("key 0")
             assert item is not None
             assert item.value == b"1" * 500
@@ -227,9 +227,9 @@ def test_one_replica_restored_from_a_backup_does_not_change_the_store_when_it_le
             await client.put("key", "value")
             host.disk.back_up()
             await client.put("key", "later")
-            host.kill()
+            host.crash()
             host.disk.restore()
-            host.start()
+            host.restart()
             await client.get("key")
             store = client.store
             await asyncio.sleep(10)
@@ -257,10 +257,10 @@ def test_tokens_still_increase_after_a_cluster_was_restored_from_backups() -> No
             async with client.lock("lock", ttl=5) as former:
                 token = former.token
             for host in hosts:
-                host.kill()
+                host.crash()
             for host in hosts:
                 host.disk.restore()
-                host.start()
+                host.restart()
             async with client.lock("lock", ttl=5) as lock:
                 assert lock.token > token
                 assert lock.held
@@ -286,12 +286,12 @@ def test_a_cluster_that_moves_two_replicas_first_continues_when_the_last_has_mov
         for names in ([name for name in NAMES if name != leader], [leader]):
             for name in names:
                 host = world.host(name)
-                host.kill()
+                host.crash()
                 host.disk.back_up()
                 host.disk.restore()
             await asyncio.sleep(pause_s)
             for name in names:
-                world.host(name).start()
+                world.host(name).restart()
             await asyncio.sleep(5)
         assert await world.host("client").run(write) == 2
 
@@ -535,9 +535,9 @@ def test_a_replica_restored_from_before_its_cluster_grew_does_not_lead_alone() -
             await add(world, "n2")
             await add(world, "n3")
             await client.put("key", "new")
-            host.kill()
+            host.crash()
             host.disk.restore()
-            host.start()
+            host.restart()
             async with asyncio.timeout(30):
                 await until("n1", lambda it: it.role == "follower" and len(it.members) == 3)
             item = await client.get("key")
@@ -552,12 +552,12 @@ def test_a_replica_that_was_away_while_all_others_were_replaced_is_found() -> No
         start_replicas(world)
         async with AsyncClient(ENDPOINTS, timeout=10) as client:
             await client.put("key", "value")
-        world.host("n3").kill()
+        world.host("n3").crash()
         for new, old in (("n4", "n1"), ("n5", "n2")):
             await add(world, new)
             await change("remove", old)
-            world.host(old).kill()
-        world.host("n3").start()
+            world.host(old).crash()
+        world.host("n3").restart()
         async with asyncio.timeout(30):
             await until("n3", lambda it: [*it.members] == ["n3", "n4", "n5"] and it.leader != "")
 
@@ -581,12 +581,12 @@ def test_a_replica_with_another_disk_is_admitted_by_a_leader_that_it_does_not_kn
             await change("lead", "n4")
             for number in range(40):
                 await client.put("key", f"{number:0100}")
-        host.kill()
+        host.crash()
         if older:
             host.disk.restore()
         else:
             host.disk.empty()
-        host.start()
+        host.restart()
         async with asyncio.timeout(30):
             await until("n3", lambda it: (it.role, it.leader) == ("follower", "n4"))
 
@@ -611,10 +611,10 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
             paying = asyncio.create_task(pay(client))
             await asyncio.sleep(1)
             for name in NAMES:
-                world.host(name).kill()
+                world.host(name).crash()
                 world.host(name).disk.empty()
             for name in NAMES:
-                world.host(name).start()
+                world.host(name).restart()
             other = world.host("other").run(latter)
             await asyncio.sleep(10)
             assert not lock.held
@@ -677,10 +677,10 @@ def test_a_client_that_cannot_reach_the_leader_goes_through_another_replica(
             leader = (await status(ENDPOINTS[0])).leader
             if cut == "refused":
                 monkeypatch.setattr(search, "connect", partial(refuse, leader))
-                world.link("client", leader).reset()
+                world.link("client", leader).reset_connections()
             else:
                 ends = (leader, "client") if cut == "answers" else ("client", leader)
-                world.link(*ends).cut(one_way=cut != "both ways")
+                world.link(*ends).partition(one_way=cut != "both ways")
             first = world.host("client").next_port()
             for number in range(1, 100):
                 await client.put("key", str(number))
@@ -707,7 +707,7 @@ async def carried_on(world: World, client: AsyncClient) -> str:
     """Cut a client off from the leader, which it then reaches through another replica."""
     await client.put("key", "0")
     leader = (await status(ENDPOINTS[0])).leader
-    world.link("client", leader).cut()
+    world.link("client", leader).partition()
     await client.put("key", "1")
     return leader
 
@@ -793,7 +793,7 @@ def test_large_values_over_a_narrow_link_do_not_depose_the_leader() -> None:
         async with AsyncClient(ENDPOINTS, timeout=20.0) as client:
             await client.put("small", "x")
             for one, other in (("n1", "n2"), ("n1", "n3"), ("n2", "n3")):
-                world.network.link(one, other).slow(0.02, 0.03, bytes_per_s=1e6)
+                world.link(one, other).delay(0.02, 0.03, bytes_per_s=1e6)
             before = {(await status(each)).ballot for each in ENDPOINTS}
             for number in range(4):
                 await client.put(f"large {number}", b"x" * 500_000)
@@ -824,12 +824,12 @@ def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
             await write(60)
             leader = (await status(ENDPOINTS[0])).leader
             far = next(name for name in NAMES if name != leader)
-            world.host(far).kill()
+            world.host(far).crash()
             world.host(far).disk.empty()
             await write(60)
             for name in {*NAMES} - {far}:
-                world.link(name, far).slow(0.03, 0.031)
-            world.host(far).start()
+                world.link(name, far).delay(0.03, 0.031)
+            world.host(far).restart()
             await write(350)
             assert (await status(f"{far}:7001")).decided > 0
 
@@ -848,7 +848,7 @@ def test_a_lock_is_held_while_its_client_reads_much_over_a_narrow_link() -> None
             for number in range(24):
                 await client.put(f"{number}", "x" * 200_000)
             for name in NAMES:
-                world.link("client", name).slow(0.01, 0.011, bytes_per_s=4e5)
+                world.link("client", name).delay(0.01, 0.011, bytes_per_s=4e5)
             async with client.lock("a"):
                 await asyncio.gather(*(client.get(f"{number}") for number in range(24)))
 

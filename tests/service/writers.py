@@ -125,7 +125,7 @@ class Writers:
     def judge(self, since_s: float) -> None:
         """Check the history, and how long clients waited after `since_s`."""
         outcome = check_history(self.recorder.operations(), Key(), steps_max=STEPS_MAX)
-        self._world.struck[f"history {outcome.verdict}"] += 1
+        self._world.counts[f"history {outcome.verdict}"] += 1
         if outcome.verdict == "violated":
             raise Violated("history", report(outcome))
         for name, successes in self.successes.items():

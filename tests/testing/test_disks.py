@@ -159,7 +159,7 @@ def test_file_objects_close_their_files_by_themselves() -> None:
 
         host.run(program)
         await asyncio.sleep(1)
-        host.kill()
+        host.crash()
         return (host.directory / "file").read_bytes()
 
     assert run(scenario) == b"x"
@@ -252,8 +252,8 @@ def test_a_killed_process_leaves_no_lock_behind() -> None:
 
         ended = host.run(program)
         await asyncio.sleep(1)
-        host.kill()
-        host.start()
+        host.crash()
+        host.restart()
         return await ended
 
     assert run(scenario) == "done"
@@ -272,8 +272,8 @@ def test_a_killed_process_leaves_no_database_locked() -> None:
 
         ended = world.host("a").run(program)
         await asyncio.sleep(1)
-        world.host("a").kill()
-        world.host("a").start()
+        world.host("a").crash()
+        world.host("a").restart()
         return await ended
 
     assert run(scenario) == 1

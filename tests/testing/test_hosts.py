@@ -51,11 +51,11 @@ def test_a_killed_process_stops_at_once_and_its_program_can_start_again() -> Non
         host = world.host("a")
         ended = host.run(program)
         await asyncio.sleep(5)
-        host.kill()
+        host.crash()
         await asyncio.sleep(20)
         assert not host.running
         assert not ended.done()
-        host.start()
+        host.restart()
         await ended
         return list(seen)
 

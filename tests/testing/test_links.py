@@ -11,6 +11,10 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.testing import World
+from quorate.testing.event_queue import EventQueue
+from quorate.testing.machine import Machine
+from quorate.testing.network import Network
+from quorate.testing.sockets import Socket
 from testing.programs import PORT, ask, echo
 from testing.test_hosts import run
 
@@ -97,7 +101,7 @@ def test_a_socket_can_be_read_into_part_of_a_buffer() -> None:
 def test_a_cut_link_is_silent_and_continues_later() -> None:
     async def scenario(world: World) -> float:
         pair = await connected(world)
-        world.link("a", "scenario").cut()
+        world.link("a", "scenario").partition()
         answer = asyncio.create_task(say(pair, b"late"))
         await asyncio.sleep(60)
         assert not answer.done()
@@ -124,7 +128,7 @@ def test_a_link_cut_one_way_still_carries_the_other() -> None:
         world.host("a").run(listen)
         await asyncio.sleep(0.1)
         reader, writer = await asyncio.open_connection("a", PORT)
-        world.link("a", "scenario").cut(one_way=True)
+        world.link("a", "scenario").partition(one_way=True)
         writer.write(b"there\n")
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(reader.readline(), 30)
@@ -140,7 +144,7 @@ def test_a_connection_may_be_lost_silently(fault: str) -> None:
         option = pair[1].get_extra_info("socket").setsockopt
         option(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, 10_000)
         if fault == "forget":
-            world.link("a", "scenario").forget()
+            world.link("a", "scenario").drop_connections()
         else:
             world.host("a").lose_power()
         await asyncio.sleep(100)
@@ -157,12 +161,12 @@ def test_a_connection_may_be_lost_silently(fault: str) -> None:
 def test_a_host_that_lost_power_with_unsent_data_resets_old_connections() -> None:
     async def scenario(world: World) -> float:
         pair = await connected(world)
-        world.link("a", "scenario").cut(one_way=True)
+        world.link("a", "scenario").partition(one_way=True)
         pair[1].write(b"its answer waits\n")
         await asyncio.sleep(1)
         world.host("a").lose_power()
         world.heal()
-        world.host("a").start()
+        world.host("a").restart()
         began = world.now
         with pytest.raises(ConnectionResetError):
             await say(pair, b"anybody?")
@@ -180,7 +184,7 @@ def test_keepalive_finds_a_dead_connection() -> None:
             option(socket.IPPROTO_TCP, name, value)
         option(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, 3)
         began = world.now
-        world.link("a", "scenario").forget()
+        world.link("a", "scenario").drop_connections()
         with pytest.raises(TimeoutError):
             await pair[0].readline()
         return world.now - began
@@ -191,11 +195,11 @@ def test_keepalive_finds_a_dead_connection() -> None:
 def test_the_kernel_closes_the_connections_of_a_killed_process() -> None:
     async def scenario(world: World) -> None:
         pair = await connected(world)
-        world.host("a").kill()
+        world.host("a").crash()
         assert await pair[0].readline() == b""
         with pytest.raises(ConnectionRefusedError):
             await asyncio.open_connection("a", PORT)
-        world.host("a").start()
+        world.host("a").restart()
         await asyncio.sleep(0.1)
         assert await say(await asyncio.open_connection("a", PORT), b"again") == b"AGAIN\n"
 
@@ -208,7 +212,7 @@ def test_a_host_that_lost_power_refuses_old_connections_when_it_returns() -> Non
         world.host("a").lose_power()
         pair[1].write(b"hello?\n")
         await asyncio.sleep(3)
-        world.host("a").start()
+        world.host("a").restart()
         with pytest.raises(ConnectionResetError):
             await pair[0].readline()
 
@@ -218,7 +222,7 @@ def test_a_host_that_lost_power_refuses_old_connections_when_it_returns() -> Non
 def test_both_ends_notice_a_reset() -> None:
     async def scenario(world: World) -> None:
         pair = await connected(world)
-        world.link("a", "scenario").reset()
+        world.link("a", "scenario").reset_connections()
         with pytest.raises(ConnectionResetError):
             await pair[0].readline()
 
@@ -272,10 +276,10 @@ def test_a_process_without_memory_loses_its_connections() -> None:
         world.host("server").run(echo)
         await asyncio.sleep(1)
         client = world.host("client")
-        client.memory_short = True
+        client.out_of_memory = True
         with pytest.raises(MemoryError):
             await client.run(ask, "server", 1)
-        client.memory_short = False
+        client.out_of_memory = False
         return await client.run(ask, "server", 1)
 
     assert run(scenario) == [b"LINE 0\n"]
@@ -285,7 +289,7 @@ def test_an_idle_connection_does_not_notice_a_cut_that_is_over() -> None:
     async def scenario(world: World) -> float:
         pair = await connected(world)
         assert await say(pair, b"before") == b"BEFORE\n"
-        world.link("a", "scenario").cut()
+        world.link("a", "scenario").partition()
         await asyncio.sleep(60)
         world.link("a", "scenario").heal()
         began = world.now
@@ -301,7 +305,7 @@ def test_a_reset_is_noticed_after_everything_was_sent() -> None:
         world.host("a").pause()
         writer.write_eof()
         await asyncio.sleep(1)
-        world.link("a", "scenario").reset()
+        world.link("a", "scenario").reset_connections()
         with pytest.raises(ConnectionResetError):
             await asyncio.wait_for(reader.read(), 10)
 
@@ -336,7 +340,7 @@ def test_an_isolated_host_cannot_be_reached_from_new_hosts() -> None:
         world.host("a").isolate()
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(world.host("new").run(ask, "a", 1), 10)
-        world.host("a").rejoin()
+        world.host("a").heal()
         return await world.host("new").run(ask, "a", 1)
 
     assert run(scenario) == [b"LINE 0\n"]
@@ -355,27 +359,27 @@ def test_random_faults_do_not_affect_links_of_a_host_to_itself() -> None:
 def test_the_end_of_a_connection_takes_as_long_as_the_link() -> None:
     async def scenario(world: World) -> float:
         reader, _ = await connected(world)
-        world.link("a", "scenario").slow(5, 5)
+        world.link("a", "scenario").delay(5, 5)
         await asyncio.sleep(60)
         began = world.now
-        world.host("a").kill()
+        world.host("a").crash()
         assert await reader.read() == b""
         return world.now - began
 
     assert run(scenario) == pytest.approx(5, abs=0.01)
 
 
-def test_ports_are_reused() -> None:
-    async def scenario(world: World) -> int:
-        with socket.socket() as server:
-            server.bind(("", 0))
-            server.listen()
-            own = server.getsockname()[1]
-            ports = {world.host("scenario").next_port() for _ in range(40_000)}
-            assert own not in ports
-            return max(ports)
-
-    assert run(scenario) < 65_536
+def test_ports_are_reused_but_not_while_a_socket_listens() -> None:
+    queue = EventQueue(0)
+    machine = Machine(queue, "a", 1)
+    network = Network(queue)
+    network.add(machine)
+    with Socket(machine, network) as server:
+        server.bind(("", 0))
+        server.listen()
+        ports = {machine.next_port() for _ in range(40_000)}
+        assert server.getsockname()[1] not in ports
+    assert max(ports) < 65_536
 
 
 def test_starting_another_event_loop_says_what_to_use_instead() -> None:

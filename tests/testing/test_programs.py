@@ -26,7 +26,7 @@ from starlette.concurrency import run_in_threadpool
 from quorate import AsyncClient, Unavailable
 from quorate.errors import UsageError
 from quorate.testing import SimulationError, World
-from quorate.testing.host import Program
+from quorate.testing.programs import Program
 from testing.programs import here
 from testing.test_hosts import run
 
@@ -370,8 +370,8 @@ def test_a_client_in_a_module_continues_after_its_process_was_killed() -> None:
         world.host("n1")
         world.host("a").run(program)
         await asyncio.sleep(5)
-        world.host("a").kill()
-        world.host("a").start()
+        world.host("a").crash()
+        world.host("a").restart()
         await asyncio.sleep(5)
         return answers
 

@@ -34,7 +34,7 @@ print(*(run_seed(partial(judged, faults_s=4.0), seed).digest for seed in range({
 async def patient(world: World) -> int:
     """Ask until ten answers have arrived, whatever happens."""
     world.host("server").run(echo)
-    world.random_faults(["server", "client"], 60, ("kill", "pause", "link cut"))
+    world.random_faults(["server", "client"], 60, ("crash", "pause", "partition"))
     answers = 0
     while answers < 10:
         try:
@@ -49,7 +49,7 @@ async def patient(world: World) -> int:
 async def hasty(world: World) -> None:
     """Ask a server, and fail if it is killed meanwhile."""
     world.host("server").run(echo)
-    world.random_faults(["server"], 60, ("kill", "pause", "clock jump"))
+    world.random_faults(["server"], 60, ("crash", "pause", "clock jump"))
     await asyncio.sleep(0.1)
     assert b"" not in await world.host("client").run(ask, "server", 60, 1.0)
 
@@ -129,12 +129,12 @@ def test_a_failure_names_the_faults_that_cause_it_and_repeats(
 @pytest.mark.parametrize("in_group", [False, True])
 def test_a_shrunk_run_fails_for_the_same_reason(in_group: bool) -> None:
     async def judge(world: World) -> None:
-        assert not world.struck["kill"], "killed"
-        assert not world.struck["pause"], "paused"
+        assert not world.counts["crash"], "killed"
+        assert not world.counts["pause"], "paused"
 
     async def scenario(world: World) -> None:
         world.host("a").run(asyncio.sleep, 100)
-        world.random_faults("a", 60, ("kill", "pause"))
+        world.random_faults("a", 60, ("crash", "pause"))
         await asyncio.sleep(60)
         if not in_group:
             await judge(world)
@@ -144,7 +144,7 @@ def test_a_shrunk_run_fails_for_the_same_reason(in_group: bool) -> None:
     for seed in range(2):
         with pytest.raises(Failed, match=r"AssertionError: killed|ExceptionGroup") as failed:
             simulate(scenario, seeds=[seed])
-        assert re.search(r"cause it:\n.* kill .*\nwhat happened", str(failed.value))
+        assert re.search(r"cause it:\n.* crash .*\nwhat happened", str(failed.value))
 
 
 @pytest.mark.slow
@@ -184,7 +184,7 @@ def test_a_program_that_blocks_its_loop_is_found(
         world.host("a").run(program)
         await asyncio.sleep(10)
 
-    monkeypatch.setattr("quorate.testing.runs.BLOCKED_S", 0.05)
+    monkeypatch.setattr("quorate.testing.watchdog.BLOCKED_S", 0.05)
     error = run_seed(scenario, 1).error
     assert re.match(r"a at 1\.\d+ s: a program blocks its event loop at .*test_sim", str(error))
 
@@ -199,7 +199,7 @@ def test_a_failure_is_reported_in_time_although_not_all_faults_were_tried(
         world.random_faults(["a", "b"], 60)
         raise ValueError
 
-    monkeypatch.setattr("quorate.testing.runs.SHRINK_S", -1)
+    monkeypatch.setattr("quorate.testing.shrinker.SHRINK_S", -1)
     with pytest.raises(Failed, match="the faults that cause it"):
         simulate(scenario, seeds=1)
     assert len(runs) == 1
@@ -209,7 +209,7 @@ def test_leaving_out_a_fault_does_not_change_the_others() -> None:
     every = run_seed(patient, 1)
     some = run_seed(patient, 1, frozenset({1}))
     assert every.faults == some.faults
-    assert sum(some.struck.values()) <= 1
+    assert sum(some.counts.values()) <= 1
 
 
 @pytest.mark.slow
@@ -349,9 +349,9 @@ def test_using_caplog_for_simulated_programs_says_what_to_use_instead() -> None:
 
 def test_faults_of_an_unknown_kind_are_refused_with_a_list_of_all_kinds() -> None:
     async def scenario(world: World) -> None:
-        world.random_faults(["a", "b"], 10, ["crash"])
+        world.random_faults(["a", "b"], 10, ["flood"])
 
-    with pytest.raises(Failed, match="no fault is called 'crash'; there are: pause, kill, "):
+    with pytest.raises(Failed, match="no fault is called 'flood'; there are: pause, crash, "):
         simulate(scenario, seeds=1)
 
 

@@ -50,7 +50,7 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
         "lecture": (f"{STUDIES}.lecture.command:lecture_command", "Show claims of the lecture."),
         "flp": (f"{STUDIES}.flp.command:flp_command", "Show what a protocol gives up under FLP."),
         "impossible": (
-            f"{STUDIES}.three_generals:impossible_command",
+            f"{STUDIES}.three_generals.command:impossible_command",
             "Show that no three can agree if one may lie.",
         ),
         "bench cost": (f"{STUDIES}.cost:cost_command", "Measure messages and forced writes."),
@@ -59,11 +59,11 @@ COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
             "Compare the failure detectors.",
         ),
         "bench timeouts": (
-            f"{STUDIES}.timeouts:timeouts_command",
+            f"{STUDIES}.paxos_timeouts:timeouts_command",
             "Measure how timeouts slow Paxos down.",
         ),
         "bench uniformity": (
-            f"{STUDIES}.uniformity:uniformity_command",
+            f"{STUDIES}.uniformity_cost:uniformity_command",
             "Measure the cost of uniform delivery.",
         ),
     },

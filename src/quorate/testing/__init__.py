@@ -18,19 +18,14 @@ everything that is random, so a seed that fails will fail again.
 Give programs paths below `host.directory`, which is empty when a run begins. All other files are
 real, including those in `tmp_path`: each run finds them as the previous run left them.
 
-Random faults are of all the kinds in `USUAL`, unless you choose some, for example
-`kinds=["kill", "pause", "link cut"]`. `KINDS` has every kind. To cause faults yourself:
+Random faults are of all the kinds in `DEFAULT_FAULTS`, unless you choose some, for example
+`kinds=["crash", "pause", "partition"]`. `FaultKind` has every kind. To cause faults yourself, use
+the methods of `World`, `Host`, `Link`, `Disk` and `Clocks`:
 
-    host = world.host("n1")
-    host.pause(); host.resume(); host.kill(); host.lose_power(); host.start(); host.terminate()
-    host.disk.slow(0.1, 1.0); host.disk.fill(); host.disk.fail()
-    host.disk.empty(); host.disk.damage(); host.disk.back_up(); host.disk.restore()
-    host.clocks.drift(1.01); host.clocks.jump(-60)
-    host.files_max = 20; host.memory_short = True
-    link = world.link("n1", "n2")
-    link.cut(); link.cut(one_way=True); link.slow(0.05, 0.2); link.heal()
-    link.forget(); link.reset()                       # its connections
-    world.partition(["n1"], ["n2", "n3"]); world.heal()
+    world.host("n1").crash()
+    world.host("n2").disk.fill()
+    world.link("n1", "n2").delay(0.05, 0.2)
+    world.partition(["n1"], ["n2", "n3"])
 
 `world.events` holds what happened and what programs logged; `caplog` does not. A failure report
 shows the last events, or all of them when you repeat its seed. `pytest --log-level=INFO` adds log
@@ -54,16 +49,34 @@ run the tests with PYTHONHASHSEED=0; otherwise a seed that failed may pass the n
 of a set of your own objects differs in every run: use a dict, which keeps its order.
 """
 
+from quorate.testing.campaigns import Failed, simulate
+from quorate.testing.clocks import Clocks
 from quorate.testing.cluster import FaultyCluster
-from quorate.testing.faults import KINDS, LOSSES, USUAL, Fault
+from quorate.testing.disk import Disk
+from quorate.testing.event_queue import Event, SimulationError
+from quorate.testing.faults import DATA_LOSS_FAULTS, DEFAULT_FAULTS, Fault, FaultKind
 from quorate.testing.host import Host
-from quorate.testing.kernel import Event, SimulationError
-from quorate.testing.links import Link
-from quorate.testing.runs import Failed, Run, run_seed, simulate
+from quorate.testing.network import Link
+from quorate.testing.service import start_service
+from quorate.testing.single_run import Run, run_seed
 from quorate.testing.world import World
 
 __all__ = [
-    "KINDS", "USUAL", "Event", "Failed", "Fault", "FaultyCluster",
-    "Host", "Link", "Run", "SimulationError",
-    "World", "run_seed", "simulate",
-]  # fmt: skip
+    "DATA_LOSS_FAULTS",
+    "DEFAULT_FAULTS",
+    "Clocks",
+    "Disk",
+    "Event",
+    "Failed",
+    "Fault",
+    "FaultKind",
+    "FaultyCluster",
+    "Host",
+    "Link",
+    "Run",
+    "SimulationError",
+    "World",
+    "run_seed",
+    "simulate",
+    "start_service",
+]

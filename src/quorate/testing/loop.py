@@ -15,7 +15,7 @@ from contextvars import Context
 from functools import partial
 from typing import Any, Protocol, TypeVar
 
-from quorate.testing.links import Network
+from quorate.testing.network import Network
 from quorate.testing.sockets import Socket
 
 T = TypeVar("T")
@@ -34,7 +34,8 @@ class Selector(selectors.BaseSelector):
         fd = fileobj if type(fileobj) is int else fileobj.fileno()
         if fd not in self._sockets:  # a pipe, or a socket of a library in C
             raise NotImplementedError("a simulated event loop supports only simulated sockets")
-        key = self._keys[fd] = selectors.SelectorKey(fileobj, fd, events, data)
+        key = selectors.SelectorKey(fileobj, fd, events, data)
+        self._keys[fd] = key
         self.changed[fd] = None
         return key
 
@@ -47,7 +48,8 @@ class Selector(selectors.BaseSelector):
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
         ready = []
         for fd in self.changed:
-            key, sock = self._keys.get(fd), self._sockets.get(fd)
+            key = self._keys.get(fd)
+            sock = self._sockets.get(fd)
             if key is not None and sock is not None and (events := sock.events() & key.events):
                 ready.append((key, events))
         self.changed.clear()
@@ -60,8 +62,8 @@ class Selector(selectors.BaseSelector):
         return self._keys
 
 
-class Process(Protocol):
-    """What an event loop needs from its host."""
+class LoopOwner(Protocol):
+    """What an event loop needs from its process."""
 
     sockets: dict[int, Socket]
     signal_handlers: dict[int, tuple[Callable[..., object], tuple[Any, ...]]]
@@ -116,8 +118,9 @@ class Loop(asyncio.SelectorEventLoop):
     _asyncgen_firstiter_hook: Callable[[Any], None]
     _asyncgen_finalizer_hook: Callable[[Any], None]
 
-    def __init__(self, host: Process, network: Network) -> None:
-        self._host, self._network = host, network
+    def __init__(self, host: LoopOwner, network: Network) -> None:
+        self._host = host
+        self._network = network
         self.selector = Selector(host.sockets)
         super().__init__(self.selector)
         self._hooks = self._asyncgen_firstiter_hook, self._asyncgen_finalizer_hook
@@ -137,7 +140,8 @@ class Loop(asyncio.SelectorEventLoop):
 
         Returns when the next callback is due by the host's clock: 0 for at once, inf for never.
         """
-        ready, scheduled = self._ready, self._scheduled
+        ready = self._ready
+        scheduled = self._scheduled
         if self.selector.changed:
             self._process_events(self.selector.select())
         now = self._host.monotonic() + CLOCK_S
@@ -190,7 +194,8 @@ class Loop(asyncio.SelectorEventLoop):
     def discard(self) -> None:
         """Free the resources of a process that could not clean up."""
         for transport in list(self._transports.values()):  # type: ignore[attr-defined]
-            transport._sock, transport._closing = None, True  # avoids a warning
+            transport._sock = None
+            transport._closing = True  # avoids a warning
         self.close()
 
     def run_in_executor(  # type: ignore[override]

@@ -17,7 +17,7 @@ from functools import partial
 from types import ModuleType
 from typing import Any
 
-from quorate.testing.world import World
+from quorate.testing.event_queue import Event
 
 _MAPPINGS = (dict, defaultdict, OrderedDict, Counter)
 _CONTAINERS = (*_MAPPINGS, list, set, deque)
@@ -25,7 +25,7 @@ _INSTALLED = re.compile(r"(site|dist)-packages|(^|/)\.")  # or in a hidden direc
 
 
 @contextlib.contextmanager
-def restored(scenario: Callable[..., Any], world: World) -> Iterator[None]:
+def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[None]:
     """Undo changes to module variables, except in test modules, which may collect results there.
 
     Warns if several processes ran, because real processes do not share variables.
@@ -40,7 +40,7 @@ def restored(scenario: Callable[..., Any], world: World) -> Iterator[None]:
         yield
     finally:
         changed = [name for each in before for name in each.restore()]
-    if changed and [event.what for event in world.events].count("starts") > 1:
+    if changed and [event.what for event in events].count("starts") > 1:
         text = "simulated processes share module variables, but real processes do not"
         warnings.warn(f"{text}: {', '.join(changed)}", stacklevel=2)
 
@@ -49,7 +49,8 @@ class _Module:
     """A snapshot of a module's variables."""
 
     def __init__(self, module: ModuleType, own: Collection[str]) -> None:
-        self._module, self._variables = module, dict(vars(module))
+        self._module = module
+        self._variables = dict(vars(module))
         held = self._variables.values()
         self._contents = [
             (value, part, _content(part)) for value in held for part in _parts(value, own)
@@ -81,7 +82,8 @@ class _Module:
 def _parts(value: Any, own: Collection[str]) -> Iterator[Any]:
     """The containers in a variable that may change. They include the attributes of the project's
     own objects, and of locks and queues, which are bound to the event loop that first waited."""
-    todo, seen = [value], set[int]()
+    todo = [value]
+    seen = set[int]()
     while todo:
         each = todo.pop()
         if issubclass(type(each), _LoopBoundMixin) or type(each).__module__ in own:

@@ -18,10 +18,28 @@ RESTART_S = 1.0
 
 
 def start_service(world: World, names: Sequence[str] = ("n1", "n2", "n3")) -> list[str]:
-    """Run a replica on each of these hosts, under a service manager that restarts it if it exits.
+    """Run a Quorate cluster on simulated hosts. A replica that exits is restarted after a second.
 
-    Returns the endpoints for clients: port 7001 of each host. `AsyncClient()` finds them by itself,
-    because $QUORATE is set to them until the simulation ends.
+    $QUORATE is set to the endpoints until the run ends, so `AsyncClient()` finds the cluster.
+
+    Args:
+        world: The world of the scenario.
+        names: The hosts, one for each replica.
+
+    Returns:
+        The endpoints for clients: port 7001 of each host.
+
+    Example:
+        >>> from quorate import AsyncClient
+        >>> from quorate.testing import World, run_seed, start_service
+        >>> async def scenario(world: World) -> bytes:
+        ...     start_service(world)
+        ...     async with AsyncClient() as client:
+        ...         await client.put("colour", "green")
+        ...         world.host("n1").crash()
+        ...         return (await client.get("colour")).value
+        >>> run_seed(scenario, 0).result
+        b'green'
     """
     replicas = {name: Replica(f"{name}:7101", f"{name}:7001") for name in names}
     members = Members(cluster="simulated", replicas=replicas)

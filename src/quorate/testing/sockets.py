@@ -9,9 +9,9 @@ import socket
 from collections import deque
 from typing import Any, Self
 
-from quorate.testing.kernel import Machine, error_of
-from quorate.testing.links import Network
-from quorate.testing.streams import GIVE_UP_S, End, Segment, Stream, Wire
+from quorate.testing.machine import Machine, error_of
+from quorate.testing.network import Network
+from quorate.testing.tcp import GIVE_UP_S, End, Segment, Stream, Wire
 
 SYNS_MAX = 7  # sent 1, 2, 4 … s apart, so that connecting times out after 127 s
 
@@ -21,16 +21,21 @@ Address = tuple[str, int]
 class Socket(End):
     """A simulated TCP socket, with the methods that asyncio uses."""
 
-    family, type, proto = socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP
+    family = socket.AF_INET
+    type = socket.SOCK_STREAM
+    proto = socket.IPPROTO_TCP
 
     def __init__(self, host: Machine, network: Network) -> None:
-        self.host, self._network = host, network
+        self.host = host
+        self._network = network
         self._fd = host.open_socket(self)
         self._address: Address = ("0.0.0.0", 0)
         self._peer: Address | None = None
         self.out: Stream | None = None
         self.received = bytearray()
-        self.ended = self.closed = self._broken = False
+        self.ended = False
+        self.closed = False
+        self._broken = False
         self._error = 0
         self._connecting = False
         self._backlog: deque[Socket] | None = None
@@ -44,7 +49,7 @@ class Socket(End):
         return f"{self._address[0]}:{self._address[1]}"
 
     @property
-    def patience_s(self) -> float:
+    def timeout_s(self) -> float:
         """How long unacknowledged data is sent again before the connection counts as dead."""
         return (
             self._options.get((socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT), 0) / 1000 or GIVE_UP_S
@@ -86,7 +91,10 @@ class Socket(End):
     def fail(self, code: int) -> None:
         """Fail the connection with an error number."""
         if not self.closed and not self._broken:
-            self._error, self._connecting, self.ended, self._broken = code, False, True, True
+            self._error = code
+            self._connecting = False
+            self.ended = True
+            self._broken = True
             self.touch()
         if self.out is not None:
             self.out.wire.streams.pop(self.out, None)
@@ -132,7 +140,8 @@ class Socket(End):
     def getsockopt(self, level: int, name: int) -> int:
         """The value of an option, or the pending error."""
         if (level, name) == (socket.SOL_SOCKET, socket.SO_ERROR):
-            code, self._error = self._error, 0
+            code = self._error
+            self._error = 0
             return code
         return self._options.get((level, name), 0)
 
@@ -148,7 +157,8 @@ class Socket(End):
 
     def bind(self, address: Address) -> None:
         """Choose the local address."""
-        ip, port = self._network.resolve(address[0]), address[1] or self.host.next_port()
+        ip = self._network.resolve(address[0])
+        port = address[1] or self.host.next_port()
         if self._network.host_at(ip, self.host) is not self.host:
             raise error_of(errno.EADDRNOTAVAIL)
         if port in self.host.listening:
@@ -160,7 +170,8 @@ class Socket(End):
         port = self._address[1]
         if self.host.listening.get(port, self) is not self:
             raise error_of(errno.EADDRINUSE)
-        self._backlog, self._backlog_max = self._backlog or deque(), backlog
+        self._backlog = self._backlog or deque()
+        self._backlog_max = backlog
         self.host.listening[port] = self
 
     def accept(self) -> tuple[Socket, Address]:
@@ -176,11 +187,12 @@ class Socket(End):
 
     def connect(self, address: Address) -> None:
         """Start a handshake."""
-        calendar = self.host.calendar
+        queue = self.host.queue
         there = self._network.host_at(address[0], self.host)
         self._address = (self.host.address, self._address[1] or self.host.next_port())
-        self._peer, self._connecting = (there.address if there else address[0], address[1]), True
-        calendar.at(self.host.now, self._syn, there, 0)
+        self._peer = (there.address if there else address[0], address[1])
+        self._connecting = True
+        queue.at(self.host.now, self._syn, there, 0)
         raise self._would_block(errno.EINPROGRESS)
 
     def _syn(self, there: Machine | None, sent: int) -> None:
@@ -188,15 +200,15 @@ class Socket(End):
             return
         if sent == SYNS_MAX:
             return self.fail(errno.ETIMEDOUT)
-        calendar = self.host.calendar
-        calendar.at(calendar.now + 2**sent, self._syn, there, sent + 1)
+        queue = self.host.queue
+        queue.at(queue.now + 2**sent, self._syn, there, sent + 1)
         if there is None or not there.powered:
             return
         forth, back = self._network.wires(self.host, there)
         if forth.open and back.open:
-            draw = calendar.draw.random
+            draw = queue.draw.random
             delay = forth.delay_s(draw()) + back.delay_s(draw())
-            calendar.at(calendar.now + delay, self._reach, there, forth, back)
+            queue.at(queue.now + delay, self._reach, there, forth, back)
 
     def _reach(self, there: Machine, forth: Wire, back: Wire) -> None:
         """Complete the handshake. The other host's kernel does this without its program."""
@@ -209,9 +221,12 @@ class Socket(End):
             return  # this SYN is dropped; the next one may succeed
         sock = Socket.__new__(Socket)
         sock._accepted(there, self)
-        self.out, sock.out = Stream(forth, self, sock), Stream(back, sock, self)
-        self.out.back, sock.out.back = sock.out, self.out
-        forth.streams[self.out] = back.streams[sock.out] = None
+        self.out = Stream(forth, self, sock)
+        sock.out = Stream(back, sock, self)
+        self.out.back = sock.out
+        sock.out.back = self.out
+        forth.streams[self.out] = None
+        back.streams[sock.out] = None
         self._connecting = False
         self.touch()
         listener._backlog.append(sock)
@@ -224,16 +239,25 @@ class Socket(End):
     def _accepted(self, host: Machine, peer: Socket) -> None:
         """Set up the other end of a connection, which its program has yet to accept."""
         assert peer._peer is not None
-        self.host, self._fd = host, -1
-        self._address, self._peer = peer._peer, peer._address
+        self.host = host
+        self._fd = -1
+        self._address = peer._peer
+        self._peer = peer._address
         self.received = bytearray()
-        self.ended = self.closed = self._broken = self._connecting = False
-        self._error, self._options, self._blocks = 0, {}, True
-        self._backlog, self._backlog_max = None, 0
+        self.ended = False
+        self.closed = False
+        self._broken = False
+        self._connecting = False
+        self._error = 0
+        self._options = {}
+        self._blocks = True
+        self._backlog = None
+        self._backlog_max = 0
 
     def _raise_error(self) -> None:
         if self._error:
-            code, self._error = self._error, 0
+            code = self._error
+            self._error = 0
             raise error_of(code)
 
     def send(self, data: Any, flags: int = 0) -> int:

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from quorate.kernel.world import World as World
     from quorate.workbench.modelcheck.checker import check as check
     from quorate.workbench.sim.faults import Faults as Faults
-    from quorate.workbench.sim.run import simulate as simulate
+    from quorate.workbench.sim.single_run import simulate as simulate
 
 _EXPORTS = {
     "quorate.workbench.modelcheck.checker": ("check",),
@@ -55,7 +55,7 @@ _EXPORTS = {
     "quorate.kernel.world": ("Clocks", "Network", "World"),
     "quorate.kernel.maps": ("Map",),
     "quorate.workbench.sim.faults": ("Faults",),
-    "quorate.workbench.sim.run": ("simulate",),
+    "quorate.workbench.sim.single_run": ("simulate",),
 }
 
 __all__ = [name for names in _EXPORTS.values() for name in names]

@@ -101,7 +101,7 @@ def lines_of(trace: Trace) -> tuple[str, ...]:
 def world_of(header: Header) -> World:
     """The world of a trace, including its traitors."""
     from quorate.kernel import decode_hook, messages_of
-    from quorate.workbench.adversary import arm, embodied
+    from quorate.workbench.adversary import with_adversaries, with_traitors
     from quorate.workbench.mutants import build_world
 
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
@@ -112,7 +112,7 @@ def world_of(header: Header) -> World:
             for name, each in header.lies.items()
         }
         world = msgspec.structs.replace(world, byzantine=lies, symmetry=())
-    return embodied(arm(world, header.adversaries))
+    return with_traitors(with_adversaries(world, header.adversaries))
 
 
 def print_diagram(trace: Trace, lines_max: int = 0) -> None:

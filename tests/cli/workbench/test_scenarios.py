@@ -114,11 +114,11 @@ def test_a_scenario_file_may_only_set_faults(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     path = tmp_path / "mine.toml"
-    path.write_text('name = "mine"\nshows = "loss"\n[settings]\nlosss = 0.1\n')
+    path.write_text('name = "mine"\nshows = "loss"\n[settings]\ndropp = 0.1\n')
     code, _, err = call(capsys, f"paxos --scenario {path}")
     assert code == BAD_ARGUMENTS
-    assert "'losss'" in err
-    path.write_text(path.read_text().replace("losss", "loss"))
+    assert "'dropp'" in err
+    path.write_text(path.read_text().replace("dropp", "drop"))
     assert call(capsys, f"paxos --scenario {path}")[0] == 0
 
 
@@ -134,7 +134,7 @@ def test_a_failure_with_an_adversary_can_be_run_again(capsys: pytest.CaptureFixt
 def test_coverage_fits_in_eighty_columns_and_does_not_depend_on_jobs(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    command = "two_phase_commit --world small --seeds 60 --calm --set loss=0.2 --coverage"
+    command = "two_phase_commit --world small --seeds 60 --calm --set drop=0.2 --coverage"
     code, out, err = call(capsys, command)
     assert (code, err) == (0, "")
     assert max(map(len, out.splitlines())) <= 80

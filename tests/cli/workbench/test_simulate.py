@@ -30,7 +30,7 @@ def test_passing_seeds_exit_with_0_and_do_not_depend_on_the_number_of_jobs(
 def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quorate) -> None:
     code, out, _ = quorate(
         "simulate", "paxos", "--calm", "--seeds", 2, "--set", "proposers=1",
-        "--set", "loss=1.0", "--set", "delay_us=10,20",
+        "--set", "drop=1.0", "--set", "delay_us=10,20",
     )  # fmt: skip
     assert code == 0
     assert "2 seeds" in out
@@ -39,7 +39,7 @@ def test_settings_of_the_world_and_of_the_faults_are_distinguished(quorate: Quor
 def test_a_failing_seed_is_reported_with_the_command_that_repeats_it(
     quorate: Quorate, tmp_path: Path
 ) -> None:
-    broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "loss=1.0")
+    broken = ("simulate", "paxos", "--set", "rounds=1", "--set", "drop=1.0")
     first = ("--seeds", 1, "--no-shrink", "--trace", tmp_path / "first.json")
     code, out, _ = quorate(*broken, *first)
     assert code == 1

@@ -8,8 +8,7 @@ from functools import partial
 
 import pytest
 
-from quorate.testing import World, simulate
-from quorate.testing.service import start_service
+from quorate.testing import World, simulate, start_service
 from service.client.ledger import (
     PAUSE_S,
     TTL_S,

@@ -27,7 +27,7 @@ from quorate.service.client.rpc.pbft import PbftClient
 from quorate.service.config import Config, Members, load_config, load_members
 from quorate.service.replication.pbft import PbftOrdering
 from quorate.service.server import replica as server
-from quorate.workbench.sim.replay import load as recording
+from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
 from service.results import applied
@@ -73,7 +73,7 @@ def test_clients_get_and_put_as_with_a_single_machine(tmp_path: Path, signed: bo
             assert await one.get("k") is None
 
     run(body())
-    merged, departure = merge([recording(path) for path in sorted(tmp_path.glob("n*.trace"))])
+    merged, departure = merge([load_recording(path) for path in sorted(tmp_path.glob("n*.trace"))])
     assert departure is None
     assert len(merged.records) > 50 * 4
 

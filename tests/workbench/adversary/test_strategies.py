@@ -40,10 +40,10 @@ from quorate.workbench.adversary import (
     Selfish,
     Silent,
     Strategy,
-    arm,
-    armed,
     reciprocal,
     sparing,
+    with_adversaries,
+    with_strategy,
 )
 from quorate.workbench.adversary.reciprocal import CREDIT
 from quorate.workbench.sim import Faults, Task, campaign, simulate
@@ -85,7 +85,7 @@ class Crier(Actor):
 
 
 def crier(strategy: type[Strategy]) -> Actor:
-    return armed(Crier("a", ("b", "c", "d")), strategy, NAMES)
+    return with_strategy(Crier("a", ("b", "c", "d")), strategy, NAMES)
 
 
 def sends(effects: tuple[Effect, ...]) -> list[Effect]:
@@ -130,13 +130,13 @@ def test_an_armed_node_keeps_its_name_its_class_and_its_durable_state(name: str)
 @pytest.mark.parametrize("protocol", names())
 def test_strategies_work_with_every_protocol(protocol: str) -> None:
     world = build_world(protocol)
-    armed_all = arm(world, [(process.me, "reciprocal") for process in world.processes])
+    armed_all = with_adversaries(world, [(process.me, "reciprocal") for process in world.processes])
     assert len(armed_all.processes) == len(world.processes)
 
 
 @pytest.mark.parametrize("name", STRATEGIES)
 def test_a_process_may_be_armed_like_a_role(name: str) -> None:
-    world = arm(build_world("paxos", "colocated"), [("n1", name)])
+    world = with_adversaries(build_world("paxos", "colocated"), [("n1", name)])
     assert isinstance(world.processes[0], Process)
     assert world.hosts() == build_world("paxos", "colocated").hosts()
     for seed in range(5):
@@ -155,7 +155,7 @@ def test_unknown_adversaries_and_nodes_are_refused(
     strategies: list[tuple[str, str]], text: str
 ) -> None:
     with pytest.raises(UsageError, match=text):
-        arm(build_world("paxos"), strategies)
+        with_adversaries(build_world("paxos"), strategies)
 
 
 # Silent.
@@ -210,7 +210,7 @@ def test_a_selfish_leader_tells_only_those_who_helped() -> None:
 
 
 def test_a_selfish_node_may_skip_unneeded_work() -> None:
-    node = armed(Crier("a", ("b", "c", "d")), sparing(frozenset({"Order"})), NAMES)
+    node = with_strategy(Crier("a", ("b", "c", "d")), sparing(frozenset({"Order"})), NAMES)
     node, effects = node.step(Receive("b", Order("end")))
     assert sends(effects) == []
     assert Emit(Decided("b")) in effects
@@ -220,7 +220,7 @@ def test_a_selfish_node_may_skip_unneeded_work() -> None:
 
 
 def test_a_node_that_does_no_work_is_soon_sent_nothing() -> None:
-    node = armed(Crier("a"), Reciprocal, NAMES, alike=("a", "b", "d"))
+    node = with_strategy(Crier("a"), Reciprocal, NAMES, alike=("a", "b", "d"))
     answered = []
     for _ in range(CREDIT + 1):
         node, effects = node.step(Receive("b", Order("x")))
@@ -233,7 +233,7 @@ def test_a_node_that_does_no_work_is_soon_sent_nothing() -> None:
 
 
 def test_a_node_with_another_role_owes_nothing() -> None:
-    node = armed(Crier("a"), Reciprocal, NAMES, alike=("a", "b"))
+    node = with_strategy(Crier("a"), Reciprocal, NAMES, alike=("a", "b"))
     for _ in range(2 * CREDIT):
         node, effects = node.step(Receive("b", Order("x")))
         assert sends(effects) == [Send("d", Order("got it"))]
@@ -247,7 +247,7 @@ def test_debts_must_be_forgiven_where_messages_are_lost(monkeypatch: pytest.Monk
             settings={"clients": 1, "operations": 3},
             adversaries=accounts,
             swarm=False,
-            fault_settings={"loss": 0.3, "heal_ms": 10_000},
+            fault_settings={"drop": 0.3, "heal_ms": 10_000},
         )
         return {run.violated for run in campaign(task, first=0, count=2).failures}
 
@@ -278,7 +278,7 @@ class Voter(Actor):
 
 def test_an_equivocator_inverts_answers_for_some_nodes() -> None:
     """A member of an enum becomes another member, because nodes would reject any other value."""
-    _, effects = armed(Voter("a"), Equivocator, NAMES).step(Start())
+    _, effects = with_strategy(Voter("a"), Equivocator, NAMES).step(Start())
     told = [effect.msg for effect in effects if isinstance(effect, Send)]
     assert told == [Ballots(Answer.YES, True), Ballots(Answer.NO, False)]
     assert isinstance(told[1], Ballots)
@@ -294,7 +294,7 @@ def test_an_equivocator_sends_every_second_node_another_signed_value() -> None:
 
 def test_an_equivocator_cannot_change_values_signed_by_others() -> None:
     theirs = Signed("b", Order("x"))
-    node = armed(Crier("a"), Equivocator, ("a", "b", "d"))
+    node = with_strategy(Crier("a"), Equivocator, ("a", "b", "d"))
     assert node.outsiders == ("b", "d")
     _, effects = node.step(Receive("b", Order("x", theirs)))
     assert sends(effects) == [Send("d", Order("got it'", theirs))]
@@ -302,7 +302,7 @@ def test_an_equivocator_cannot_change_values_signed_by_others() -> None:
 
 def test_an_equivocator_does_not_change_ballots_and_names() -> None:
     names = ("a1", "p1", "p2")
-    node = armed(Acceptor("a1"), Equivocator, names)
+    node = with_strategy(Acceptor("a1"), Equivocator, names)
     ballot = Ballot(1, "p2")
     _, effects = node.step(Receive("p2", Prepare(ballot)))
     assert sends(effects) == [Send("p2", Promise(ballot, None))]
@@ -336,9 +336,9 @@ def test_outputs_and_writes_of_an_adversary_are_not_judged() -> None:
     for prop in (nobody_heard, nobody_counts):
         world = World(processes=(Crier("a"), Crier("b", ("a",))), properties=(prop,))
         assert simulate(world, seed=0, faults=Faults()).violated == prop.name
-        liar = arm(world, [("a", "silent")])
+        liar = with_adversaries(world, [("a", "silent")])
         assert simulate(liar, seed=0, faults=Faults()).violated is None
-        selfish = arm(world, [("a", "selfish")])
+        selfish = with_adversaries(world, [("a", "selfish")])
         assert simulate(selfish, seed=0, faults=Faults()).violated == prop.name
 
 

@@ -28,7 +28,7 @@ from quorate.kernel import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, replay, simulate
-from quorate.workbench.sim.shrink import shrink_in
+from quorate.workbench.sim.shrinker import shrink_in
 
 HEADER = Header(protocol="reading", executor="sim")
 

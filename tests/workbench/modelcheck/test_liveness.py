@@ -31,7 +31,7 @@ from quorate.workbench.modelcheck import Verdict, check
 from quorate.workbench.modelcheck.liveness.scc import Components
 from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph
 from quorate.workbench.sim import Faults, replay, simulate
-from quorate.workbench.sim.shrink import shrink_in
+from quorate.workbench.sim.shrinker import shrink_in
 
 # Graphs, compared with every set of states that a run could visit forever.
 

@@ -13,7 +13,7 @@ from quorate.workbench.mutants import Mutant, find_mutants, swapped
 from quorate.workbench.mutants.paxos import FreshValue, rivals
 from quorate.workbench.sim import replay
 from quorate.workbench.sim.faults import Scheduler
-from quorate.workbench.studies.ablation import Search, search
+from quorate.workbench.studies.mutant_search import Search, search
 from samples import gated, kind_broken, one_of_each
 
 pytestmark = pytest.mark.slow

@@ -20,7 +20,7 @@ from quorate.workbench.sim import (
     simulate,
     spread,
 )
-from quorate.workbench.sim.campaign import run_seeds
+from quorate.workbench.sim.campaigns import run_seeds
 
 MUTANT = Task(
     protocol="multi_paxos",
@@ -103,15 +103,15 @@ def test_progress_counts_seeds() -> None:
 
 
 def test_a_calm_task_has_no_faults_but_those_set() -> None:
-    calm = Task(protocol="paxos", swarm=False, fault_settings={"loss": "0.5"})
+    calm = Task(protocol="paxos", swarm=False, fault_settings={"drop": "0.5"})
     assert calm.faults(1) == calm.faults(2)
-    assert (calm.faults(1).loss, calm.faults(1).crash_rate) == (0.5, 0.0)
+    assert (calm.faults(1).drop, calm.faults(1).crash_rate) == (0.5, 0.0)
 
 
 def test_a_task_can_be_sent_to_another_process() -> None:
     task = msgspec.json.decode(msgspec.json.encode(MUTANT), type=Task)
     assert task == MUTANT
-    assert simulate.__module__ == "quorate.workbench.sim.run"
+    assert simulate.__module__ == "quorate.workbench.sim.single_run"
 
 
 def test_an_interrupted_campaign_keeps_its_findings() -> None:

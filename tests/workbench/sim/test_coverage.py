@@ -12,11 +12,11 @@ from quorate.kernel import Crash, Header, Network, Trace, World
 from quorate.workbench.modelcheck.state_coverage import Reachable
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Faults, Task, simulate
-from quorate.workbench.sim.scenario import Act, Deed
+from quorate.workbench.sim.scenario import Act, Action
 from quorate.workbench.traces.fault_coverage import FAULTS, SEEN, Pair, pairs_of
 from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
-LOSSY = {"loss": "0.2", "duplicate": "0.2", "slow": "0.3"}
+LOSSY = {"drop": "0.2", "duplicate": "0.2", "delay": "0.3"}
 WORLDS = ("paxos", "two_phase_commit", "ben_or", "reliable_link", "two_generals", "paxos_commit")
 
 
@@ -65,16 +65,16 @@ def test_every_step_is_counted_by_the_resulting_state() -> None:
 
 
 def test_a_crash_is_counted_in_the_state_of_its_node() -> None:
-    crash = Act(do=Deed.CRASH, once="Prepared", nodes=("rm1",))
-    world, trace = played(crash, Act(do=Deed.RESTART, at_ms=100, nodes=("rm1",)))
+    crash = Act(do=Action.CRASH, once="Prepared", nodes=("rm1",))
+    world, trace = played(crash, Act(do=Action.RESTART, at_ms=100, nodes=("rm1",)))
     pairs = pairs_of(trace, world)
     assert met(pairs, "crash") == {("Participant", "prepared"): 1}
     assert sum(isinstance(record.event, Crash) for record in trace.records) == 1
 
 
 def test_pauses_and_partitions_are_counted_for_each_node() -> None:
-    cut = Act(do=Deed.PARTITION, at_ms=1, sides=(("rm1",), ("rest",)))
-    world, trace = played(cut, Act(do=Deed.MEND, at_ms=50))
+    cut = Act(do=Action.PARTITION, at_ms=1, sides=(("rm1",), ("rest",)))
+    world, trace = played(cut, Act(do=Action.HEAL, at_ms=50))
     cut_off = met(pairs_of(trace, world), "cut off")
     assert cut_off.total() == 3
     task = Task(protocol="paxos", world="small", fault_settings={"pause_rate": 5.0}, swarm=False)
@@ -109,8 +109,8 @@ def test_the_checker_reaches_all_states_of_lossy_runs(protocol: str) -> None:
 def test_the_checker_reaches_all_states_after_a_crash(ms: int) -> None:
     for node in ("tm", "rm1"):
         acts = (
-            Act(do=Deed.CRASH, at_ms=ms, nodes=(node,)),
-            Act(do=Deed.RESTART, at_ms=ms + 40, nodes=(node,)),
+            Act(do=Action.CRASH, at_ms=ms, nodes=(node,)),
+            Act(do=Action.RESTART, at_ms=ms + 40, nodes=(node,)),
         )
         world, trace = played(*acts)
         visited = Reachable(world, 10_000).visited(trace)
@@ -120,9 +120,9 @@ def test_the_checker_reaches_all_states_after_a_crash(ms: int) -> None:
 
 def test_more_crashes_lead_to_states_beyond_the_checker() -> None:
     acts = [
-        Act(do=deed, at_ms=ms, nodes=("rm1",))
+        Act(do=action, at_ms=ms, nodes=("rm1",))
         for ms in (2, 6, 12)
-        for deed in (Deed.CRASH, Deed.RESTART)
+        for action in (Action.CRASH, Action.RESTART)
     ]
     world, trace = played(*acts)
     assert Reachable(world, 10_000).visited(trace).beyond == 0

@@ -14,7 +14,7 @@ from quorate.kernel import Actor, Crash, Lazy, Map, Message, Receive, Stable, St
 from quorate.kernel import Context as Ctx
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, Run, Task, campaign
-from quorate.workbench.sim.campaign import run_seeds
+from quorate.workbench.sim.campaigns import run_seeds
 from quorate.workbench.sim.disk import SimDisk, _Log
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_budget import FaultBudget
@@ -193,7 +193,7 @@ def test_a_failed_force_stops_the_node_before_anyone_hears_of_the_step() -> None
         simulation.run(62_000, 1_000)
         (crash,) = crashes(simulation.recorder.records)
         assert (crash.unheard, simulation.nodes[1].up) == (1, False)
-        assert len(simulation.judge.view().emitted) == 2 * 5
+        assert len(simulation.monitor.view().emitted) == 2 * 5
         kept.add(simulation.nodes[1].actor.kept)
         simulation.run(175_000, 1_000)
         assert simulation.nodes[1].up
@@ -233,7 +233,7 @@ def test_a_log_that_does_not_read_as_written_is_a_violation() -> None:
     assert disk is not None
     del disk._steps[-1]  # the disk lost a write that it had acknowledged
     simulation.crash(simulation.nodes[1])
-    assert simulation.judge.violated == (
+    assert simulation.monitor.violated == (
         "no step fails (c: ProtocolBug: its log does not read as it was written)"
     )
 
@@ -274,7 +274,7 @@ PAXOS = build_world("paxos", settings={"acceptors": 5})
 def test_stopped_nodes_never_return_and_leave_a_quorum(mid_step: float) -> None:
     seen = set()
     for seed in range(20):
-        outcome = run(PAXOS, seed=seed, stop_rate=5.0, mid_step=mid_step, loss=0.2)
+        outcome = run(PAXOS, seed=seed, stop_rate=5.0, mid_step=mid_step, drop=0.2)
         assert outcome.violated is None
         gone = _gone(outcome)
         assert gone <= {f"a{i}" for i in range(1, 6)}
@@ -285,7 +285,7 @@ def test_stopped_nodes_never_return_and_leave_a_quorum(mid_step: float) -> None:
 def test_too_many_stopped_nodes_prevent_decisions_but_are_safe() -> None:
     decided = 0
     for seed in range(20):
-        outcome = run(PAXOS, seed=seed, stop_rate=200.0, mid_step=0.0, loss=0.5, survivable=False)
+        outcome = run(PAXOS, seed=seed, stop_rate=200.0, mid_step=0.0, drop=0.5, survivable=False)
         assert outcome.violated is None
         assert len(_gone(outcome)) > 2
         decided += "decision is reachable" in outcome.reached

@@ -22,7 +22,7 @@ CONDITIONS: dict[str, dict[str, Any]] = {
     "calm": {},
     "partitions": {"partition_rate": 2.0, "partition_ms": (50, 200)},
     "pauses": {"pause_rate": 2.0, "pause_ms": (50, 200)},
-    "losses until healed": {"loss": 0.2},
+    "losses until healed": {"drop": 0.2},
 }
 
 
@@ -32,13 +32,13 @@ def test_the_fast_path_gives_the_same_result(name: str, conditions: str) -> None
     def end(tracing: bool) -> tuple[Any, ...]:
         faults = Faults(unsafe_ms=1_500, **CONDITIONS[conditions])
         simulation = Simulation(WORLDS[name], 7, faults, tracing)
-        assert simulation.calm == (not tracing and faults.loss == 0)
+        assert simulation.calm == (not tracing and faults.drop == 0)
         simulation.start()
         simulation.run(1_500_000, 100_000)
         simulation.heal()
         assert simulation.calm == (not tracing)
         simulation.run(3_000_000, 100_000)
-        view = simulation.judge.view()
+        view = simulation.monitor.view()
         return simulation.steps, simulation.deliveries, simulation.lost, view.emitted, view.actors
 
     assert end(tracing=False) == end(tracing=True)

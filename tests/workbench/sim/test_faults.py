@@ -15,24 +15,24 @@ from quorate.workbench.sim.partitions import Shape
 
 
 def test_settings_may_be_text() -> None:
-    faults = Faults().with_settings({"loss": "0.25", "disk_us": "10", "delay_us": "5,70"})
-    assert (faults.loss, faults.disk_us, faults.delay_us) == (0.25, 10, (5, 70))
+    faults = Faults().with_settings({"drop": "0.25", "disk_us": "10", "delay_us": "5,70"})
+    assert (faults.drop, faults.disk_us, faults.delay_us) == (0.25, 10, (5, 70))
 
 
 @pytest.mark.parametrize(
     ("settings", "text"),
     [
-        ({"los": 0.1}, "there is no fault setting 'los'; there are loss, duplicate"),
-        ({"loss": 1.5}, "loss=1.5 is not possible: it must be from 0 to 1"),
+        ({"los": 0.1}, "there is no fault setting 'los'; there are drop, duplicate"),
+        ({"drop": 1.5}, "drop=1.5 is not possible: it must be from 0 to 1"),
         ({"crash_rate": -1}, "crash_rate=-1.0 is not possible: it must be 0 or more"),
         ({"down_ms": "9,3"}, "down_ms=9,3 is no range: give least,most"),
         ({"down_ms": "9"}, "setting down_ms: '9' is not of type"),
-        ({"loss": "much"}, "setting loss: 'much' is not of type float"),
+        ({"drop": "much"}, "setting drop: 'much' is not of type float"),
         ({"drift_ppm": 1_000_000}, "would stop clocks"),
         ({"timing": "soon"}, "timing=soon is not possible: there is uniform, synchronous, partial"),
         ({"partition_shapes": "ring,heap"}, "partition_shapes=heap is not possible: there is full"),
         ({"partition_shapes": ()}, "partition_shapes= is not possible: there is full"),
-        ({"timing": "synchronous", "slow": 0.1}, "bounds every delay: leave slow at 0"),
+        ({"timing": "synchronous", "delay": 0.1}, "bounds every delay: leave delay at 0"),
         ({"timing": "synchronous", "pause_rate": 1}, "bounds every delay: leave pause_rate at 0"),
         ({"timing": "synchronous", "strobe_ms": 2}, "strobe_ms=2 is too short for rounds"),
         ({"strobe_ms": 9, "skew_ms": 1}, "with a strobe all clocks agree"),
@@ -54,14 +54,14 @@ def test_each_seed_has_its_own_faults() -> None:
     assert drawn == [Faults.swarm(seed) for seed in range(100)]
     assert len(set(drawn)) == 100
     calm = Faults()
-    for name in ("loss", "duplicate", "slow", "disk_us", "crash_rate", "pause_rate"):
+    for name in ("drop", "duplicate", "delay", "disk_us", "crash_rate", "pause_rate"):
         values = [getattr(faults, name) for faults in drawn]
         assert 10 < values.count(getattr(calm, name)) < 90
 
 
 def test_fixed_settings_are_not_drawn() -> None:
-    fixed = Faults.swarm(7, loss=0.5)
-    assert fixed == msgspec.structs.replace(Faults.swarm(7), loss=0.5)
+    fixed = Faults.swarm(7, drop=0.5)
+    assert fixed == msgspec.structs.replace(Faults.swarm(7), drop=0.5)
 
 
 @pytest.mark.parametrize(

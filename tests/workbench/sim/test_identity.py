@@ -18,7 +18,7 @@ from quorate.kernel import (
     Timed,
     core,
 )
-from quorate.workbench.adversary import arm
+from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Timing
@@ -70,7 +70,7 @@ def test_a_trace_of_an_anonymous_network_says_so_and_replays() -> None:
     outcome = run(PAIR, anonymous=True)
     assert outcome.trace is not None
     assert outcome.trace.header.adversaries == (("s", "anonymous"), ("c", "anonymous"))
-    again = replay(arm(PAIR, outcome.trace.header.adversaries), outcome.trace)
+    again = replay(with_adversaries(PAIR, outcome.trace.header.adversaries), outcome.trace)
     assert again.difference is None
     assert replay(PAIR, outcome.trace).difference is not None
 
@@ -171,14 +171,14 @@ def test_each_send_of_a_broadcast_may_fail_separately() -> None:
     of = world(Sender("s", names), *(Counter(n, answers=False) for n in names))
     whole = run(of)
     assert {n: len(records(whole, n, Receive)) for n in names} == dict.fromkeys(names, 1)
-    some = run(of, loss=0.5, duplicate=0.5)
+    some = run(of, drop=0.5, duplicate=0.5)
     counts = {len(records(some, name, Receive)) for name in names}
     assert counts == {0, 1, 2}
 
 
 def test_messages_arrive_unchanged_with_their_sender() -> None:
     of = world(Sender("s", ("c",), count=50), Sender("t", ("c",), count=50), Counter("c"))
-    outcome = run(of, loss=0.3, duplicate=0.3, slow=0.3)
+    outcome = run(of, drop=0.3, duplicate=0.3, delay=0.3)
     sent = {(name, Ping(number)) for name in ("s", "t") for number in range(1, 51)}
     heard = [core(record.event) for record in records(outcome, "c", Receive)]
     assert len(heard) > 50

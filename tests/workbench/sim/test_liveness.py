@@ -18,7 +18,7 @@ from quorate.kernel import (
 )
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, replay, simulate
-from quorate.workbench.sim.shrink import shrink_in
+from quorate.workbench.sim.shrinker import shrink_in
 
 HEADER = Header(protocol="settling", executor="sim")
 CALM = Faults(unsafe_ms=500)

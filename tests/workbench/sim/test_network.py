@@ -35,17 +35,17 @@ def test_equal_delays_keep_the_order() -> None:
 
 
 def test_slow_messages_are_overtaken() -> None:
-    outcome = run(ONE_LINK, delay_us=(100, 100), slow=0.5)
+    outcome = run(ONE_LINK, delay_us=(100, 100), delay=0.5)
     assert sorted(pings(outcome, "c")) == list(range(1, 51))
     assert pings(outcome, "c") != list(range(1, 51))
 
 
 def test_with_a_loss_of_100_percent_nothing_arrives() -> None:
-    assert pings(run(ONE_LINK, loss=1.0), "c") == []
+    assert pings(run(ONE_LINK, drop=1.0), "c") == []
 
 
 def test_with_some_loss_some_messages_are_lost() -> None:
-    assert 10 < len(pings(run(ONE_LINK, loss=0.5), "c")) < 40
+    assert 10 < len(pings(run(ONE_LINK, drop=0.5), "c")) < 40
 
 
 def test_with_a_duplication_of_100_percent_everything_arrives_twice() -> None:
@@ -65,7 +65,7 @@ def test_a_message_to_oneself_is_never_lost_and_arrives_first() -> None:
 
 
 def test_a_message_to_oneself_arrives_although_links_lose_everything() -> None:
-    outcome = run(world(Sender("s", ("s",)), Counter("c")), loss=1.0)
+    outcome = run(world(Sender("s", ("s",)), Counter("c")), drop=1.0)
     assert pings(outcome, "s") == [1]
 
 

@@ -28,7 +28,7 @@ from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, replay, simulate
-from quorate.workbench.sim.execution import Execution, Impossible
+from quorate.workbench.sim.trace_executor import Execution, Impossible
 from quorate.workbench.traces.reader import read_trace
 from workbench.sim.toys import (
     HEADER,

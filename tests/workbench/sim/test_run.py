@@ -18,7 +18,7 @@ from quorate.kernel import (
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, replay, simulate
-from quorate.workbench.sim.shrink import shrink_in
+from quorate.workbench.sim.shrinker import shrink_in
 from workbench.sim.toys import HEADER, Alarms, Chooser, Counter, Got, Sender, run, world
 
 
@@ -38,7 +38,7 @@ def test_a_run_is_the_same_with_and_without_its_trace() -> None:
 
 def test_each_kind_of_random_draw_has_its_own_stream() -> None:
     of = world(Alarms("a"), Chooser("c"), Sender("s", ("d",), count=20), Counter("d"))
-    quiet, lossy = run(of), run(of, loss=0.5)
+    quiet, lossy = run(of), run(of, drop=0.5)
     assert quiet.trace is not None
     assert lossy.trace is not None
     assert quiet.deliveries > lossy.deliveries
@@ -157,7 +157,7 @@ def test_an_eventually_property_may_wait_for_the_end_of_faults() -> None:
         Counter("c"),
         properties=(eventually("one", lambda view: bool(_numbers(view))),),
     )
-    outcome = run(of, loss=1.0, unsafe_ms=1_000)
+    outcome = run(of, drop=1.0, unsafe_ms=1_000)
     assert outcome.verdict == "holds"
     assert 2_000 <= outcome.virtual_ms < 5_000, "it need not wait until all is sent"
 
@@ -168,10 +168,10 @@ def test_an_eventually_property_that_never_holds_is_violated() -> None:
     assert (outcome.verdict, outcome.violated) == ("violated", "ten")
 
 
-@pytest.mark.parametrize(("loss", "verdict"), [(0.0, "violated"), (1.0, "holds")])
-def test_rest_is_judged_unless_something_was_lost(loss: float, verdict: str) -> None:
+@pytest.mark.parametrize(("drop", "verdict"), [(0.0, "violated"), (1.0, "holds")])
+def test_rest_is_judged_unless_something_was_lost(drop: float, verdict: str) -> None:
     never = at_rest("never at rest", lambda view: False)
-    assert run(world(*PINGED, properties=(never,)), loss=loss).verdict == verdict
+    assert run(world(*PINGED, properties=(never,)), drop=drop).verdict == verdict
 
 
 class Beating(Actor):

@@ -24,7 +24,7 @@ def test_the_examples_give_the_stated_results() -> None:
 
 def test_a_sandbox_shows_the_same_run_as_simulate() -> None:
     toys = world(Sender("s", ("c",), count=30, every_ms=20), Counter("c"))
-    faults = Faults(loss=0.2, pause_rate=1.0, unsafe_ms=2_000)
+    faults = Faults(drop=0.2, pause_rate=1.0, unsafe_ms=2_000)
     box = Sandbox(toys, seed=5, faults=faults)
     box.run(for_ms=2_000)
     trace = simulate(toys, seed=5, faults=faults, header=HEADER).trace
@@ -35,8 +35,8 @@ def test_a_sandbox_shows_the_same_run_as_simulate() -> None:
 
 def test_links_stay_cut_until_they_are_healed() -> None:
     box = pings()
-    box.cut("s", "c")
-    box.cut("c", ("s",))
+    box.partition("s", "c")
+    box.partition("c", ("s",))
     box.run(for_ms=200)
     assert box.outputs(Got) == []
     box.heal()

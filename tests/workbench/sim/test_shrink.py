@@ -31,7 +31,7 @@ from quorate.kernel import (
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, faults_in, replay, shrink, simulate
-from quorate.workbench.sim.shrink import Shrunk, shrink_in
+from quorate.workbench.sim.shrinker import Shrunk, shrink_in
 from workbench.sim.toys import HEADER, Clumsy, Counter, Got, Ping, Pong, Sender, run, world
 
 
@@ -96,7 +96,7 @@ def small(of: World, trace: Trace) -> Shrunk:
 def test_a_shrunk_trace_has_only_the_chain_of_causes() -> None:
     # Hop number 5 needs one timer, five arrivals, and the starts of three nodes.
     of = ring(3, seen(5))
-    trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, loss=0.2, topology="full"))
+    trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
     shrunk = small(of, trace)
     assert shrunk.before == len(trace.records) > 12
     assert shrunk.after == len(shrunk.trace.records) == 1 + 5 + 3
@@ -121,7 +121,7 @@ def test_an_interruption_keeps_the_smallest_trace_so_far() -> None:
             raise KeyboardInterrupt
 
     of = ring(3, seen(5))
-    trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, loss=0.2, topology="full"))
+    trace = traced(of, 3, Faults.swarm(3, unsafe_ms=2_000, drop=0.2, topology="full"))
     shrunk = shrink_in(lambda changed: of, trace, progress=interrupt)
     assert 1 + 5 + 3 < shrunk.after < shrunk.before
     assert replay(of, shrunk.trace).violated == trace.header.violated
@@ -229,9 +229,9 @@ def test_a_shrunk_liveness_violation_ends_in_a_loop() -> None:
     seed = next(
         seed
         for seed in range(100)
-        if simulate(of, seed=seed, faults=Faults(loss=0.5, heal_ms=500)).violated
+        if simulate(of, seed=seed, faults=Faults(drop=0.5, heal_ms=500)).violated
     )
-    trace = traced(of, seed, Faults(loss=0.5, heal_ms=500))
+    trace = traced(of, seed, Faults(drop=0.5, heal_ms=500))
     shrunk = small(of, trace)
     # Both start, the timer runs out, the question arrives, but the answer does not. Then the timer
     # and the question come again without effect, and this may repeat forever.
@@ -258,7 +258,7 @@ def test_only_relevant_faults_are_reported() -> None:
         Counter("idle", answers=False),
         properties=(always("order", first),),
     )
-    faults = Faults(loss=0.2, delay_us=(1, 50_000))
+    faults = Faults(drop=0.2, delay_us=(1, 50_000))
     seed = next(
         seed for seed in range(5_000) if simulate(of, seed=seed, faults=faults).violated == "order"
     )
@@ -284,7 +284,7 @@ def test_losses_matter_to_nodes_with_clocks_too() -> None:
 
     late = Sender("s", ("c",), count=2, every_ms=10)
     of = world(late, Dated("c"), properties=(always("first", begins),))
-    faults = Faults(loss=0.5)
+    faults = Faults(drop=0.5)
     seed = next(s for s in range(100) if simulate(of, seed=s, faults=faults).violated)
     lines = faults_in(of, small(of, traced(of, seed, faults)).trace)
     assert [line.partition(": ")[2] for line in lines] == ["Ping from s to c is lost"]

@@ -97,7 +97,7 @@ def _suspects(timing: str, stops: bool = False, **knobs: Any) -> bool:
     if stops:
         simulation.crash(simulation.nodes[1])
         simulation.run(5_010_000, 100_000)
-    return any(simulation.judge.view().outputs(Suspected))
+    return any(simulation.monitor.view().outputs(Suspected))
 
 
 def test_with_a_known_bound_timeouts_detect_stopped_nodes() -> None:
@@ -204,7 +204,7 @@ def test_only_the_allowed_number_of_crashable_nodes_is_slow() -> None:
 
 @pytest.mark.parametrize("timing", ["synchronous", "partial", "asynchronous"])
 def test_paxos_is_safe_and_decides_once_delays_are_bounded(timing: str) -> None:
-    task = Task(protocol="paxos", swarm=False, fault_settings={"timing": timing, "loss": 0.2})
+    task = Task(protocol="paxos", swarm=False, fault_settings={"timing": timing, "drop": 0.2})
     result = campaign(task, first=0, count=30)
     assert [run.violated for run in result.failures] == []
     assert result.reached

@@ -193,7 +193,7 @@ def test_links_that_drop_messages_never_deadlock() -> None:
 def test_any_number_of_messages_may_be_lost_one_after_the_other() -> None:
     of = world(Sender("s", ("c",), count=1_000), Counter("c"))
     box = Sandbox(of, faults=Faults(topology="line", link_buffer=1_000))
-    box.cut("s", "c")
+    box.partition("s", "c")
     box.run(for_ms=100)
     assert len(box.outputs(Got)) == 1  # which was in transit
 

@@ -14,7 +14,7 @@ from quorate.properties.register import atomic
 from quorate.protocols import build_world, names
 from quorate.workbench.sim import Faults, Run, replay, simulate
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.scenario import Act, Deed, read_scenario
+from quorate.workbench.sim.scenario import Act, Action, read_scenario
 from quorate.workbench.studies.scenarios import BUILTINS, DUELS, LEADER, find_scenario, scenarios_of
 from quorate.workbench.studies.two_generals import GENERALS, chain, groups, patterns, views
 from workbench.sim.toys import HEADER, Counter, Sender, pings, records, world
@@ -37,7 +37,8 @@ def notes(outcome: Run) -> list[tuple[int, str]]:
 
 def test_a_partition_lasts_until_it_is_healed() -> None:
     outcome = acted(
-        Act(do=Deed.PARTITION, at_ms=205, sides=(("c",), ("rest",))), Act(do=Deed.MEND, at_ms=405)
+        Act(do=Action.PARTITION, at_ms=205, sides=(("c",), ("rest",))),
+        Act(do=Action.HEAL, at_ms=405),
     )
     assert pings(outcome, "c") == [*range(1, 21), *range(41, 101)]
     assert pings(outcome, "d") == list(range(1, 101))
@@ -48,15 +49,15 @@ def test_a_partition_lasts_until_it_is_healed() -> None:
 
 
 def test_rest_may_be_on_a_side_with_other_nodes() -> None:
-    outcome = acted(Act(do=Deed.PARTITION, at_ms=205, sides=(("c",), ("d", "rest"))))
+    outcome = acted(Act(do=Action.PARTITION, at_ms=205, sides=(("c",), ("d", "rest"))))
     assert notes(outcome)[0] == (205_000, "partition: s d | c")
 
 
 def test_a_crash_lasts_until_a_restart_and_a_stop_forever() -> None:
     outcome = acted(
-        Act(do=Deed.CRASH, at_ms=205, nodes=("c",)),
-        Act(do=Deed.STOP, at_ms=205, nodes=("d",)),
-        Act(do=Deed.RESTART, at_ms=405, nodes=("c",)),
+        Act(do=Action.CRASH, at_ms=205, nodes=("c",)),
+        Act(do=Action.STOP, at_ms=205, nodes=("d",)),
+        Act(do=Action.RESTART, at_ms=405, nodes=("c",)),
         down_ms=(100, 100),
     )
     assert pings(outcome, "c") == [*range(1, 21), *range(41, 101)]
@@ -65,15 +66,15 @@ def test_a_crash_lasts_until_a_restart_and_a_stop_forever() -> None:
 
 
 def test_an_act_happens_at_its_time_even_if_nothing_else_does() -> None:
-    outcome = acted(Act(do=Deed.CRASH, at_ms=1_500, nodes=("c",)), of=world(Counter("c")))
+    outcome = acted(Act(do=Action.CRASH, at_ms=1_500, nodes=("c",)), of=world(Counter("c")))
     assert [r.at_us for r in records(outcome, "c", Crash)] == [1_500_000]
 
 
 def test_a_crashed_node_that_stops_never_returns() -> None:
     outcome = acted(
-        Act(do=Deed.CRASH, at_ms=205, nodes=("c",)),
-        Act(do=Deed.RESTART, at_ms=305, nodes=("c",)),
-        Act(do=Deed.STOP, at_ms=405, nodes=("c",)),
+        Act(do=Action.CRASH, at_ms=205, nodes=("c",)),
+        Act(do=Action.RESTART, at_ms=305, nodes=("c",)),
+        Act(do=Action.STOP, at_ms=405, nodes=("c",)),
         down_ms=(500, 500),
     )
     assert [r.at_us for r in records(outcome, "c", Start)] == [0, 305_000]
@@ -81,7 +82,8 @@ def test_a_crashed_node_that_stops_never_returns() -> None:
 
 def test_a_pause_delays_everything_until_it_ends() -> None:
     outcome = acted(
-        Act(do=Deed.PAUSE, at_ms=205, nodes=("c",)), Act(do=Deed.RESUME, at_ms=405, nodes=("c",))
+        Act(do=Action.PAUSE, at_ms=205, nodes=("c",)),
+        Act(do=Action.RESUME, at_ms=405, nodes=("c",)),
     )
     assert pings(outcome, "c") == list(range(1, 101))
     late = [r.at_us for r in records(outcome, "c", Receive)][20:40]
@@ -90,8 +92,8 @@ def test_a_pause_delays_everything_until_it_ends() -> None:
 
 def test_an_act_may_wait_for_a_message_and_affect_its_sender_or_receiver() -> None:
     outcome = acted(
-        Act(do=Deed.CRASH, at_ms=300, once="Ping", nodes=("receiver",), says="{nodes} is struck"),
-        Act(do=Deed.PAUSE, once="Pong", nodes=("sender", "receiver"), says="and {nodes}"),
+        Act(do=Action.CRASH, at_ms=300, once="Ping", nodes=("receiver",), says="{nodes} is struck"),
+        Act(do=Action.PAUSE, once="Pong", nodes=("sender", "receiver"), says="and {nodes}"),
     )
     assert outcome.trace is not None
     crash = next(r for r in outcome.trace.records if isinstance(r.event, Crash))
@@ -101,7 +103,7 @@ def test_an_act_may_wait_for_a_message_and_affect_its_sender_or_receiver() -> No
 
 def test_acts_after_an_impossible_one_do_not_happen() -> None:
     outcome = acted(
-        Act(do=Deed.CRASH, once="Nothing", nodes=("sender",)), Act(do=Deed.STOP, nodes=("c",))
+        Act(do=Action.CRASH, once="Nothing", nodes=("sender",)), Act(do=Action.STOP, nodes=("c",))
     )
     assert notes(outcome) == [(2_000_000, "no Nothing arrives: no crash")]
     assert pings(outcome, "c") == list(range(1, 101))
@@ -110,12 +112,12 @@ def test_acts_after_an_impossible_one_do_not_happen() -> None:
 @pytest.mark.parametrize(
     ("act", "text"),
     [
-        (Act(do=Deed.STOP, nodes=("x",)), "the scenario's stop names 'x'; there is s, c, d, and"),
-        (Act(do=Deed.STOP, nodes=("sender",)), "names 'sender'; there is s, c, d, and sender or"),
-        (Act(do=Deed.PARTITION, sides=(("s",), ("y",))), "partition names 'y'; there is s, c, d"),
-        (Act(do=Deed.PARTITION, sides=(("s",),)), "partition needs two sides"),
-        (Act(do=Deed.STOP, nodes=("rest",)), "stop names 'rest'; there is s, c, d"),
-        (Act(do=Deed.STOP), "stop needs a node"),
+        (Act(do=Action.STOP, nodes=("x",)), "the scenario's stop names 'x'; there is s, c, d, and"),
+        (Act(do=Action.STOP, nodes=("sender",)), "names 'sender'; there is s, c, d, and sender or"),
+        (Act(do=Action.PARTITION, sides=(("s",), ("y",))), "partition names 'y'; there is s, c, d"),
+        (Act(do=Action.PARTITION, sides=(("s",),)), "partition needs two sides"),
+        (Act(do=Action.STOP, nodes=("rest",)), "stop names 'rest'; there is s, c, d"),
+        (Act(do=Action.STOP), "stop needs a node"),
     ],
 )
 def test_an_unknown_node_is_named(act: Act, text: str) -> None:
@@ -128,7 +130,7 @@ name = "mine"
 shows = "one node stops"
 
 [settings]
-loss = 0.1
+drop = 0.1
 
 [[acts]]
 do = "stop"
@@ -143,9 +145,9 @@ def test_a_scenario_may_be_a_file(tmp_path: Path) -> None:
     path = tmp_path / "mine.toml"
     path.write_text(FILE)
     scenario = read_scenario(path)
-    assert scenario.settings == {"loss": 0.1}
+    assert scenario.settings == {"drop": 0.1}
     assert scenario.acts == (
-        Act(do=Deed.STOP, at_ms=10, once="Promise", nodes=("receiver",), says="{nodes} stops"),
+        Act(do=Action.STOP, at_ms=10, once="Promise", nodes=("receiver",), says="{nodes} stops"),
     )
 
 

@@ -14,16 +14,8 @@ from quorate.kernel import Header, messages_of
 from quorate.protocols import build_world
 from quorate.workbench.display import world_of
 from quorate.workbench.sim import replay
-from quorate.workbench.studies.three_generals import (
-    Census,
-    Scene,
-    agrees,
-    census,
-    hexagon,
-    obeys,
-    protocols,
-    refuted,
-)
+from quorate.workbench.studies.three_generals.census import Census, agrees, census, obeys, protocols
+from quorate.workbench.studies.three_generals.hexagon import Scene, hexagon, refuted
 from quorate.workbench.traces.reader import read_trace
 
 TRUST = '''

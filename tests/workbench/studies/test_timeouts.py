@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from quorate.kernel import SetTimer, Start
-from quorate.workbench.studies.timeouts import LIMIT_MS, draw, rivals, sweep
+from quorate.workbench.studies.paxos_timeouts import LIMIT_MS, draw, rivals, sweep
 
 
 @pytest.mark.slow

@@ -8,8 +8,8 @@ import msgspec
 import pytest
 
 from meta.source import ROOT
-from quorate.workbench.studies import uniformity
-from quorate.workbench.studies.uniformity import UniformityFigures, draw
+from quorate.workbench.studies import uniformity_cost
+from quorate.workbench.studies.uniformity_cost import UniformityFigures, draw
 
 ON_RECORD = msgspec.json.decode(
     (ROOT / "benchmarks" / "results" / "uniformity.json").read_bytes(), type=UniformityFigures
@@ -19,11 +19,11 @@ ON_RECORD = msgspec.json.decode(
 @pytest.mark.slow
 def test_the_recorded_figures_are_up_to_date(monkeypatch: pytest.MonkeyPatch) -> None:
     """This checks a part of the file, which `quorate bench uniformity --json` writes."""
-    some = [each for each in uniformity.FLAVOURS if each.protocol in ("multi_paxos", "paxos")]
-    some.append(uniformity.FLAVOURS[0])
-    monkeypatch.setattr(uniformity, "FLAVOURS", some)
+    some = [each for each in uniformity_cost.FLAVOURS if each.protocol in ("multi_paxos", "paxos")]
+    some.append(uniformity_cost.FLAVOURS[0])
+    monkeypatch.setattr(uniformity_cost, "FLAVOURS", some)
     named = [row for row in ON_RECORD.rows if row.flavour in {each.name for each in some}]
-    assert list(uniformity.compare(ON_RECORD.seeds)) == [*named[2:], named[0]]
+    assert list(uniformity_cost.compare(ON_RECORD.seeds)) == [*named[2:], named[0]]
 
 
 def test_uniformity_costs_every_abcast_messages_and_time() -> None:

@@ -26,7 +26,7 @@ def stormy(protocol: str, world: str, settings: dict, seed: int) -> tuple[World,
         partition_rate=1,
         pause_rate=1,
         duplicate=0.2,
-        loss=0.1,
+        drop=0.1,
         disk_us=20_000 * (seed % 2),
     )
     trace = simulate(made, seed=seed, faults=faults, header=header).trace

@@ -15,7 +15,8 @@ from quorate.errors import UsageError
 from quorate.kernel import Crash, Request, core, messages_of
 from quorate.properties.linearizable import Called, Returned
 from quorate.workbench.history import read_history
-from quorate.workbench.sim.scripted import Down, Moment, run_exactly
+from quorate.workbench.sim import scripted
+from quorate.workbench.sim.scripted import Moment, run_scripted
 from quorate.workbench.traces.export import (
     FORMATS,
     REPLAYABLE_SUFFIXES,
@@ -202,8 +203,8 @@ def test_an_answer_sent_before_a_crash_within_the_step_counts() -> None:
             ctx.output(Called("read"))
 
     of = world(Sender("s", ("c",)), Asker("c"))
-    crash = Down(at=Moment(node="c", event="Ping"), sent=0)
-    operations = history(build_diagram(run_exactly(of, [crash]).trace, of.processes))
+    crash = scripted.Crash(at=Moment(node="c", event="Ping"), sent=0)
+    operations = history(build_diagram(run_scripted(of, [crash]).trace, of.processes))
     assert [each["type"] for each in operations if each["process"] == 0] == ["invoke", "ok"]
 
 

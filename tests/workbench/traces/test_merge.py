@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, Crash, Header, Receive, Record, Start, Trace, core
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.replay import load
+from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import Departure, merge
 from quorate.workbench.traces.spacetime import build_diagram
 from workbench.sim.toys import Counter, Sender, run, world
@@ -33,7 +33,7 @@ def apart(processes: tuple[Actor, ...], trace: Trace, clocks_us: dict[str, int])
 def quiet(protocol: str, **settings: object) -> tuple[tuple[Actor, ...], Trace]:
     of = build_world(protocol, settings=settings)
     header = Header(protocol=protocol, executor="sim")
-    faults = Faults(unsafe_ms=2_000, loss=0.1)
+    faults = Faults(unsafe_ms=2_000, drop=0.1)
     trace = simulate(of, seed=3, faults=faults, header=header).trace
     assert trace is not None
     assert not any(isinstance(record.event, Crash) for record in trace.records)
@@ -80,7 +80,7 @@ def test_a_merged_trace_cannot_be_replayed_itself(tmp_path: Path) -> None:
     assert trace is not None
     merge(apart(of.processes, trace, {})).trace.write(tmp_path / "all.json")
     with pytest.raises(UsageError, match="merged from 2 recordings: replay those"):
-        load(tmp_path / "all.json")
+        load_recording(tmp_path / "all.json")
 
 
 def test_two_recordings_of_one_node_are_refused() -> None:

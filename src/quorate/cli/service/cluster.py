@@ -172,9 +172,9 @@ def as_traitor(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor
     """A replica that follows an attack strategy. If it has a twin, that one has no host, and counts
     operations instead of executing them."""
     from quorate.protocols import pbft
-    from quorate.workbench.adversary import armed, strategy_of
+    from quorate.workbench.adversary import strategy_of, with_strategy
 
-    traitor: Any = armed(replica, strategy_of(name), replicas, hosted=True)
+    traitor: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True)
     if isinstance(traitor.twin, pbft.Replica):
         group = msgspec.structs.replace(traitor.twin.group, served=False)
         traitor.twin = msgspec.structs.replace(traitor.twin, group=group)

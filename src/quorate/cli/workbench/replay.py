@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, messages_of
 from quorate.workbench import display
 from quorate.workbench.sim import Task
-from quorate.workbench.sim.replay import load, replay
+from quorate.workbench.sim.replayer import load_recording, replay
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge
 from quorate.workbench.traces.reader import read_header, read_trace
@@ -116,7 +116,7 @@ def _one(trace: Path, header: Header, everything: bool, written: Path | None, js
 
 def _live(paths: list[Path], everything: bool, written: Path | None, json: bool) -> int:
     """Replay recordings of live nodes as one run, and draw it as far as possible."""
-    lives = [load(path) for path in paths]
+    lives = [load_recording(path) for path in paths]
     nodes = [actor for actor, _ in lives]
     merged, departure = merge(lives)
     where = None

@@ -23,7 +23,7 @@ from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import world_maker
 from quorate.workbench.sim import Faults, Scheduler, Task, executor_for
 from quorate.workbench.sim.faults import written
-from quorate.workbench.studies.ablation import find_all, searches
+from quorate.workbench.studies.mutant_search import find_all, searches
 from quorate.workbench.studies.scenarios import LIST, list_scenarios, play
 
 SEEDS = 100

@@ -14,15 +14,36 @@ from quorate.workbench.adversary.mutator import Corruptor, Mutator
 from quorate.workbench.adversary.reciprocal import Reciprocal
 from quorate.workbench.adversary.selfish import Selfish, sparing
 from quorate.workbench.adversary.silent import Silent
-from quorate.workbench.adversary.strategy import Anonymous, Strategy, armed, is_faithful
-from quorate.workbench.adversary.traitor import Traitor, embodied
+from quorate.workbench.adversary.strategy import Anonymous, Strategy, is_faithful, with_strategy
+from quorate.workbench.adversary.traitor import Traitor, with_traitors
 from quorate.workbench.adversary.twins import Twins
 
 __all__ = [
-    "STRATEGIES", "Actor", "Anonymous", "Corruptor", "Delayer", "Equivocator", "Mutator",
-    "NodeId", "Reciprocal", "Replayer", "Selective", "Selfish", "Silent", "Strategy", "Traitor",
-    "Twins", "UsageError", "World", "arm", "armed", "embodied", "is_faithful", "roles_of",
-    "sparing", "strategy_of",
+    "STRATEGIES",
+    "Actor",
+    "Anonymous",
+    "Corruptor",
+    "Delayer",
+    "Equivocator",
+    "Mutator",
+    "NodeId",
+    "Reciprocal",
+    "Replayer",
+    "Selective",
+    "Selfish",
+    "Silent",
+    "Strategy",
+    "Traitor",
+    "Twins",
+    "UsageError",
+    "World",
+    "is_faithful",
+    "roles_of",
+    "sparing",
+    "strategy_of",
+    "with_adversaries",
+    "with_strategy",
+    "with_traitors",
 ]  # fmt: skip
 
 STRATEGIES: dict[str, type[Strategy]] = {
@@ -49,7 +70,7 @@ def strategy_of(name: str) -> type[Strategy]:
     return sparing(frozenset(kinds.split("+"))) if kinds else STRATEGIES[kind]
 
 
-def arm(world: World, strategies: Iterable[tuple[NodeId, str]]) -> World:
+def with_adversaries(world: World, strategies: Iterable[tuple[NodeId, str]]) -> World:
     """The world with strategies, by name, on some of its nodes.
 
     Raises UsageError for an unknown node or strategy.
@@ -62,7 +83,7 @@ def arm(world: World, strategies: Iterable[tuple[NodeId, str]]) -> World:
             raise UsageError(f"there is no node {node!r} for {name}. There is: {known}")
         alike = [each for each in world.processes if _parts(each) == _parts(processes[node])]
         same = tuple(sorted(role.me for each in alike for role in roles_of(each)))
-        processes[node] = armed(processes[node], strategy_of(name), names, alike=same)
+        processes[node] = with_strategy(processes[node], strategy_of(name), names, alike=same)
     return msgspec.structs.replace(world, processes=tuple(processes.values()))
 
 

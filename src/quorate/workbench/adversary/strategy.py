@@ -111,7 +111,7 @@ class Anonymous(Strategy, gc=False):
         return effects
 
 
-def armed(
+def with_strategy(
     process: Actor,
     strategy: type[Strategy],
     names: tuple[NodeId, ...],

@@ -34,7 +34,7 @@ class Traitor(Actor):
         ctx.set_timer(timer, REPEATS_MS)
 
 
-def embodied(world: World) -> World:
+def with_traitors(world: World) -> World:
     """The world with a Traitor in place of each Byzantine role, and of all roles that share a
     process with one.
 

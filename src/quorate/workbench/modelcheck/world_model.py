@@ -55,7 +55,7 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.adversary import embodied
+from quorate.workbench.adversary import with_traitors
 from quorate.workbench.lint.rules import add_output
 from quorate.workbench.modelcheck.local_state import (
     Clock,
@@ -75,7 +75,7 @@ class Model:
     """A world's processes, envelopes and moves. Independent of any search."""
 
     def __init__(self, world: World, network: Network, crashes: int) -> None:
-        self.world = world = embodied(world)
+        self.world = world = with_traitors(world)
         self.network, self.crashes = network, crashes
         self.initials = world.processes
         hosts = world.hosts()

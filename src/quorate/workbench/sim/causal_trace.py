@@ -31,7 +31,7 @@ from quorate.kernel import (
     roles_of,
 )
 from quorate.kernel.events import At, For
-from quorate.workbench.sim.execution import (
+from quorate.workbench.sim.trace_executor import (
     Envelope,
     ExecutedNode,
     ExecutedStep,
@@ -191,7 +191,7 @@ def perform(world: World, script: Sequence[ScriptEntry], violates: str) -> Scrip
     run = ScriptRun(world)
     for entry in _audible(script):
         run.take(entry)
-        if violates in map(common, run.execution.judge.broken):
+        if violates in map(common, run.execution.monitor.broken):
             break
     return run
 

@@ -20,7 +20,7 @@ import msgspec
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Record, hints_of, roles_of
 from quorate.workbench.lint.shared_state import shared_state_warnings
-from quorate.workbench.sim.campaign import Task
+from quorate.workbench.sim.campaigns import Task
 
 HASH_SEEDS = ("1", "2")
 SEEDS, STEPS_MAX = 2, 300

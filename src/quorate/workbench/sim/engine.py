@@ -54,8 +54,8 @@ from quorate.workbench.sim.fast_path import calm_steps
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.nemesis import Nemesis
 from quorate.workbench.sim.node import ENDLESS, SimNode
+from quorate.workbench.sim.pct import links_for
 from quorate.workbench.sim.recorder import TraceRecorder
-from quorate.workbench.sim.scheduling import links_for
 from quorate.workbench.traces.step_descriptions import describe
 
 JUDGE_EVERY = 64
@@ -95,7 +95,7 @@ class Simulation(Environment):
         self.nemesis.arm()
         for node in self.nodes:
             self._step(node, Start())
-        self.judge.everything()
+        self.monitor.everything()
         for node in self.nodes:
             self.drain(node)
         self.nemesis.start()
@@ -103,14 +103,14 @@ class Simulation(Environment):
     def run(self, until_us: int, steps_max: int) -> None:
         """Run until a virtual time, a number of steps, or a violation."""
         going = True
-        while going and self.judge.violated is None and self.steps < steps_max:
+        while going and self.monitor.violated is None and self.steps < steps_max:
             go = calm_steps if self.calm else Simulation._some
             going = go(self, until_us, min(steps_max, self.steps + JUDGE_EVERY))
-            self.judge.states()
+            self.monitor.states()
 
     def _some(self, until_us: int, steps_max: int) -> bool:
         """Run some steps. Returns False if nothing is left to do until `until_us`."""
-        while self.heap and self.steps < steps_max and self.judge.violated is None:
+        while self.heap and self.steps < steps_max and self.monitor.violated is None:
             entry = heappop(self.heap)
             if entry[0] > until_us:
                 heappush(self.heap, entry)
@@ -123,7 +123,7 @@ class Simulation(Environment):
     @property
     def calm(self) -> bool:
         """Whether messages are only delayed, so that `calm_steps` can handle everything."""
-        free = self._simple and not self.judge.reads_states
+        free = self._simple and not self.monitor.reads_states
         return free and not self.cut and self.links.open
 
     def happen(self, entry: Entry) -> None:
@@ -149,10 +149,10 @@ class Simulation(Environment):
                 node.settle(self.now_us)
                 node.unheard -= 1
                 node.shown = after
-                self.judge.between.discard(node.me)
+                self.monitor.between.discard(node.me)
                 self._emit(node, effects)
-                if self.judge.due or self.judge.reads_states:
-                    self.judge.states()
+                if self.monitor.due or self.monitor.reads_states:
+                    self.monitor.states()
                 self.drain(node)
         elif node.timers.get(what, (0, 0))[1] == number:
             del node.timers[what]
@@ -192,7 +192,7 @@ class Simulation(Environment):
             if not local or not node.awake or self.steps >= self.steps_max:
                 return
             self._step(node, local.popleft())
-        self.judge.fail(node.me, ProtocolBug(ENDLESS))
+        self.monitor.fail(node.me, ProtocolBug(ENDLESS))
 
     def _step(self, node: SimNode, event: Event) -> None:
         self.steps += 1
@@ -202,7 +202,7 @@ class Simulation(Environment):
         try:
             node.actor, effects = node.handle(before, event)
         except Exception as error:
-            self.judge.fail(node.me, error)
+            self.monitor.fail(node.me, error)
             self.recorder.take(
                 self.now_us,
                 node.me,
@@ -217,9 +217,9 @@ class Simulation(Environment):
         else:
             self._carefully(node, before, event, effects)
         if node.up and not node.unheard:
-            self.judge.between.discard(node.me)
-        if self.judge.due or (self.judge.reads_states and node.actor != before):
-            self.judge.states()
+            self.monitor.between.discard(node.me)
+        if self.monitor.due or (self.monitor.reads_states and node.actor != before):
+            self.monitor.states()
 
     def _carefully(
         self, node: SimNode, before: Actor, event: Event, effects: tuple[Effect, ...]
@@ -281,7 +281,7 @@ class Simulation(Environment):
                     entry = (self.now_us + delay_us, self.number(), DELIVER, target, event)
                     heappush(self.heap, entry)
             elif kind is Emit:
-                self.judge.output(src, effect.output)
+                self.monitor.output(src, effect.output)
             elif kind is By:
                 self._emit(node, (effect.effect,), effect.role)
             elif kind is not Persist and kind is not Ignore:
@@ -332,7 +332,7 @@ class Simulation(Environment):
         def die() -> None:
             self.recorder.sender = len(self.recorder.records)  # the crash is recorded next
             left = until_send(effects, sent)
-            self.judge.cut_short(node.me, left)
+            self.monitor.cut_short(node.me, left)
             self._emit(node, left)
             self.crash(node, event, sent)
 
@@ -360,13 +360,13 @@ class Simulation(Environment):
         self.moot += node.gone
         node.forget()
         if node.gone:
-            self.judge.between.discard(node.me)
+            self.monitor.between.discard(node.me)
         self.links.crashed(node)
         line = describe(node.actor, event, node.actor, ())
         self.recorder.take(self.now_us, node.me, event, (), line)
         self.nemesis.crashed(node)
-        if self.judge.due or self.judge.reads_states:
-            self.judge.states()
+        if self.monitor.due or self.monitor.reads_states:
+            self.monitor.states()
 
     def _recovered(self, node: SimNode, undone: int, kept: int) -> Actor:
         """What a restart will find. A node whose log cannot be trusted never restarts."""
@@ -379,12 +379,12 @@ class Simulation(Environment):
             self.fault_budget.lose(node)
             return image
         if self.faults.checksums and found != image:
-            self.judge.fail(node.me, ProtocolBug("its log does not read as it was written"))
+            self.monitor.fail(node.me, ProtocolBug("its log does not read as it was written"))
         return found
 
     def restart(self, node: SimNode) -> None:
         """Restart a node that is down, with the state on its disk."""
         if not node.up:
             node.up = node.awake = True
-            self.judge.due = True  # the state may be new even if this step changes nothing
+            self.monitor.due = True  # the state may be new even if this step changes nothing
             self.take(node, Start(recovered=True))

@@ -15,7 +15,7 @@ from quorate.kernel import Actor, Effect, Event, NodeId, World, roles_of
 from quorate.workbench.adversary import is_faithful
 from quorate.workbench.sim.fault_budget import FaultBudget
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.monitor import RunJudge
+from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.node import SimNode
 from quorate.workbench.sim.quiescence import changes_nothing
 
@@ -42,7 +42,7 @@ class Environment:
         self.steps_max = sys.maxsize
         self.lost = 0
         self.moot = 0  # of these, those that a permanently lost node was to send or receive
-        self.judge = RunJudge(world, self._roles)
+        self.monitor = Monitor(world, self._roles)
         self.nodes = [SimNode(i, p, world.may_crash(p)) for i, p in enumerate(world.processes)]
         self.hosts = {name: self.nodes[i] for name, i in world.hosts().items()}
         self.fault_budget = FaultBudget(world, faults)
@@ -83,7 +83,7 @@ class Environment:
             return False
         ahead = [(node, event) for _, _, kind, node, event in self.heap if kind == DELIVER]
         faithful = [node for node in self.nodes if is_faithful(node.actor)]
-        return changes_nothing(ahead, faithful, self.hosts, self.judge.view().emitted)
+        return changes_nothing(ahead, faithful, self.hosts, self.monitor.view().emitted)
 
     # Implemented by Simulation.
 

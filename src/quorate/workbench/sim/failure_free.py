@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from quorate.kernel import Header, Trace, World
 from quorate.protocols import Protocol, build_world
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.run import simulate
+from quorate.workbench.sim.single_run import simulate
 from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
 

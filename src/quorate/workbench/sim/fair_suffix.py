@@ -19,7 +19,7 @@ from quorate.kernel import (
     World,
     core,
 )
-from quorate.workbench.adversary import embodied
+from quorate.workbench.adversary import with_traitors
 from quorate.workbench.sim.causal_trace import Ref, ScriptRun
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.event_queue import DELIVER
@@ -48,7 +48,7 @@ def comes_to_hold(world: World, performed: ScriptRun, lost: Lost, prop: Property
     simulation = _go_on(world, performed, lost, tracing=False)
 
     def unmet() -> str | None:
-        return None if prop.holds_in(simulation.judge.view()) else prop.name
+        return None if prop.holds_in(simulation.monitor.view()) else prop.name
 
     waiting = settle(simulation, unmet, 0, FAULTS.heal_ms * 1000, STEPS_MAX)
     return waiting is None and simulation.steps < STEPS_MAX
@@ -63,25 +63,25 @@ def ending(world: World, performed: ScriptRun, lost: Lost, prop: Property) -> tu
     records, failing = simulation.recorder.records, 0
     seen: dict[Hashable, int] = {}
     end_us = FAULTS.heal_ms * 1000
-    while simulation.heap and not simulation.judge.violated and simulation.steps < STEPS_MAX:
+    while simulation.heap and not simulation.monitor.violated and simulation.steps < STEPS_MAX:
         if simulation.now_us >= end_us and simulation.steps >= STEPS_MIN:
             break
-        failing = failing if prop.holds_in(simulation.judge.view()) else len(records)
+        failing = failing if prop.holds_in(simulation.monitor.view()) else len(records)
         if not any(entry[2] == DELIVER for entry in simulation.heap):
             since = seen.setdefault(_situation(simulation), len(records))
             if _is_fair(simulation, records[since:]):
                 break
         simulation.run(max(end_us, simulation.heap[0][0]), simulation.steps + 1)
     # Their causes are numbered from here, not from the beginning of the trace.
-    failing = failing if prop.holds_in(simulation.judge.view()) else len(records)
+    failing = failing if prop.holds_in(simulation.monitor.view()) else len(records)
     return tuple(msgspec.structs.replace(record, cause=None) for record in records[:failing])
 
 
 def _go_on(world: World, performed: ScriptRun, lost: Lost, tracing: bool) -> Simulation:
     execution = performed.execution
-    simulation = Simulation(embodied(world), 0, FAULTS, tracing=tracing)
+    simulation = Simulation(with_traitors(world), 0, FAULTS, tracing=tracing)
     for role, output in execution.emitted:
-        simulation.judge.output(role, output)
+        simulation.monitor.output(role, output)
     for node in simulation.nodes:
         process = execution.processes[node.me]
         node.actor, node.up, node.awake = process.actor, process.up, process.up

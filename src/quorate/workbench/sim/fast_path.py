@@ -18,9 +18,9 @@ from quorate.workbench.sim.node import ENDLESS
 def calm_steps(sim: Environment, until_us: int, steps_max: int) -> bool:
     """Run some steps while the simulation is calm. Returns False if nothing is left to do."""
     heap, hosts, number = sim.heap, sim.hosts, sim.number
-    judge, output = sim.judge, sim.judge.output
+    monitor, output = sim.monitor, sim.monitor.output
     draw, delay_min, delay_span = sim.draw, sim.delay_min, sim.delay_span
-    while heap and sim.steps < steps_max and judge.violated is None:
+    while heap and sim.steps < steps_max and monitor.violated is None:
         if heap[0][0] > until_us:
             sim.now_us = until_us
             return False
@@ -37,7 +37,7 @@ def calm_steps(sim: Environment, until_us: int, steps_max: int) -> bool:
             try:
                 node.actor, effects = node.handle(node.actor, event)
             except Exception as error:
-                judge.fail(me, error)
+                monitor.fail(me, error)
                 return True
             msg = None
             for effect in effects:
@@ -54,14 +54,14 @@ def calm_steps(sim: Environment, until_us: int, steps_max: int) -> bool:
                     output(me, effect.output)
                 elif type(effect) is not Ignore:
                     sim.do(node, me, effect)
-            if judge.due:
-                judge.states()
+            if monitor.due:
+                monitor.states()
                 sim.drain(node)
                 return True
             if not local:
                 break
             if sim.steps > steps_max + LOCAL_DELIVERIES_MAX:
-                judge.fail(me, ProtocolBug(ENDLESS))
+                monitor.fail(me, ProtocolBug(ENDLESS))
                 return True
             event = local.popleft()
     return bool(heap)

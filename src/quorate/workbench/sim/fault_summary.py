@@ -87,7 +87,7 @@ def _matters(world: World, trace: Trace, script: Script, lost: Sent) -> bool:
     event = _on_its_clock(event, lost.target, (*script[at:], *reversed(script[:at])))
     arrival = ScriptEntry(len(script), script[at].at_us, node.initial.me, event, lost.ref)
     again = perform(world, (*script[:at], arrival, *script[at:]), common(name))
-    return common(name) not in map(common, again.execution.judge.broken)
+    return common(name) not in map(common, again.execution.monitor.broken)
 
 
 def _on_its_clock(event: Event, node: NodeId, near: Script) -> Event:

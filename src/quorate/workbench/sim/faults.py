@@ -16,7 +16,7 @@ from quorate.kernel.parameters import typed
 from quorate.workbench.sim.partitions import Shape
 from quorate.workbench.sim.topology import FULL, GRAPHS, is_topology
 
-CHANCES = ("loss", "duplicate", "slow", "mid_step", "torn", "bit_rot", "misdirected")
+CHANCES = ("drop", "duplicate", "delay", "mid_step", "torn", "bit_rot", "misdirected")
 CRASHES = (
     "crash_rate", "stop_rate", "disk_full_rate", "disk_error_rate", "torn", "bit_rot", "misdirected"
 )  # fmt: skip
@@ -26,8 +26,8 @@ RANGES = ("delay_us", "lag_us", "full_ms", "down_ms", "pause_ms", "partition_ms"
 
 
 GROUPS = (
-    ("loss", "duplicate"),
-    ("slow",),
+    ("drop", "duplicate"),
+    ("delay",),
     ("timing",),
     ("topology", "link_buffer", "link_full"),
     ("slow_nodes",),
@@ -44,7 +44,7 @@ GROUPS = (
 class Timing(enum.Enum):
     """What nodes may assume about message delays."""
 
-    UNIFORM = "uniform"  # evenly spread over `delay_us`, except for `slow`; no guarantee to nodes
+    UNIFORM = "uniform"  # evenly spread over `delay_us`, except for `delay`; no guarantee to nodes
     SYNCHRONOUS = "synchronous"  # always within `delay_us`, so nodes may rely on it
     PARTIAL = "partial"  # asynchronous until `gst_ms`, then synchronous
     ASYNCHRONOUS = "asynchronous"  # finite, but without a bound
@@ -79,15 +79,15 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
     drawn from them. Raises UsageError for impossible values.
     """
 
-    loss: float = 0.0  # probability that a message is lost
+    drop: float = 0.0  # probability that a message is lost
     duplicate: float = 0.0  # probability that a message arrives twice
     scheduler: Scheduler = Scheduler.RANDOM
     depth: int = 3  # for "pct": how often a priority changes, plus one
     timing: Timing = Timing.UNIFORM
     delay_us: tuple[int, int] = (500, 2_000)
     gst_ms: int = 10_000  # global stabilisation time, for timing=partial
-    slow: float = 0.0  # probability that a message takes up to `slow_us` longer: reordering
-    slow_us: int = 500_000
+    delay: float = 0.0  # probability that a message takes up to `extra_delay_us` longer: reordering
+    extra_delay_us: int = 500_000
     strobe_ms: int = 0  # all clocks agree, and timers expire only at multiples of this
     topology: str = FULL  # the graph of links, by name or as a list: n1-n2,n2-n3
     link_buffer: int = 0  # how many messages a link of the graph holds; 0: any number
@@ -149,7 +149,7 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
     def _refuse_contradictions(self) -> None:
         """Raise UsageError if one setting breaks what another guarantees."""
         if self.timing is Timing.SYNCHRONOUS:
-            for name in ("slow", "slow_nodes", "pause_rate"):
+            for name in ("delay", "slow_nodes", "pause_rate"):
                 if getattr(self, name):
                     raise UsageError(f"timing=synchronous bounds every delay: leave {name} at 0")
             if self.strobe_ms and self.delay_us[1] + self.disk_us >= self.strobe_ms * 1000:
@@ -184,10 +184,10 @@ class Faults(msgspec.Struct, frozen=True, kw_only=True):
             return most * draw.random() ** 2 if draw.random() < 0.7 else 0.0
 
         drawn: dict[str, Any] = {
-            "loss": maybe(0.3),
+            "drop": maybe(0.3),
             "duplicate": maybe(0.3),
-            "slow": 1.0 if draw.random() < 0.2 else maybe(0.3),
-            "slow_us": draw.choice((20_000, 200_000, 2_000_000)),
+            "delay": 1.0 if draw.random() < 0.2 else maybe(0.3),
+            "extra_delay_us": draw.choice((20_000, 200_000, 2_000_000)),
             "disk_us": draw.choice((0, 200, 5_000, 50_000)),
             "crash_rate": maybe(4.0),
             "mid_step": draw.random(),
@@ -269,7 +269,7 @@ def giving_way(settings: dict[str, Any], synchronous: bool = False) -> dict[str,
     if given.get("topology") == FULL:
         way |= {"link_buffer": 0}
     if given.get("timing") == Timing.SYNCHRONOUS.value:
-        way |= {"slow": 0.0, "slow_nodes": 0, "pause_rate": 0.0}
+        way |= {"delay": 0.0, "slow_nodes": 0, "pause_rate": 0.0}
     if given.get("strobe_ms", "0") != "0":
         way |= {"drift_ppm": 0, "skew_ms": 0, "disk_us": 0}
         if synchronous:  # what is sent in a round arrives in it
@@ -317,7 +317,7 @@ def _crashes(draw: random.Random, world: World) -> dict[str, Any]:
 
 def _lossy(draw: random.Random, world: World) -> dict[str, Any]:
     """Settings for links that lose messages, and for as many crashes as the world allows."""
-    often = {name: draw.choice((0.0, 0.1, 0.5)) for name in ("loss", "duplicate")}
+    often = {name: draw.choice((0.0, 0.1, 0.5)) for name in ("drop", "duplicate")}
     return often | dict.fromkeys(CRASHES, 0) | _crashes(draw, world)
 
 

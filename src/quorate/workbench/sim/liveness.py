@@ -41,7 +41,7 @@ def settle(
             waiting = _ceases(simulation, unmet, least, for_us, steps_max)
             until_us = max(until_us, simulation.now_us)
         over = left_us <= 0 or simulation.steps >= steps_max or not simulation.heap
-        if waiting is None or over or simulation.judge.violated:
+        if waiting is None or over or simulation.monitor.violated:
             return waiting
         until_us = max(until_us, simulation.heap[0][0]) + SLICE_US
         left_us -= SLICE_US
@@ -62,7 +62,7 @@ def _ceases(
     began, began_us = simulation.steps, simulation.now_us
     steps, until_us = began + max(least[0], STEPS_MIN), began_us + least[1]
     ahead = _under_way(simulation)
-    while simulation.heap and simulation.steps < steps_max and not simulation.judge.violated:
+    while simulation.heap and simulation.steps < steps_max and not simulation.monitor.violated:
         if simulation.steps >= steps and simulation.now_us >= until_us:
             awaited = simulation.steps < began + AWAITED_MAX
             if not (awaited and ahead & _under_way(simulation)):

@@ -46,7 +46,7 @@ def _grouped(prop: Property) -> _Grouped:
     return prop, prop.per or (lambda output: WHOLE), prop.holds, {}
 
 
-class RunJudge:
+class Monitor:
     """Holds the outputs of one run, and judges what a new output or state may have changed.
 
     A property is assumed to depend on outputs alone until it reads actors. All properties are

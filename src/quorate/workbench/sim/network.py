@@ -40,7 +40,7 @@ class Links:
         self._gst_us = faults.gst_ms * 1000
         self._unbounded = faults.timing in (Timing.PARTIAL, Timing.ASYNCHRONOUS)
         self.open = not (
-            faults.loss or faults.duplicate or faults.slow or faults.slow_nodes or self._unbounded
+            faults.drop or faults.duplicate or faults.delay or faults.slow_nodes or self._unbounded
         )
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
@@ -57,11 +57,11 @@ class Links:
         delay_us = self._least + int(draw() * self._span)
         if self._unbounded:
             delay_us = self._unbounded_delay(delay_us)
-        if (source, target) in self._simulation.cut or draw() < faults.loss:
+        if (source, target) in self._simulation.cut or draw() < faults.drop:
             self._simulation.lost += 1
             return ()
-        if draw() < faults.slow:
-            delay_us += int(draw() * faults.slow_us)
+        if draw() < faults.delay:
+            delay_us += int(draw() * faults.extra_delay_us)
         if draw() < faults.duplicate:
             return delay_us, delay_us + int(draw() * 10 * self._span)
         return (delay_us,)

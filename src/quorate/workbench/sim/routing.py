@@ -166,7 +166,7 @@ class ForwardingLinks(Links):
             circle.append(on)
             on = self._waits[on]
         if on == waiter and self._is_taken(on):
-            self._simulation.judge.stuck(" waits for ".join(map(self._called, [*circle, waiter])))
+            self._simulation.monitor.stuck(" waits for ".join(map(self._called, [*circle, waiter])))
 
     def _is_taken(self, what: Hop | int) -> bool:
         """Whether this link or node really is full or blocked; otherwise its waiters soon go on."""

@@ -33,7 +33,7 @@ Paxos needs a majority of its acceptors. Without one, it waits until the links w
 
 >>> from quorate.properties import consensus
 >>> sandbox = Sandbox(build_world("paxos"))
->>> sandbox.cut(("a1", "a2"), ("p1", "p2", "a3", "l1"))
+>>> sandbox.partition(("a1", "a2"), ("p1", "p2", "a3", "l1"))
 >>> sandbox.run_until(lambda: sandbox.outputs(consensus.Decided), within_ms=10_000)
 False
 >>> sandbox.heal()
@@ -82,7 +82,7 @@ from typing import TypeVar
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, Output, World, roles_of
-from quorate.workbench.adversary import embodied
+from quorate.workbench.adversary import with_traitors
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.node import SimNode
@@ -101,7 +101,7 @@ class Sandbox:
     """
 
     def __init__(self, world: World, seed: int = 0, faults: Faults | None = None) -> None:
-        self._simulation = Simulation(embodied(world), seed, faults or Faults(), tracing=True)
+        self._simulation = Simulation(with_traitors(world), seed, faults or Faults(), tracing=True)
         self._simulation.start()
 
     # Time.
@@ -139,7 +139,7 @@ class Sandbox:
 
     def outputs(self, kind: type[Kind]) -> list[tuple[NodeId, Kind]]:
         """The outputs of one kind so far, each with the role that emitted it."""
-        return self._simulation.judge.view().outputs(kind)
+        return self._simulation.monitor.view().outputs(kind)
 
     @property
     def steps(self) -> tuple[str, ...]:
@@ -149,11 +149,11 @@ class Sandbox:
     @property
     def violated(self) -> str | None:
         """The first violated property, if any; a violation ends the run."""
-        return self._simulation.judge.violated
+        return self._simulation.monitor.violated
 
     # Faults.
 
-    def cut(self, *sides: NodeId | tuple[NodeId, ...]) -> None:
+    def partition(self, *sides: NodeId | tuple[NodeId, ...]) -> None:
         """Cut the links between nodes of different sides, in addition to earlier cuts."""
         groups = [(side,) if isinstance(side, str) else side for side in sides]
         there = split(*([self._node(name).index for name in group] for group in groups))

@@ -20,11 +20,11 @@ from quorate.workbench.sim.partitions import split
 SENDER, RECEIVER = "sender", "receiver"
 
 
-class Deed(enum.Enum):
+class Action(enum.StrEnum):
     """What an act does."""
 
     PARTITION = "partition"  # no message passes between `sides`
-    MEND = "mend"  # all links work again
+    HEAL = "heal"  # all links work again
     CRASH = "crash"  # `nodes` lose what is not on disk, and stay down until the end of all faults
     RESTART = "restart"  # they restart earlier
     STOP = "stop"  # they crash and never return
@@ -41,7 +41,7 @@ class Act(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True)
     side. `says`: a narrator's comment, in which {nodes} stands for the nodes.
     """
 
-    do: Deed
+    do: Action
     at_ms: int = 0
     once: str = ""
     nodes: tuple[NodeId, ...] = ()
@@ -122,34 +122,34 @@ def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
         names = [simulation.nodes[who[name]].me for name in act.nodes]
         text = act.says.replace("{nodes}", " and ".join(names))
         simulation.nemesis.notes.append(Note(simulation.now_us, text))
-    if act.do is Deed.PARTITION:
+    if act.do is Action.PARTITION:
         sides = [[who[name] for name in side if name != "rest"] for side in act.sides]
         rest = [i for i in range(len(simulation.nodes)) if not any(i in side for side in sides)]
         for side, given in zip(sides, act.sides, strict=True):
             side += rest if "rest" in given else []
         simulation.nemesis.set_cut(split(*sides))
-    elif act.do is Deed.MEND:
+    elif act.do is Action.HEAL:
         simulation.nemesis.set_cut(frozenset())
     for name in act.nodes:
         node = simulation.nodes[who[name]]
-        if act.do is Deed.STOP:
+        if act.do is Action.STOP:
             simulation.fault_budget.lose(node)
-        if act.do in (Deed.CRASH, Deed.STOP) and node.up:
+        if act.do in (Action.CRASH, Action.STOP) and node.up:
             simulation.crash(node)
             node.incarnation += 1  # so that it does not come back by itself
-        elif act.do is Deed.RESTART:
+        elif act.do is Action.RESTART:
             simulation.restart(node)
-        elif act.do is Deed.PAUSE:
+        elif act.do is Action.PAUSE:
             node.awake = False
-        elif act.do is Deed.RESUME and node.up and not node.awake:
+        elif act.do is Action.RESUME and node.up and not node.awake:
             simulation.resume(node)
 
 
 def _refuse_unknown(simulation: Simulation, act: Act) -> None:
     what = f"the scenario's {act.do.value}"
-    if act.do is Deed.PARTITION and len(act.sides) < 2:
+    if act.do is Action.PARTITION and len(act.sides) < 2:
         raise UsageError(f'{what} needs two sides, as in sides = [["n1"], ["rest"]]')
-    if act.do not in (Deed.PARTITION, Deed.MEND, Deed.SAY) and not act.nodes:
+    if act.do not in (Action.PARTITION, Action.HEAL, Action.SAY) and not act.nodes:
         raise UsageError(f'{what} needs a node, as in nodes = ["n1"]')
     known = [node.me for node in simulation.nodes]
     sides = {name for side in act.sides for name in side} - {"rest"}

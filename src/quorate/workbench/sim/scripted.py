@@ -18,7 +18,6 @@ from quorate.kernel import (
     CancelTimer,
     Choice,
     Choose,
-    Crash,
     Effect,
     Event,
     Header,
@@ -36,17 +35,18 @@ from quorate.kernel import (
     address,
     by_role,
     core,
+    events,
     unwrapped,
 )
 from quorate.workbench.sim.causal_trace import is_timed
-from quorate.workbench.sim.execution import (
+from quorate.workbench.sim.monitor import Monitor
+from quorate.workbench.sim.trace_executor import (
     Envelope,
     ExecutedNode,
     ExecutedStep,
     Execution,
     Impossible,
 )
-from quorate.workbench.sim.monitor import RunJudge
 from quorate.workbench.traces.step_descriptions import role_of
 
 DELAY_MS = 1
@@ -65,17 +65,18 @@ class Moment(msgspec.Struct, frozen=True, kw_only=True):
     nth: int = 1
 
 
-class Down(msgspec.Struct, frozen=True, kw_only=True):
+class Crash(msgspec.Struct, frozen=True, kw_only=True):
     """A crash of a node at a given step.
 
     It happens within the step, after `sent` sends; after the whole step if that is None; or
-    `before` it. The node returns after `back_ms` (None: never), with an empty disk if `loses_disk`.
+    `before` it. The node restarts after `restart_ms` (None: never), with an empty disk if
+    `loses_disk`.
     """
 
     at: Moment
     sent: int | None = None
     before: bool = False
-    back_ms: int | None = None
+    restart_ms: int | None = None
     loses_disk: bool = False
 
 
@@ -86,11 +87,11 @@ class Pause(msgspec.Struct, frozen=True, kw_only=True):
     pause_ms: int
 
 
-class Fate(msgspec.Struct, frozen=True, kw_only=True):
+class Delivery(msgspec.Struct, frozen=True, kw_only=True):
     """When messages arrive, in ms after they were sent: () means never, (1, 1) twice.
 
     Applies to messages of a class, from a role, and to a role ("": any), or only to the `nth` of
-    these (0: all). The first fate that fits a message applies. `in_order`: later messages between
+    these (0: all). The first one that fits a message applies. `in_order`: later messages between
     the same two roles do not overtake it.
     """
 
@@ -102,48 +103,48 @@ class Fate(msgspec.Struct, frozen=True, kw_only=True):
     in_order: bool = False
 
 
-class Split(msgspec.Struct, frozen=True, kw_only=True):
+class Partition(msgspec.Struct, frozen=True, kw_only=True):
     """A partition between the roles of one `side` and all others.
 
     It loses what is sent between `since_ms` and `until_ms` (0: forever), in both directions; if
-    `mute`, only what `side` sends.
+    `one_way`, only what `side` sends.
     """
 
     side: frozenset[NodeId]
     since_ms: int = 0
     until_ms: int = 0
-    mute: bool = False
+    one_way: bool = False
 
 
-class Growing(msgspec.Struct, frozen=True, kw_only=True):
+class GrowingDelay(msgspec.Struct, frozen=True, kw_only=True):
     """Delays that grow: a message takes 1 ms plus `times` the age of the run when it is sent."""
 
     times: float
 
 
-Fault = Down | Pause | Fate | Split | Growing
+Fault = Crash | Pause | Delivery | Partition | GrowingDelay
 
 
-class Ran(msgspec.Struct, frozen=True):
-    """The result of a run: its trace, its judge, and when a state last changed.
+class ScriptedRun(msgspec.Struct, frozen=True):
+    """The result of a run: its trace, its monitor, and when a state last changed.
 
-    `steps`: each step taken, with its number of sends. `messages`: each message sent, as the Fate
-    that names it.
+    `steps`: each step taken, with its number of sends. `messages`: each message sent, as the
+    Delivery that names it.
     """
 
     trace: Trace
-    judge: RunJudge
+    monitor: Monitor
     changed_ms: int
     steps: tuple[tuple[Moment, int], ...]
-    messages: tuple[Fate, ...]
+    messages: tuple[Delivery, ...]
 
 
-def run_exactly(
+def run_scripted(
     world: World,
     faults: Iterable[Fault] = (),
     until_ms: int = UNTIL_MS,
     header: Header = HEADER,
-) -> Ran:
+) -> ScriptedRun:
     """Run a world with these faults up to a virtual time, or until nothing more can happen.
 
     Raises UsageError if a role of the world reads a clock, and if a fault never happened, because
@@ -151,18 +152,18 @@ def run_exactly(
     """
     if is_timed(world):
         raise UsageError("a role of this world is Timed: its clock would have to be random")
-    play = _Play(world, tuple(faults))
-    play.run(until_ms)
-    idle = [fault for fault in play.faults if fault not in play.struck]
+    run = _Run(world, tuple(faults))
+    run.run(until_ms)
+    idle = [fault for fault in run.faults if fault not in run.struck]
     if idle:
         raise UsageError(f"this fault never happened: {idle[0]}")
-    trace = Trace(header, tuple(play.records))
-    return Ran(
-        trace, play.execution.judge, play.changed_ms, tuple(play.steps), tuple(play.messages)
+    trace = Trace(header, tuple(run.records))
+    return ScriptedRun(
+        trace, run.execution.monitor, run.changed_ms, tuple(run.steps), tuple(run.messages)
     )
 
 
-class _Play:
+class _Run:
     """One run. Entries of the heap: (ms, number, node, event, cause); event None is a restart."""
 
     def __init__(self, world: World, faults: tuple[Fault, ...]) -> None:
@@ -171,17 +172,17 @@ class _Play:
         self.struck: set[Fault] = set()
         self.records: list[Record] = []
         self.steps: list[tuple[Moment, int]] = []
-        self.messages: list[Fate] = []
+        self.messages: list[Delivery] = []
         self.changed_ms = 0
         self._now_ms = 0
         self._heap: list[tuple[int, int, NodeId, Event, int | None]] = []
         self._number = count().__next__
         self._due: dict[tuple[NodeId, NodeId, Timer], int] = {}  # node, role, timer: its entry
         self._taken: Counter[Moment] = Counter()
-        self._fitted: Counter[Fate] = Counter()
+        self._fitted: Counter[Delivery] = Counter()
         self._sent: Counter[tuple[str, NodeId, NodeId]] = Counter()
         self._held_ms: dict[tuple[NodeId, NodeId], int] = {}  # until when a link delivers nothing
-        self._asleep_ms: dict[NodeId, int] = {}
+        self._paused_until_ms: dict[NodeId, int] = {}
 
     def run(self, until_ms: int) -> None:
         """Run until a virtual time, or until nothing is left to do."""
@@ -189,9 +190,9 @@ class _Play:
             self._push(0, node, Start())
         while self._heap and self._heap[0][0] <= until_ms:
             at_ms, number, node, event, cause = heappop(self._heap)
-            asleep_ms = self._asleep_ms.get(node, 0)
-            if at_ms < asleep_ms:
-                later = self._push(asleep_ms, node, event, cause)
+            paused_until_ms = self._paused_until_ms.get(node, 0)
+            if at_ms < paused_until_ms:
+                later = self._push(paused_until_ms, node, event, cause)
                 for timer, entry in self._due.items():
                     if entry == number:
                         self._due[timer] = later
@@ -200,9 +201,9 @@ class _Play:
             if self._is_possible(number, node, event):
                 self._take(node, event, cause)
 
-    def _push(self, after_at_ms: int, node: NodeId, event: Event, cause: int | None = None) -> int:
+    def _push(self, at_ms: int, node: NodeId, event: Event, cause: int | None = None) -> int:
         number = self._number()
-        heappush(self._heap, (after_at_ms, number, node, event, cause))
+        heappush(self._heap, (at_ms, number, node, event, cause))
         return number
 
     def _is_possible(self, number: int, node: NodeId, event: Event) -> bool:
@@ -216,33 +217,35 @@ class _Play:
         same = Moment(node=node, event=_name(event), nth=0)
         self._taken[same] += 1
         moment = msgspec.structs.replace(same, nth=self._taken[same])
-        struck = [f for f in self.faults if isinstance(f, Down | Pause) and f.at == moment]
+        struck = [f for f in self.faults if isinstance(f, Crash | Pause) and f.at == moment]
         self.struck.update(struck)
-        down = next((fault for fault in struck if isinstance(fault, Down)), None)
-        if down is None or (down.sent is None and not down.before):
+        fault = next((each for each in struck if isinstance(each, Crash)), None)
+        if fault is None or (fault.sent is None and not fault.before):
             step = self._happen(node, event, cause)
             sends = sum(isinstance(unwrapped(effect), Send) for effect in step.effects)
             self.steps.append((moment, sends))
-        if down is not None:
-            during = None if down.before or down.sent is None else event
-            self._crash(node, down, Crash(during, down.sent or 0), cause if during else None)
-        for fault in struck:
-            if isinstance(fault, Pause):
-                self._asleep_ms[node] = self._now_ms + fault.pause_ms
+        if fault is not None:
+            during = None if fault.before or fault.sent is None else event
+            self._crash(
+                node, fault, events.Crash(during, fault.sent or 0), cause if during else None
+            )
+        for each in struck:
+            if isinstance(each, Pause):
+                self._paused_until_ms[node] = self._now_ms + each.pause_ms
 
-    def _crash(self, node: NodeId, down: Down, crash: Crash, cause: int | None) -> None:
-        if down.back_ms is None:
+    def _crash(self, node: NodeId, fault: Crash, crash: events.Crash, cause: int | None) -> None:
+        if fault.restart_ms is None:
             self.execution.gone.add(node)
         try:
             self._happen(node, crash, cause)
         except Impossible as error:
-            raise UsageError(f"this fault never happened ({error}): {down}") from None
+            raise UsageError(f"this fault never happened ({error}): {fault}") from None
         process = self.execution.processes[node]
         self._due = {timer: entry for timer, entry in self._due.items() if timer[0] != node}
-        if down.loses_disk:
+        if fault.loses_disk:
             process.actor = process.initial
-        if down.back_ms is not None:
-            self._push(self._now_ms + down.back_ms, node, Start(recovered=True))
+        if fault.restart_ms is not None:
+            self._push(self._now_ms + fault.restart_ms, node, Start(recovered=True))
 
     def _happen(self, node: NodeId, event: TraceEvent, cause: int | None) -> ExecutedStep:
         step = self.execution.happen(node, event)
@@ -251,14 +254,14 @@ class _Play:
             self.changed_ms = self._now_ms
         process = self.execution.processes[node]
         for role, effect in by_role(node, step.left):
-            self._let_out(process, role, effect)
+            self._carry_out(process, role, effect)
         return step
 
-    def _let_out(self, process: ExecutedNode, role: NodeId, effect: Effect) -> None:
+    def _carry_out(self, process: ExecutedNode, role: NodeId, effect: Effect) -> None:
         match effect:
             case Send(to, msg) if to in self.execution.hosts:
                 host, event = self.execution.arrival((role, to, msg))
-                for after_ms in self._fate((role, to, msg)):
+                for after_ms in self._delays((role, to, msg)):
                     at_ms = max(self._now_ms + after_ms, self._held_ms.get((role, to), 0))
                     at_ms = self._now_ms if host is process else at_ms
                     self._push(at_ms, host.initial.me, event, len(self.records) - 1)
@@ -279,38 +282,40 @@ class _Play:
             case _:
                 pass
 
-    def _fate(self, envelope: Envelope) -> tuple[int, ...]:
+    def _delays(self, envelope: Envelope) -> tuple[int, ...]:
         src, to, msg = envelope
         kind = type(msg).__name__
         self._sent[kind, src, to] += 1
         nth = self._sent[kind, src, to]
-        self.messages.append(Fate(arrives_ms=(DELAY_MS,), message=kind, src=src, to=to, nth=nth))
-        cuts = [f for f in self.faults if isinstance(f, Split) and self._is_cut(f, src, to)]
+        self.messages.append(
+            Delivery(arrives_ms=(DELAY_MS,), message=kind, src=src, to=to, nth=nth)
+        )
+        cuts = [f for f in self.faults if isinstance(f, Partition) and self._is_cut(f, src, to)]
         if cuts:
             self.struck.update(cuts)
             return ()
         for fault in self.faults:
-            if isinstance(fault, Fate) and _fits(fault, kind, src, to):
+            if isinstance(fault, Delivery) and _fits(fault, kind, src, to):
                 self._fitted[fault] += 1
                 if fault.nth in (0, self._fitted[fault]):
                     self.struck.add(fault)
                     if fault.in_order:
                         self._held_ms[src, to] = self._now_ms + max(fault.arrives_ms, default=0)
                     return fault.arrives_ms
-        growing = [fault for fault in self.faults if isinstance(fault, Growing)]
+        growing = [fault for fault in self.faults if isinstance(fault, GrowingDelay)]
         self.struck.update(growing)
         return (DELAY_MS + int(self._now_ms * sum(fault.times for fault in growing)),)
 
-    def _is_cut(self, split: Split, src: NodeId, to: NodeId) -> bool:
-        lasts = split.since_ms <= self._now_ms < (split.until_ms or self._now_ms + 1)
-        crosses = (src in split.side) > (to in split.side) or (
-            not split.mute and (src in split.side) < (to in split.side)
+    def _is_cut(self, partition: Partition, src: NodeId, to: NodeId) -> bool:
+        lasts = partition.since_ms <= self._now_ms < (partition.until_ms or self._now_ms + 1)
+        crosses = (src in partition.side) > (to in partition.side) or (
+            not partition.one_way and (src in partition.side) < (to in partition.side)
         )
         return lasts and crosses
 
 
-def _fits(fate: Fate, kind: str, src: NodeId, to: NodeId) -> bool:
-    return fate.message in ("", kind) and fate.src in ("", src) and fate.to in ("", to)
+def _fits(delivery: Delivery, kind: str, src: NodeId, to: NodeId) -> bool:
+    return delivery.message in ("", kind) and delivery.src in ("", src) and delivery.to in ("", to)
 
 
 def _name(event: Event) -> Timer:

@@ -26,7 +26,7 @@ from quorate.protocols.two_generals import General
 from quorate.workbench import display
 from quorate.workbench.sim import Faults, Run, Task, simulate
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.scenario import RECEIVER, SENDER, Act, Deed, Scenario, read_scenario
+from quorate.workbench.sim.scenario import RECEIVER, SENDER, Act, Action, Scenario, read_scenario
 from quorate.workbench.studies.two_generals import report
 from quorate.workbench.traces.spacetime import build_diagram
 
@@ -81,13 +81,13 @@ def _partition(scenario: Scenario, protocol: str, world: World) -> Scenario:
     few: tuple[NodeId, ...] = tuple(names[::3])  # less than half of each role
     acts = (
         Act(
-            do=Deed.PARTITION,
+            do=Action.PARTITION,
             at_ms=1,
             sides=(few, ("rest",)),
             says="The network is partitioned. A node on the other side looks like a slow one.",
         ),
-        Act(do=Deed.SAY, at_ms=2_000, says="Nodes that need the other side are waiting."),
-        Act(do=Deed.MEND, at_ms=3_000, says="The partition is healed, and all catch up."),
+        Act(do=Action.SAY, at_ms=2_000, says="Nodes that need the other side are waiting."),
+        Act(do=Action.HEAL, at_ms=3_000, says="The partition is healed, and all catch up."),
     )
     return replace(scenario, settings={"unsafe_ms": 4_000}, acts=acts)
 
@@ -101,14 +101,14 @@ def _leader_crash(scenario: Scenario, protocol: str, world: World) -> Scenario:
     message, end = LEADER[protocol]
     acts = (
         Act(
-            do=Deed.CRASH,
+            do=Action.CRASH,
             at_ms=1,
             once=message,
             nodes=(end,),
             says="{nodes} leads, and crashes.",
         ),
-        Act(do=Deed.SAY, at_ms=100, says=TAKEOVER[protocol]),
-        Act(do=Deed.SAY, at_ms=4_000, says="It restarts, with the state on its disk."),
+        Act(do=Action.SAY, at_ms=100, says=TAKEOVER[protocol]),
+        Act(do=Action.SAY, at_ms=4_000, says="It restarts, with the state on its disk."),
     )
     return replace(scenario, settings={"unsafe_ms": 4_000}, acts=acts)
 
@@ -119,23 +119,24 @@ def _leader_crash(scenario: Scenario, protocol: str, world: World) -> Scenario:
     ("paxos",),
 )
 def _duel(scenario: Scenario, protocol: str, world: World) -> Scenario:
-    acts = [Act(do=Deed.PAUSE, nodes=("p2",), says="p1 and p2 both lead. p2 is paused.")]
+    acts = [Act(do=Action.PAUSE, nodes=("p2",), says="p1 and p2 both lead. p2 is paused.")]
     for turn in range(DUELS):
         held, free = ("p1", "p2") if turn % 2 == 0 else ("p2", "p1")
         acts += [
             Act(
-                do=Deed.PAUSE,
+                do=Action.PAUSE,
                 at_ms=100,  # after the first ballots, of which p1 had the lower one
                 once="Promise",
                 nodes=(held,),
                 says=f"{held} gets a promise, but first {free} prepares a higher ballot.",
             ),
-            Act(do=Deed.RESUME, nodes=(free,)),
+            Act(do=Action.RESUME, nodes=(free,)),
         ]
     last = "p2" if DUELS % 2 else "p1"
     acts += [
         Act(
-            do=Deed.SAY, says=f"No node has failed, and nothing is decided. Now {last} may finish."
+            do=Action.SAY,
+            says=f"No node has failed, and nothing is decided. Now {last} may finish.",
         ),
     ]
     settings = {"unsafe_ms": 10_000, "delay_us": "9000,11000"}
@@ -160,12 +161,12 @@ def _two_generals(scenario: Scenario, protocol: str, world: World) -> Scenario:
     assert isinstance(general, General)
     waits = max(general.letters - 2, 1)
     acts = [
-        Act(do=Deed.SAY, once="Letter", says=f"Letter {number} arrives, and is answered.")
+        Act(do=Action.SAY, once="Letter", says=f"Letter {number} arrives, and is answered.")
         for number in range(1, waits)
     ]
     acts += [
         Act(
-            do=Deed.PARTITION,
+            do=Action.PARTITION,
             once="Letter",
             sides=(("a",), ("b",)),
             says="From now on letters are lost. Their writers cannot tell.",
@@ -189,12 +190,12 @@ def _cash_machine(scenario: Scenario, protocol: str, world: World) -> Scenario:
     )
     acts = (
         Act(
-            do=Deed.CRASH,
+            do=Action.CRASH,
             once="Deduct" if naive else "Prepare",
             nodes=("machine",),
             says="The bank has received the request, and the cash machine loses power.",
         ),
-        Act(do=Deed.RESTART, at_ms=500, nodes=("machine",), says=back),
+        Act(do=Action.RESTART, at_ms=500, nodes=("machine",), says=back),
     )
     violates = balance.name if naive else ""
     return replace(scenario, settings={"unsafe_ms": 4_000}, acts=acts, violates=violates)
@@ -208,13 +209,13 @@ def _cash_machine(scenario: Scenario, protocol: str, world: World) -> Scenario:
 def _split_brain(scenario: Scenario, protocol: str, world: World) -> Scenario:
     acts = (
         Act(
-            do=Deed.PARTITION,
+            do=Action.PARTITION,
             at_ms=200,
             sides=(("c2", "s3"), ("rest",)),
             says="The network is partitioned. Each side suspects the other, and goes on.",
         ),
         Act(
-            do=Deed.MEND,
+            do=Action.HEAL,
             at_ms=2_000,
             says="The partition is healed. Clients now read two versions.",
         ),

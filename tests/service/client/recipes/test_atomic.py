@@ -77,11 +77,11 @@ async def test_transactions_are_linearizable(world: World) -> None:
                 await asyncio.sleep(random.uniform(0, 0.2))
 
     workers = [world.host(name).run(work, name) for name in ("w1", "w2", "w3")]
-    world.random_faults(NAMES, FAULTS_S, ["pause", "kill", "isolation"])
+    world.random_faults(NAMES, FAULTS_S, ["pause", "crash", "isolation"])
     await asyncio.gather(*workers)
     outcome = check_history(recorder.operations(), Bank(), steps_max=100_000)
     assert outcome.verdict != "violated", report(outcome)
-    world.struck[f"history {outcome.verdict}"] += 1
+    world.counts[f"history {outcome.verdict}"] += 1
 
 
 @simulate(seeds=1)

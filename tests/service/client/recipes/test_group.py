@@ -44,7 +44,7 @@ async def test_a_member_exists_as_long_as_its_process(world: World) -> None:
             world.host(name).run(serve, name)
         await asyncio.sleep(2)
         assert await members() == {"a", "b", "c"}
-        world.host("a").kill()
+        world.host("a").crash()
         world.host("b").pause()
         await asyncio.sleep(TTL_S + 0.5)
         assert await members() == {"c"}
@@ -144,7 +144,7 @@ async def test_a_lock_is_released_when_its_holder_ends_after_another_task_closed
     tasks = asyncio.all_tasks()
     task = await hold()
     for name in NAMES:
-        world.host(name).kill()
+        world.host(name).crash()
     task.cancel()
     await asyncio.wait({task})
     assert asyncio.all_tasks() <= tasks, "asyncio would report a pending task at exit"
@@ -306,7 +306,7 @@ async def test_waiting_for_a_lock_fails_when_all_replicas_are_gone(world: World)
         waiting = asyncio.create_task(client.lock("a", TTL_S).acquire())
         await asyncio.sleep(TTL_S)
         for name in NAMES:
-            world.host(name).kill()
+            world.host(name).crash()
         with pytest.raises(Unavailable):
             await asyncio.wait_for(waiting, 3 * TTL_S)
 
@@ -374,7 +374,7 @@ def test_a_program_killed_while_it_held_a_lock_is_garbage_collected() -> None:
         host.run(hold)
         while not holders:
             await asyncio.sleep(0.1)
-        host.kill()
+        host.crash()
 
     simulate(scenario, seeds=1)
     gc.collect()

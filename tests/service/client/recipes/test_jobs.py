@@ -90,7 +90,7 @@ async def test_each_attempt_starts_once_whatever_fails(world: World, attempts: i
     await asyncio.sleep(2 * PERIOD_S)
     first = office.started[0][0]
     for hosts in (WORKERS, NAMES):
-        world.random_faults(hosts, FAULTS_S, ["pause", "kill", "isolation"], pause_s=2.0)
+        world.random_faults(hosts, FAULTS_S, ["pause", "crash", "isolation"], pause_s=2.0)
     await asyncio.sleep(FAULTS_S + 4 * PERIOD_S)
     assert len(office.started) == len(set(office.started))
     assert all(attempt <= attempts for _, attempt in office.started)
@@ -229,11 +229,11 @@ async def test_missed_times_are_made_up_for_up_to_the_limit(world: World) -> Non
     office = Office(world, attempts=3, catch_up=2)
     await asyncio.sleep(2 * PERIOD_S)
     for name in WORKERS:
-        world.host(name).kill()
+        world.host(name).crash()
     before = len(office.started)
     await asyncio.sleep(10 * PERIOD_S)
     for name in WORKERS:
-        world.host(name).start()
+        world.host(name).restart()
     await asyncio.sleep(PERIOD_S * 0.9)
     made_up = [slot for slot, attempt in office.started[before:] if attempt == 1]
     assert len(made_up) in (2, 3)  # another time may have become due
@@ -265,11 +265,11 @@ async def test_the_only_worker_runs_on_time_although_its_clock_is_late(
     office = Office(world, attempts=3)
     await asyncio.sleep(2.5 * PERIOD_S)
     for name in WORKERS[runs:]:
-        world.host(name).kill()
+        world.host(name).crash()
     before = len(office.started)
     world.host("w1").clocks.jump(-3600)
     if not runs:
-        world.host("w1").start()
+        world.host("w1").restart()
     await asyncio.sleep(4 * PERIOD_S)
     assert len(office.started) - before >= 3
 
@@ -305,8 +305,8 @@ async def test_no_run_is_repeated_after_all_clocks_were_wrong_for_a_while(
         for name in (*WORKERS, *NAMES):
             world.host(name).clocks.jump(seconds)
         for name in WORKERS:
-            world.host(name).kill()
-            world.host(name).start()
+            world.host(name).crash()
+            world.host(name).restart()
         await asyncio.sleep(PERIOD_S / 4)
     await asyncio.sleep(2 * PERIOD_S)
     assert len(office.started) >= 3

@@ -75,8 +75,8 @@ async def test_a_mirror_is_as_current_as_it_says(world: World) -> None:
     world.host("writer").run(write)
     world.host("reader").run(look)
     await asyncio.sleep(2)
-    kinds = ["pause", "kill", "isolation", "link cut", "link cut one way"]
-    world.random_faults([*NAMES, "reader"], FAULTS_S, [kind for kind in kinds if kind != "kill"])
+    kinds = ["pause", "crash", "isolation", "partition", "one-way partition"]
+    world.random_faults([*NAMES, "reader"], FAULTS_S, [kind for kind in kinds if kind != "crash"])
     await asyncio.sleep(FAULTS_S + 5)
     for now, age, number in seen:
         known = max((n for at, n in written if at < now - age - 0.001), default=0)
@@ -232,7 +232,7 @@ async def test_no_update_is_lost(world: World) -> None:
                     pass
 
     work = [world.host(name).run(count) for name in ("a", "b", "c")]
-    world.random_faults(NAMES, 10, ["pause", "kill", "isolation"])
+    world.random_faults(NAMES, 10, ["pause", "crash", "isolation"])
     await asyncio.gather(*work)
     async with AsyncClient(ENDPOINTS) as client:
         hits = await client.update("hits", lambda n: n, default=0)

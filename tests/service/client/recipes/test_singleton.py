@@ -73,8 +73,8 @@ class Workers:
 
 STRIKES: dict[str, tuple[Callable[[Host], None], Callable[[Host], None]]] = {
     "pause": (Host.pause, Host.resume),
-    "kill": (Host.kill, Host.start),
-    "isolation": (Host.isolate, Host.rejoin),
+    "crash": (Host.crash, Host.restart),
+    "isolation": (Host.isolate, Host.heal),
 }
 
 
@@ -97,7 +97,7 @@ async def test_another_worker_takes_over_within_the_ttl(world: World, strike: st
     await asyncio.sleep(2 * TTL_S)
     (successor,) = workers.who_beat(noticed_s)
     assert successor != former.name
-    assert workers.cancelled == ([] if strike == "kill" else [former.name])
+    assert workers.cancelled == ([] if strike == "crash" else [former.name])
 
 
 @pytest.mark.slow
@@ -229,7 +229,7 @@ async def test_a_function_that_returned_runs_in_no_other_worker(
         world.host(replica).resume()
     await asyncio.sleep(20)
     assert len(starts) == 1, "it ran again after an outage"
-    world.host(starts[0]).kill()
+    world.host(starts[0]).crash()
     await asyncio.sleep(20)
     assert len(set(starts)) == 2
 

@@ -50,7 +50,7 @@ async def test_large_writes_over_a_narrow_link_keep_the_lock_and_the_connection(
 ) -> None:
     start_replicas(world)
     for name in NAMES:
-        world.network.link("scenario", name).slow(0.001, 0.002, bytes_per_s=6e5)
+        world.link("scenario", name).delay(0.001, 0.002, bytes_per_s=6e5)
     async with AsyncClient(ENDPOINTS, timeout=60) as client, client.lock("upload", ttl=10):
         puts = [client.put(f"k{number}", bytes(500_000)) for number in range(10)]
         assert len(set(await asyncio.gather(*puts))) == 10
@@ -65,7 +65,7 @@ async def test_large_writes_do_not_make_a_leader_with_narrow_links_seem_silent(
     """The leader responds, although replicas take seconds to agree on what has arrived."""
     start_replicas(world)
     for one, other in itertools.combinations(("scenario", *NAMES), 2):
-        world.network.link(one, other).slow(0.01, 0.012, bytes_per_s=1e6)
+        world.link(one, other).delay(0.01, 0.012, bytes_per_s=1e6)
     async with AsyncClient(ENDPOINTS, timeout=30) as client:
         puts = []
         for number in range(60):
@@ -224,7 +224,7 @@ def test_an_invalid_address_is_reported_and_others_are_tried() -> None:
 async def test_a_cancelled_status_request_leaves_no_connection(world: World) -> None:
     start_replicas(world)
     await asyncio.sleep(1)
-    world.link("scenario", "n1").slow(0.05, 0.05)
+    world.link("scenario", "n1").delay(0.05, 0.05)
     for moment in range(1, 10):
         asking = asyncio.create_task(status("n1:7001"))
         await asyncio.sleep(0.03 * moment)

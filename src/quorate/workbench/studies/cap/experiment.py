@@ -228,12 +228,12 @@ def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
 
     until(plan.cut)
     simulation.nemesis.set_cut(split([0, 1], [2]))
-    simulation.judge.output(NETWORK, Cut())
+    simulation.monitor.output(NETWORK, Cut())
     until(plan.mend)
     simulation.nemesis.set_cut(frozenset())
-    simulation.judge.output(NETWORK, Mended())
+    simulation.monitor.output(NETWORK, Mended())
     until(plan.calls + 1)
-    (clerk,) = simulation.judge.view().roles(Clerk)
+    (clerk,) = simulation.monitor.view().roles(Clerk)
     return clerk.transcript
 
 

@@ -28,7 +28,7 @@ from quorate.properties.detection import (
 )
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults, Timing
-from quorate.workbench.sim.scenario import Act, Deed, conduct
+from quorate.workbench.sim.scenario import Act, Action, conduct
 from quorate.workbench.studies.detectors.quality import DETECTORS, NODES, STEPS_MAX, Detector
 
 CLASSES = {
@@ -84,8 +84,8 @@ def _outages(within_reach: tuple[str, ...]) -> tuple[tuple[Act, ...], int]:
     for number in range(OUTAGES):
         node = cut_off[number % len(cut_off)]
         others = tuple(other for other in apart if other != node)
-        acts.append(Act(do=Deed.PARTITION, at_ms=at_ms, sides=((node,), others)))
-        acts.append(Act(do=Deed.MEND, at_ms=at_ms + long_ms))
+        acts.append(Act(do=Action.PARTITION, at_ms=at_ms, sides=((node,), others)))
+        acts.append(Act(do=Action.HEAL, at_ms=at_ms + long_ms))
         at_ms, long_ms = at_ms + long_ms + REST_MS, 2 * long_ms
     return tuple(acts), at_ms - REST_MS + LOOK_MS
 
@@ -108,7 +108,7 @@ MODELS = (
         "asynchronous",
         "delays have no bound, one message in ten is lost, and one node after another is cut off, "
         "each time for twice as long",
-        Faults(timing=Timing.ASYNCHRONOUS, loss=0.1),
+        Faults(timing=Timing.ASYNCHRONOUS, drop=0.1),
         ALL_CUT,
         ALL_LOOK_MS,
     ),
@@ -148,13 +148,13 @@ def broken(detector: Detector, model: Model, seed: int, judged: tuple[Property, 
     """The properties, of those `judged`, that a detector violates in one run."""
     world = msgspec.structs.replace(detector.build(), properties=judged)
     stop_ms = random.Random(f"{seed}/stop").randrange(500, 2_500)
-    acts = (Act(do=Deed.STOP, at_ms=stop_ms, nodes=(STOPS,)), *model.acts)
+    acts = (Act(do=Action.STOP, at_ms=stop_ms, nodes=(STOPS,)), *model.acts)
     simulation = Simulation(world, seed, model.faults)
     simulation.start()
     conduct(simulation, acts, model.look_ms * 1000, STEPS_MAX)
     for prop in judged:
-        simulation.judge.ended(prop.name)
-    return simulation.judge.broken
+        simulation.monitor.ended(prop.name)
+    return simulation.monitor.broken
 
 
 def strongest(lost: Collection[str]) -> str:

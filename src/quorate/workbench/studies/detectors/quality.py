@@ -23,7 +23,7 @@ from quorate.protocols import build_world
 from quorate.protocols.failure_detector import REST_MS, TRIES
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults, Timing
-from quorate.workbench.sim.monitor import RunJudge
+from quorate.workbench.sim.monitor import Monitor
 
 NODES = 5
 SEEDS = 10
@@ -73,8 +73,8 @@ DETECTORS = (
 NO_FAULTS = "no faults"
 FAULTS: Mapping[str, Faults] = {
     NO_FAULTS: Faults(),
-    "loss 10 %": Faults(loss=0.1),
-    "10 % late by up to 300 ms": Faults(slow=0.1, slow_us=300_000),
+    "loss 10 %": Faults(drop=0.1),
+    "10 % late by up to 300 ms": Faults(delay=0.1, extra_delay_us=300_000),
     "asynchronous": Faults(timing=Timing.ASYNCHRONOUS),
 }
 """Detectors are compared under each of these."""
@@ -99,7 +99,7 @@ class Metric(msgspec.Struct, frozen=True, kw_only=True):
         return self.bound if self.unit == "ms" else None
 
 
-class OutputRecorder(RunJudge):
+class OutputRecorder(Monitor):
     """Keeps every output with its time, in µs."""
 
     def __init__(self, world: World, simulation: Simulation) -> None:
@@ -136,7 +136,7 @@ def suspicions(told: list[tuple[int, NodeId, Output]]) -> Iterator[Suspicion]:
 def recorded(world: World, seed: int, faults: Faults) -> tuple[Simulation, OutputRecorder]:
     """A simulation that has started, and the recorder of its outputs."""
     simulation = Simulation(world, seed, faults)
-    simulation.judge = recorder = OutputRecorder(world, simulation)
+    simulation.monitor = recorder = OutputRecorder(world, simulation)
     simulation.start()
     return simulation, recorder
 

@@ -13,7 +13,8 @@ from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.studies.lecture.behaviours import withstands
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked
 from quorate.workbench.studies.lockstep import Lockstep, Seat, staged
-from quorate.workbench.studies.three_generals import census, hexagon, refuted
+from quorate.workbench.studies.three_generals.census import census
+from quorate.workbench.studies.three_generals.hexagon import hexagon, refuted
 
 GENERALS, SIGNED = "byzantine_generals", "signed_generals"
 LAMPORT = "Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982"

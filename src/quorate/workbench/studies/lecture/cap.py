@@ -7,7 +7,7 @@ import functools
 from quorate.kernel import Network
 from quorate.properties.linearizable import Returned
 from quorate.protocols import build_world
-from quorate.workbench.sim.scripted import Down, Moment, run_exactly
+from quorate.workbench.sim.scripted import Crash, Moment, run_scripted
 from quorate.workbench.studies.cap.experiment import (
     DURING,
     Plan,
@@ -62,8 +62,8 @@ def _consistent(kind: str, expected: str, what: str, plan: Plan = PLAN) -> Findi
 def _left_alone(votes: int, expected: str) -> Finding:
     """Two of three replicas stop, and nothing else happens."""
     world = build_world(CODA, settings={"tasks": "w", "votes": votes})
-    stop = [Down(at=Moment(node=name, event="start")) for name in ("s2", "s3")]
-    answers = run_exactly(world, stop, until_ms=10_000).judge.view().outputs(Returned)
+    stop = [Crash(at=Moment(node=name, event="start")) for name in ("s2", "s3")]
+    answers = run_scripted(world, stop, until_ms=10_000).monitor.view().outputs(Returned)
     return Finding(
         what=f"one replica of three is up, and a write needs {votes}: the write",
         expected=expected,

@@ -18,9 +18,9 @@ from quorate.properties.commit import ending
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Task, campaign
-from quorate.workbench.sim.campaign import CHUNK
+from quorate.workbench.sim.campaigns import CHUNK
 from quorate.workbench.sim.causal_trace import common
-from quorate.workbench.sim.scripted import Fault, run_exactly
+from quorate.workbench.sim.scripted import Fault, run_scripted
 
 
 class Finding(msgspec.Struct, frozen=True, kw_only=True):
@@ -116,13 +116,13 @@ def staged(
     """Run a commit protocol with faults at chosen moments: does it commit, abort, block, or end
     inconsistently? `shown` keeps the trace."""
     header = Header(protocol=protocol, settings=dict(settings), executor="sim")
-    ran = run_exactly(build_world(protocol, settings=settings), faults, header=header)
+    ran = run_scripted(build_world(protocol, settings=settings), faults, header=header)
     # Later steps are only repeated questions of blocked participants.
     steps = [step for step in ran.trace.records if step.at_us <= ran.changed_ms * 1_000]
     return Finding(
         what=what,
         expected=expected,
-        found=ending(ran.judge.view()),
+        found=ending(ran.monitor.view()),
         trace=Trace(header, tuple(steps)) if shown else None,
     )
 

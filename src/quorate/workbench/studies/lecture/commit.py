@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.protocols import find
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.scripted import Down, Fate, Moment, Split
+from quorate.workbench.sim.scripted import Crash, Delivery, Moment, Partition
 from quorate.workbench.studies.cost import cost_rows
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated, staged
 from quorate.workbench.traces.cost import measure
@@ -26,9 +26,9 @@ APART: dict[str, Any] = {"participants": 2, "apart": True}
 SEEDS = "random crashes, partitions and message loss"
 
 
-def down(node: str, event: str, nth: int = 1, **how: Any) -> Down:
-    """A node that goes down the `nth` time that something happens there; `how` as in Down."""
-    return Down(at=Moment(node=node, event=event, nth=nth), **how)
+def down(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
+    """A node that goes down the `nth` time that something happens there; `how` as in Crash."""
+    return Crash(at=Moment(node=node, event=event, nth=nth), **how)
 
 
 def as_the_formula_says(protocol: str) -> Finding:
@@ -55,9 +55,9 @@ def _unasked(participants: int) -> Finding:
     )
 
 
-LATE = Fate(arrives_ms=(LATE_MS,), message="PreCommit", to="rm1", in_order=True)
-ALONE = Split(side=frozenset({"rm1"}), since_ms=3)
-ALONE_FOR_LONG = Split(side=frozenset({"rm1"}), since_ms=3, until_ms=LATE_MS)
+LATE = Delivery(arrives_ms=(LATE_MS,), message="PreCommit", to="rm1", in_order=True)
+ALONE = Partition(side=frozenset({"rm1"}), since_ms=3)
+ALONE_FOR_LONG = Partition(side=frozenset({"rm1"}), since_ms=3, until_ms=LATE_MS)
 
 CLAIMS = (
     Claim(
@@ -104,7 +104,7 @@ CLAIMS = (
                 THREE,
                 "inconsistent",
                 LATE,
-                Fate(arrives_ms=(LATE_MS,), message="State", in_order=True),
+                Delivery(arrives_ms=(LATE_MS,), message="State", in_order=True),
                 settings=BOTH,
             ),
             checked("links that may be slow", THREE, AGREE, "violated", world="asynchronous"),
@@ -181,7 +181,7 @@ CLAIMS = (
                 "it fails before it prepares, and recovers",
                 TWO,
                 "aborts",
-                down("rm2", "Prepare", before=True, back_ms=100),
+                down("rm2", "Prepare", before=True, restart_ms=100),
                 settings=BOTH,
             ),
             staged(
@@ -213,7 +213,7 @@ CLAIMS = (
                 "it fails at that point, and recovers",
                 TWO,
                 "aborts",
-                down("tm", "Prepared", 2, back_ms=500),
+                down("tm", "Prepared", 2, restart_ms=500),
                 settings=BOTH,
                 shown=True,
             ),
@@ -235,7 +235,7 @@ CLAIMS = (
                 "a participant fails before it learns the outcome, and recovers",
                 TWO,
                 "commits",
-                down("rm2", "Commit", before=True, back_ms=100),
+                down("rm2", "Commit", before=True, restart_ms=100),
                 settings=BOTH,
             ),
             staged(
@@ -256,7 +256,7 @@ CLAIMS = (
                 "the coordinator fails at that point, and recovers",
                 TWO,
                 "commits",
-                down("tm", "commit", sent=1, back_ms=LATE_MS),
+                down("tm", "commit", sent=1, restart_ms=LATE_MS),
                 settings=BOTH,
             ),
             checked("every schedule with a crash", TWO, STABLE, "holds"),
@@ -298,7 +298,7 @@ CLAIMS = (
                 ASKS,
                 "aborts",
                 down("tm", "Prepared"),
-                down("rm2", "Prepare", before=True, back_ms=100),
+                down("rm2", "Prepare", before=True, restart_ms=100),
                 settings=BOTH,
             ),
             checked("every schedule with a crash", ASKS, WAITS, "holds"),

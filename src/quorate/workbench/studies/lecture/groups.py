@@ -6,7 +6,7 @@ from quorate.kernel import Header
 from quorate.properties.views import Installed
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.scenario import Act, Deed
+from quorate.workbench.sim.scenario import Act, Action
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
@@ -32,7 +32,7 @@ def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -
 
 def _soon(members: int) -> Finding:
     """How long the others take to go on without a member that stops."""
-    lost = Act(do=Deed.STOP, at_ms=LOST_MS, nodes=("n1",))
+    lost = Act(do=Action.STOP, at_ms=LOST_MS, nodes=("n1",))
     diagram = _calm("main", {"nodes": members}, (lost,))
     emitted = ((step.at_us, output) for step in diagram.steps for _, output in step.outputs)
     entered = [

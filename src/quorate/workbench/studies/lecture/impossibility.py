@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Header, Output
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
-from quorate.workbench.sim.scripted import Down, Moment, Split, run_exactly
+from quorate.workbench.sim.scripted import Crash, Moment, Partition, run_scripted
 from quorate.workbench.studies.flp.adversary import stall
 from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, NEVER, flp
 from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
@@ -84,12 +84,12 @@ def _unordered() -> Finding:
 def _looks_alike() -> Finding:
     """Compare the steps of a node when both others are down with those when it is cut off."""
     world = build_world(HEARTBEAT, settings={"nodes": 3})
-    down = [Down(at=Moment(node=name, event="start"), sent=0) for name in ("n2", "n3")]
-    cut = Split(side=frozenset({"n1"}))
+    down = [Crash(at=Moment(node=name, event="start"), sent=0) for name in ("n2", "n3")]
+    cut = Partition(side=frozenset({"n1"}))
     failed, apart = (
         [
             (each.at_us, each.event, each.digest)
-            for each in run_exactly(world, faults, until_ms=10_000).trace.records
+            for each in run_scripted(world, faults, until_ms=10_000).trace.records
             if each.node == "n1"
         ]
         for faults in (down, (cut,))

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from quorate.protocols import build_world
-from quorate.workbench.sim.scripted import Down, Moment, run_exactly
+from quorate.workbench.sim.scripted import Crash, Moment, run_scripted
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
-from quorate.workbench.studies.timeouts import DELAY_MS, sweep
+from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep
 
 PAXOS = "paxos"
 SIMPLE = "Lamport, Paxos Made Simple, 2001"
@@ -16,12 +16,12 @@ EAGER_MS, FAIR_MS, SLOW_MS = 20, 120, 5_120
 def _without(stopped: int, expected: str) -> Finding:
     """Paxos with five acceptors, of which `stopped` stop at once and for good."""
     world = build_world(PAXOS, settings={"acceptors": ACCEPTORS})
-    down = [Down(at=Moment(node=f"a{number}", event="start")) for number in range(1, stopped + 1)]
-    judge = run_exactly(world, down, until_ms=10_000).judge
+    down = [Crash(at=Moment(node=f"a{number}", event="start")) for number in range(1, stopped + 1)]
+    monitor = run_scripted(world, down, until_ms=10_000).monitor
     return Finding(
         what=f"{stopped} of {ACCEPTORS} acceptors have stopped: decided within 10 s",
         expected=expected,
-        found="no" if judge.settled() else "yes",
+        found="no" if monitor.settled() else "yes",
     )
 
 

@@ -8,7 +8,7 @@ from quorate.kernel import Header, Receive, Trace, World, core
 from quorate.protocols import build_world, find
 from quorate.workbench.sim import Faults, Task, replay, simulate
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.scripted import Down, Moment, Split, run_exactly
+from quorate.workbench.sim.scripted import Crash, Moment, Partition, run_scripted
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.studies.cost import expected
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated, staged
@@ -82,12 +82,12 @@ def _farthest(topology: str, links: int) -> Finding:
 
 def _cut(what: str, until_ms: int, expected: str) -> Finding:
     """Paxos with two of three acceptors cut off from all other nodes, at the same time."""
-    split = Split(side=frozenset({"a1", "a2"}), until_ms=until_ms)
-    judge = run_exactly(build_world(PAXOS), (split,), until_ms=20_000).judge
+    split = Partition(side=frozenset({"a1", "a2"}), until_ms=until_ms)
+    monitor = run_scripted(build_world(PAXOS), (split,), until_ms=20_000).monitor
     return Finding(
         what=f"most acceptors are cut off {what}: decided after 20 s",
         expected=expected,
-        found="no" if judge.settled() else "yes",
+        found="no" if monitor.settled() else "yes",
     )
 
 
@@ -171,7 +171,7 @@ CLAIMS = (
                 "a participant is down when it is told to commit, and later asks",
                 TWO,
                 "commits",
-                Down(at=Moment(node="rm2", event="Prepare"), back_ms=500),
+                Crash(at=Moment(node="rm2", event="Prepare"), restart_ms=500),
                 settings={"participants": 2},
                 shown=True,
             ),
@@ -291,7 +291,7 @@ CLAIMS = (
                 "snapshots, which need FIFO order, over such links",
                 SNAPSHOT,
                 40,
-                faults={"loss": 0.3, "duplicate": 0.3, "slow": 0.3},
+                faults={"drop": 0.3, "duplicate": 0.3, "delay": 0.3},
             ),
         ),
     ),

@@ -13,7 +13,7 @@ from quorate.protocols import build_world, find
 from quorate.protocols.paxos import Acceptor
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.scripted import Down, Fault, run_exactly
+from quorate.workbench.sim.scripted import Crash, Fault, run_scripted
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
 from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
 from quorate.workbench.studies.lecture.impossibility import NEVER, gives_up
@@ -105,10 +105,10 @@ def _fared(what: str, faults: Iterable[Fault]) -> Finding:
     broken: set[str] = set()
     runs = 0
     for fault in faults:
-        judge = run_exactly(world, (fault,), UNTIL_MS).judge
-        judge.states()
+        monitor = run_scripted(world, (fault,), UNTIL_MS).monitor
+        monitor.states()
         runs += 1
-        broken |= judge.broken | ({unmet} if (unmet := judge.settled()) else set())
+        broken |= monitor.broken | ({unmet} if (unmet := monitor.settled()) else set())
     return Finding(
         what=f"{what}: agreement, validity, termination",
         expected="holds",
@@ -120,11 +120,12 @@ def _fared(what: str, faults: Iterable[Fault]) -> Finding:
 def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
     """A node goes down at each step that it takes in a failure-free run, after each number of sends
     in the step, for good or for 50 ms."""
-    steps = run_exactly(build_world("paxos"), (), UNTIL_MS).steps[:STEPS]
+    steps = run_scripted(build_world("paxos"), (), UNTIL_MS).steps[:STEPS]
     cuts = [(at, sent) for at, sends in steps if at.node == node for sent in (*range(sends), None)]
     return tuple(
         _fared(
-            f"{what} fails at any step, {how}", [Down(at=at, sent=n, back_ms=ms) for at, n in cuts]
+            f"{what} fails at any step, {how}",
+            [Crash(at=at, sent=n, restart_ms=ms) for at, n in cuts],
         )
         for how, ms in (("for good", None), ("and restarts with its stable storage", 50))
     )
@@ -132,7 +133,7 @@ def _each_crash(node: str, what: str) -> tuple[Finding, ...]:
 
 def _each_loss() -> Finding:
     """Lose each message of a failure-free run, one at a time."""
-    messages = run_exactly(build_world("paxos"), (), UNTIL_MS).messages[:STEPS]
+    messages = run_scripted(build_world("paxos"), (), UNTIL_MS).messages[:STEPS]
     lost = [msgspec.structs.replace(each, arrives_ms=()) for each in messages]
     return _fared("any one message is lost", lost)
 

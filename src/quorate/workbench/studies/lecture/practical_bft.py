@@ -7,7 +7,14 @@ from collections import Counter
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world, find
 from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
-from quorate.workbench.sim.scripted import Down, Fate, Fault, Growing, Moment, run_exactly
+from quorate.workbench.sim.scripted import (
+    Crash,
+    Delivery,
+    Fault,
+    GrowingDelay,
+    Moment,
+    run_scripted,
+)
 from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
 from quorate.workbench.traces.cost import measure
 
@@ -50,8 +57,8 @@ def _messages() -> Finding:
 def _replaced() -> Finding:
     """The primary goes down for good as soon as it has the request."""
     world = build_world(PBFT, settings={"clients": 1, "operations": 1})
-    down = Down(at=Moment(node="r1", event="Request"), before=True)
-    view = run_exactly(world, (down,), until_ms=5_000).judge.view()
+    down = Crash(at=Moment(node="r1", event="Request"), before=True)
+    view = run_scripted(world, (down,), until_ms=5_000).monitor.view()
     views = {output.view for _, output in view.outputs(Committed)}
     return Finding(
         what="the primary stops: the view in which the request is committed",
@@ -65,7 +72,7 @@ def _replaced() -> Finding:
 def _answered(what: str, delay: Fault, expected: int) -> Finding:
     """How many of six requests are answered within a minute, if messages are delayed."""
     world = build_world(PBFT, settings={"clients": 1, "operations": 6})
-    view = run_exactly(world, (delay,), until_ms=60_000).judge.view()
+    view = run_scripted(world, (delay,), until_ms=60_000).monitor.view()
     return Finding(
         what=f"{what}: requests answered within a minute, of 6",
         expected=str(expected),
@@ -151,11 +158,11 @@ CLAIMS = (
         show=lambda: (
             _answered(
                 "each message takes 600 ms, and the first timeout is 500 ms",
-                Fate(arrives_ms=(600,)),
+                Delivery(arrives_ms=(600,)),
                 6,
             ),
             _answered(
-                "each message takes twice as long as the run has lasted", Growing(times=2), 1
+                "each message takes twice as long as the run has lasted", GrowingDelay(times=2), 1
             ),
         ),
     ),

@@ -13,9 +13,9 @@ from collections import Counter
 from quorate.kernel import NodeId, Output, World, roles_of
 from quorate.properties.replication import Accepted
 from quorate.protocols import build_world
-from quorate.workbench.adversary import arm
+from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Task
-from quorate.workbench.sim.scripted import run_exactly
+from quorate.workbench.sim.scripted import run_scripted
 from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
 from quorate.workbench.traces.spacetime import build_diagram
 
@@ -38,7 +38,7 @@ def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
         role.me for process in world.processes if process.me == node for role in roles_of(process)
     }
     sent = Counter(
-        each.message for each in run_exactly(world, until_ms=until_ms).messages if each.src in mine
+        each.message for each in run_scripted(world, until_ms=until_ms).messages if each.src in mine
     )
     saved: frozenset[str] = frozenset()
     for kind, _ in sent.most_common():
@@ -50,12 +50,14 @@ def spared(world: World, node: NodeId, until_ms: int) -> frozenset[str]:
 
 def saving(world: World, kinds: dict[NodeId, frozenset[str]]) -> World:
     """The world with nodes that do not send these kinds of message."""
-    return arm(world, [(node, f"selfish:{'+'.join(sorted(of))}") for node, of in kinds.items()])
+    return with_adversaries(
+        world, [(node, f"selfish:{'+'.join(sorted(of))}") for node, of in kinds.items()]
+    )
 
 
 def outcome(world: World, node: NodeId, until_ms: int) -> list[tuple[int, NodeId, Output]]:
     """The outputs of a node in a failure-free run, with their times."""
-    ran = run_exactly(world, until_ms=until_ms)
+    ran = run_scripted(world, until_ms=until_ms)
     steps = build_diagram(ran.trace, world.processes).steps
     names = [process.me for process in world.processes]
     return [
@@ -68,7 +70,7 @@ def outcome(world: World, node: NodeId, until_ms: int) -> list[tuple[int, NodeId
 
 def _replicas(incentive: bool) -> World:
     world = build_world(PBFT, settings=SETTINGS)
-    return arm(world, RECIPROCAL.items()) if incentive else world
+    return with_adversaries(world, RECIPROCAL.items()) if incentive else world
 
 
 def _spared(what: str, world: World, node: NodeId, expected: str) -> Finding:
@@ -90,7 +92,7 @@ def _answered(what: str, incentive: bool, nodes: tuple[NodeId, ...], expected: i
         adversaries=tuple(((RECIPROCAL if incentive else {}) | selfish).items()),
         swarm=False,
     )
-    view = run_exactly(task.build(), until_ms=UNTIL_MS).judge.view()
+    view = run_scripted(task.build(), until_ms=UNTIL_MS).monitor.view()
     return Finding(
         what=f"{what}: requests answered, of {REQUESTS}",
         expected=str(expected),

@@ -20,10 +20,10 @@ from quorate._util import terminal
 from quorate.kernel import Kind, World
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import spread
-from quorate.workbench.sim.campaign import Task
+from quorate.workbench.sim.campaigns import Task
 from quorate.workbench.sim.faults import Scheduler
-from quorate.workbench.sim.run import simulate
-from quorate.workbench.sim.shrink import shrink
+from quorate.workbench.sim.shrinker import shrink
+from quorate.workbench.sim.single_run import simulate
 
 
 class Search(msgspec.Struct, frozen=True):

@@ -9,8 +9,9 @@ import socket
 from collections.abc import Iterable
 from typing import Any
 
-from quorate.testing.kernel import Calendar, Machine
-from quorate.testing.streams import Stream, Wire
+from quorate.testing.event_queue import EventQueue
+from quorate.testing.machine import Machine
+from quorate.testing.tcp import Stream, Wire
 
 DELAY_S = (0.0001, 0.001)
 
@@ -21,42 +22,61 @@ def names_of(some: Iterable[str]) -> list[str]:
 
 
 class Link:
-    """The link between two hosts, in both directions. Data sent while it is cut arrives after it
-    heals, unless the sender has given up."""
+    """The link between two hosts, in both directions. Created by `World.link`.
+
+    Connections behave as TCP does: data sent during a partition arrives after the link heals,
+    unless the sender has given up by then.
+    """
 
     def __init__(self, forth: Wire, back: Wire, delay_s: tuple[float, float]) -> None:
-        self._forth, self._back, self._delay_s = forth, back, delay_s
+        self._forth = forth
+        self._back = back
+        self._delay_s = delay_s
 
-    def cut(self, one_way: bool = False) -> None:
-        """Stop carrying data; with `one_way`, only data from the first host to the second."""
+    def partition(self, one_way: bool = False) -> None:
+        """Stop carrying data until `heal`. Neither end is told.
+
+        Args:
+            one_way: Stop only the data from the first host to the second.
+        """
         for wire in (self._forth,) if one_way else (self._forth, self._back):
             wire.open = False
         for stream in self._streams():
-            stream.stick(stream.src.keepalive_s)
+            stream.stall(stream.src.keepalive_s)
 
     def heal(self) -> None:
         """Carry data again, at the usual speed."""
         for wire in (self._forth, self._back):
-            wire.open, wire.loss, wire.range_s = True, 0.0, self._delay_s
+            wire.open = True
+            wire.loss = 0.0
+            wire.range_s = self._delay_s
             wire.bytes_per_s = math.inf
         for stream in self._streams():
             stream.resume()
 
-    def slow(
-        self, low_s: float, high_s: float, loss: float = 0.0, bytes_per_s: float = math.inf
+    def delay(
+        self, low_s: float, high_s: float, drop: float = 0.0, bytes_per_s: float = math.inf
     ) -> None:
-        """Delay each segment by between `low_s` and `high_s` seconds. `loss` is the fraction of
-        segments that are lost and sent again; `bytes_per_s` limits each connection."""
-        for wire in (self._forth, self._back):
-            wire.range_s, wire.loss, wire.bytes_per_s = (low_s, high_s), loss, bytes_per_s
+        """Delay each segment until `heal`.
 
-    def forget(self) -> None:
+        Args:
+            low_s: The shortest delay, in seconds.
+            high_s: The longest delay, in seconds.
+            drop: The fraction of segments that are dropped, and that TCP sends again.
+            bytes_per_s: The bandwidth of each connection.
+        """
+        for wire in (self._forth, self._back):
+            wire.range_s = (low_s, high_s)
+            wire.loss = drop
+            wire.bytes_per_s = bytes_per_s
+
+    def drop_connections(self) -> None:
         """Drop every connection without telling either end, as a restarted firewall does."""
         for stream in self._streams():
             stream.lost = True
-            stream.stick(stream.src.keepalive_s)
+            stream.stall(stream.src.keepalive_s)
 
-    def reset(self) -> None:
+    def reset_connections(self) -> None:
         """Reset every connection. Both ends get an error."""
         for stream in self._streams():
             for end in (stream.src, stream.dst):  # one end may have shut down its side
@@ -69,8 +89,8 @@ class Link:
 class Network:
     """All hosts and the links between them."""
 
-    def __init__(self, calendar: Calendar) -> None:
-        self._calendar = calendar
+    def __init__(self, queue: EventQueue) -> None:
+        self._calendar = queue
         self.delay_s = DELAY_S
         self.hosts: dict[str, Machine] = {}
         self._by_address: dict[str, Machine] = {}
@@ -79,7 +99,8 @@ class Network:
 
     def add(self, host: Machine) -> None:
         """Connect a host."""
-        self.hosts[host.name] = self._by_address[host.address] = host
+        self.hosts[host.name] = host
+        self._by_address[host.address] = host
 
     def link(self, one: str, other: str) -> Link:
         """The link between two hosts."""
@@ -94,7 +115,7 @@ class Network:
         """Cut every link between hosts on different sides."""
         for one, other in itertools.combinations([sorted(names_of(side)) for side in sides], 2):
             for a, b in itertools.product(one, other):
-                self.link(a, b).cut()
+                self.link(a, b).partition()
 
     def heal(self, name: str | None = None) -> None:
         """Heal every link, or those of one host."""
@@ -108,7 +129,8 @@ class Network:
         wires = []
         for pair in ((one, other), (other, one)):
             if pair not in self._wires:
-                wire = self._wires[pair] = Wire(self._calendar, *pair, self.delay_s)
+                wire = Wire(self._calendar, *pair, self.delay_s)
+                self._wires[pair] = wire
                 wire.open = one is other or self._isolated.isdisjoint((one.name, other.name))
             wires.append(self._wires[pair])
         return wires[0], wires[1]

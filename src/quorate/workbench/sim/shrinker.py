@@ -27,7 +27,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import Crash, Kind, Property, Record, Trace, World
 from quorate.protocols import settings_of
-from quorate.workbench.adversary import arm
+from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.mutants import build_world, world_maker
 from quorate.workbench.sim.causal_trace import (
     Script,
@@ -39,9 +39,9 @@ from quorate.workbench.sim.causal_trace import (
     recorded,
     script_of,
 )
-from quorate.workbench.sim.execution import Impossible
 from quorate.workbench.sim.fair_suffix import Lost, comes_to_hold, ending
 from quorate.workbench.sim.monitor import NO_DEADLOCK
+from quorate.workbench.sim.trace_executor import Impossible
 
 Build = Callable[[Mapping[str, Any]], World]
 Progress = Callable[[int, int], None]
@@ -79,7 +79,7 @@ def shrink(trace: Trace, progress: Progress | None = None) -> Shrunk:
     def build(changed: Mapping[str, Any]) -> World:
         settings = {**header.settings, **changed}
         world = build_world(header.protocol, header.world, settings, header.mutant)
-        return arm(world, header.adversaries)
+        return with_adversaries(world, header.adversaries)
 
     return shrink_in(build, trace, numbers, progress)
 
@@ -170,7 +170,7 @@ class _Search:
 
     def _violated(self) -> str:
         """The full name of the violation in the run that was found."""
-        broken = self._best.execution.judge.broken
+        broken = self._best.execution.monitor.broken
         return next((name for name in sorted(broken) if common(name) == self._name), self._name)
 
     # The oracle.
@@ -212,10 +212,10 @@ class _Search:
         if self._kind is Kind.EVENTUALLY:
             return not comes_to_hold(world, performed, self._lost, self._awaited(world))
         if self._kind is Kind.AT_REST and execution.at_rest():
-            execution.judge.rest()
+            execution.monitor.rest()
         else:
-            execution.judge.everything()
-        return self._name in map(common, execution.judge.broken)
+            execution.monitor.everything()
+        return self._name in map(common, execution.monitor.broken)
 
     def _awaited(self, world: World) -> Property:
         """The property that never comes to hold."""

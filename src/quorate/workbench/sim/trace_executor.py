@@ -31,9 +31,9 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.adversary import embodied, is_faithful
+from quorate.workbench.adversary import is_faithful, with_traitors
 from quorate.workbench.lint.introspection import error_location
-from quorate.workbench.sim.monitor import RunJudge
+from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
 from quorate.workbench.traces.step_descriptions import arrival_of, describe, role_of
 
@@ -94,12 +94,12 @@ class Execution:
     """
 
     def __init__(self, world: World) -> None:
-        world = embodied(world)
+        world = with_traitors(world)
         self.processes = {process.me: ExecutedNode(process) for process in world.processes}
         self.sent: set[Envelope] = set()
         self.waiting: dict[Envelope, None] = {}
         self.emitted: list[tuple[NodeId, Output]] = []
-        self.judge = RunJudge(world, self._roles)
+        self.monitor = Monitor(world, self._roles)
         self.gone: set[NodeId] = set()  # these never return once they are down
         names = ((name, world.processes[i].me) for name, i in world.hosts().items())
         self.hosts = {name: self.processes[me] for name, me in names}
@@ -137,21 +137,21 @@ class Execution:
         except (Impossible, UsageError):
             raise
         except Exception as error:
-            self.judge.fail(node, error)
+            self.monitor.fail(node, error)
             return ExecutedStep(node, event, before, before, (), (), error)
         left = effects
         if not heard:
             left = tuple(each for each in effects if type(unwrapped(each)) not in LEAVING)
         else:
             process.shown = process.actor
-            self.judge.between.discard(node)
+            self.monitor.between.discard(node)
         self._apply(process, left)
         self._judge()
         return ExecutedStep(node, event, before, process.actor, effects, left)
 
     def _judge(self) -> None:
-        if self.judge.due or self.judge.reads_states:
-            self.judge.states()
+        if self.monitor.due or self.monitor.reads_states:
+            self.monitor.states()
 
     def _crash(self, process: ExecutedNode, event: Crash) -> tuple[Effect, ...]:
         left: tuple[Effect, ...] = ()
@@ -160,13 +160,13 @@ class Execution:
             if event.sent >= sends:
                 raise Impossible(f"it sends {sends} messages there, not more")
             left = until_send(self._step(process, event.during), event.sent)
-            self.judge.cut_short(process.initial.me, left)
+            self.monitor.cut_short(process.initial.me, left)
             self._apply(process, left)
         elif not process.up:
             raise Impossible("it is down" if process.started else "it has not started")
         process.crash(event)
         if process.initial.me in self.gone:
-            self.judge.between.discard(process.initial.me)
+            self.monitor.between.discard(process.initial.me)
         return left
 
     def _step(self, process: ExecutedNode, event: Event) -> tuple[Effect, ...]:
@@ -187,7 +187,7 @@ class Execution:
                     self.waiting[role, effect.to, effect.msg] = None
             elif isinstance(effect, Emit):
                 self.emitted.append((role, effect.output))
-                self.judge.output(role, effect.output)
+                self.monitor.output(role, effect.output)
             else:
                 process.perform(role, effect)
 

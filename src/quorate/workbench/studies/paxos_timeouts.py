@@ -23,8 +23,8 @@ from quorate.kernel import Header, View, World, always
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.run import Run, simulate
-from quorate.workbench.sim.scenario import Act, Deed
+from quorate.workbench.sim.scenario import Act, Action
+from quorate.workbench.sim.single_run import Run, simulate
 from quorate.workbench.studies.plots import log_log
 
 TIMEOUTS_MS = (20, 40, 60, 80, 120, 160, 240, 320, 640, 1_280, 2_560, 5_120)
@@ -32,7 +32,7 @@ DELAY_US = (5_000, 45_000)
 DELAY_MS = sum(DELAY_US) / 2_000
 LOSS = 0.1
 LIMIT_MS = 10_000
-STOP = Act(do=Deed.STOP, at_ms=60, nodes=("p3",))
+STOP = Act(do=Action.STOP, at_ms=60, nodes=("p3",))
 """The proposer with the highest ballot stops after a majority has promised it."""
 SEEDS = 100
 
@@ -94,7 +94,7 @@ def rivals(timeout_ms: int) -> World:
 
 
 def _run(world: World, seed: int) -> Run:
-    faults = Faults(loss=LOSS, delay_us=DELAY_US, unsafe_ms=LIMIT_MS, heal_ms=0)
+    faults = Faults(drop=LOSS, delay_us=DELAY_US, unsafe_ms=LIMIT_MS, heal_ms=0)
     header = Header(protocol="paxos", executor="sim")
     return simulate(world, seed=seed, faults=faults, header=header, acts=(STOP,))
 

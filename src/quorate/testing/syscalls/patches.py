@@ -1,53 +1,74 @@
-"""Finds the places where modules keep their own references to system functions."""
+"""Patches of system functions, and the search for copies of them that modules hold."""
 
 from __future__ import annotations
 
 import sys
 import weakref
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from types import FunctionType, ModuleType
 from typing import Any
 
-Call = tuple[Any, str, Any]
+from quorate.testing.simulation import Simulation
+
+Patch = tuple[Any, str, Any]
 """An object, the name of its attribute, and the new value."""
 
 _FOR_PROGRAMS = ("sched", "timeit", "http.cookies")
 """Standard modules that keep references to clocks, which programs use through them."""
 
-_within: weakref.WeakKeyDictionary[ModuleType, list[tuple[Any, str]]] = weakref.WeakKeyDictionary()
+_known_places: weakref.WeakKeyDictionary[ModuleType, list[tuple[Any, str]]] = (
+    weakref.WeakKeyDictionary()
+)
+
+CANNOT_WAIT = "a thread of a simulated host cannot wait for its event loop or another thread"
 
 
-def imported(calls: list[Call]) -> list[Call]:
+def dispatch(
+    simulation: Simulation, real: Callable[..., Any], simulated: Callable[..., Any]
+) -> Any:
+    """A function that calls `simulated(process, …)` for programs, and `real(…)` otherwise."""
+
+    def call(*args: Any, **options: Any) -> Any:
+        process = simulation.caller()
+        return real(*args, **options) if process is None else simulated(process, *args, **options)
+
+    return staticmethod(call)  # `class UTC(Formatter): converter = time.gmtime` needs this
+
+
+def patches_for_copies(calls: list[Patch]) -> list[Patch]:
     """The same replacements for modules that hold the functions themselves, because of
     `from time import monotonic`, `def __init__(self, clock=time.monotonic)` or
     `field(default_factory=time.time)`."""
     present = ((getattr(module, name), call) for module, name, call in calls)
-    answers = {id(function): call for function, call in present if callable(function)}
+    replacements = {id(function): call for function, call in present if callable(function)}
     found = []
     for name, module in list(sys.modules.items()):
         standard = name.partition(".")[0] in sys.stdlib_module_names and name not in _FOR_PROGRAMS
         if standard or name.startswith("quorate.testing."):
             continue
         own = getattr(module, "__dict__", {})
-        if not answers.keys().isdisjoint(map(id, own.values())):
-            found += [(module, n, answers[id(f)]) for n, f in own.items() if id(f) in answers]
+        if not replacements.keys().isdisjoint(map(id, own.values())):
+            found += [
+                (module, n, replacements[id(f)]) for n, f in own.items() if id(f) in replacements
+            ]
         if _is(module, ModuleType):
-            known: Iterable[tuple[Any, str]] = _within.get(module, ())
-            if module not in _within or name == "__main__":  # it grows in a notebook
+            known: Iterable[tuple[Any, str]] = _known_places.get(module, ())
+            if module not in _known_places or name == "__main__":  # it grows in a notebook
                 known = _places(module)
             here = [
                 (*place, held)
                 for place in known
-                if not answers.keys().isdisjoint(map(id, _each(held := _held(*place))))
+                if not replacements.keys().isdisjoint(map(id, _each(held := _held(*place))))
             ]
-            _within.setdefault(module, [(holder, attribute) for holder, attribute, _ in here])
-            found += [(holder, name, _replaced(held, answers)) for holder, name, held in here]
+            _known_places.setdefault(module, [(holder, attribute) for holder, attribute, _ in here])
+            found += [(holder, name, _replaced(held, replacements)) for holder, name, held in here]
     return found
 
 
 def _places(module: ModuleType) -> Iterator[tuple[Any, str]]:
     """The places where the functions, classes and objects of a module hold functions."""
-    todo, seen = list(vars(module).values()), set[int]()
+    todo = list(vars(module).values())
+    seen = set[int]()
     while todo:
         one = _bare(todo.pop())
         if id(one) in seen or getattr(one, "__module__", None) != module.__name__:
@@ -100,9 +121,9 @@ def _each(held: Any) -> Any:
     return held.values() if type(held) is dict else held if type(held) is tuple else (held,)
 
 
-def _replaced(held: Any, answers: dict[int, Any]) -> Any:
+def _replaced(held: Any, replacements: dict[int, Any]) -> Any:
     if type(held) is dict:
-        return {name: answers.get(id(value), value) for name, value in held.items()}
+        return {name: replacements.get(id(value), value) for name, value in held.items()}
     if type(held) is tuple:
-        return tuple(answers.get(id(value), value) for value in held)
-    return answers[id(held)]
+        return tuple(replacements.get(id(value), value) for value in held)
+    return replacements[id(held)]

@@ -7,7 +7,7 @@ import gc
 import msgspec
 
 from quorate.kernel import Header, Trace, World
-from quorate.workbench.adversary import arm, embodied
+from quorate.workbench.adversary import with_adversaries, with_traitors
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.liveness import settle
@@ -54,7 +54,7 @@ def simulate(
     phase with faults.
     """
     hidden = [(process.me, "anonymous") for process in world.processes if faults.anonymous]
-    world = arm(embodied(world), hidden)
+    world = with_adversaries(with_traitors(world), hidden)
     collecting = gc.isenabled()
     gc.disable()  # a run makes few cycles; collecting takes a third of its time
     simulation = Simulation(world, seed, faults, tracing=header is not None)
@@ -69,13 +69,13 @@ def simulate(
             trace = Trace(
                 named, tuple(simulation.recorder.records), tuple(simulation.nemesis.notes)
             )
-        judge = simulation.judge
-        unknown = simulation.steps >= steps_max and judge.violated is None
+        monitor = simulation.monitor
+        unknown = simulation.steps >= steps_max and monitor.violated is None
         return Run(
             seed=seed,
             violated=None if unknown else broken,
             bounded=unknown,
-            reached=tuple(sorted(judge.reached)),
+            reached=tuple(sorted(monitor.reached)),
             steps=simulation.steps,
             deliveries=simulation.deliveries,
             virtual_ms=simulation.now_us // 1000,
@@ -92,23 +92,25 @@ def _run(
     simulation: Simulation, faults: Faults, steps_max: int, acts: tuple[Act, ...]
 ) -> str | None:
     """Run both phases. Returns the name of a violated property, if any."""
-    judge = simulation.judge
+    monitor = simulation.monitor
     simulation.start()
     conduct(simulation, acts, faults.unsafe_ms * 1000, steps_max)
-    broken = judge.violated
+    broken = monitor.violated
     if broken is None:
         simulation.nemesis.strike_idle()
         simulation.heal()
-        broken = judge.violated
+        broken = monitor.violated
         if broken is None and simulation.fault_budget.recoverable:
             # It may have come to rest before.
             until_us = max(simulation.now_us, faults.unsafe_ms * 1000)
-            waiting = settle(simulation, judge.settled, until_us, faults.heal_ms * 1000, steps_max)
-            broken = judge.violated or waiting
+            waiting = settle(
+                simulation, monitor.settled, until_us, faults.heal_ms * 1000, steps_max
+            )
+            broken = monitor.violated or waiting
     if broken is None and simulation.at_rest():
-        judge.rest()
-        broken = judge.violated
-    judge.look()
+        monitor.rest()
+        broken = monitor.violated
+    monitor.look()
     for node in simulation.nodes:
         hash(node.actor)  # raises UsageError if a field holds a list, as the checker does
     return broken

@@ -51,7 +51,7 @@ class Prioritised(Links):
         self.open = self.open and not self._prioritises
         self._most = self._last = faults.delay_us[1]
         if faults.timing is not Timing.SYNCHRONOUS:
-            self._most = faults.slow_us + self._least
+            self._most = faults.extra_delay_us + self._least
             self._last = LAST * self._most
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
@@ -73,7 +73,7 @@ class Prioritised(Links):
         if not self._prioritises:
             return super()._fate(source, target)
         draw, faults = self._draw, self._faults
-        if (source, target) in self._simulation.cut or draw() < faults.loss:
+        if (source, target) in self._simulation.cut or draw() < faults.drop:
             self._simulation.lost += 1
             return ()
         if draw() < faults.duplicate:

@@ -13,12 +13,14 @@ import errno
 import zlib
 from collections import deque
 
-from quorate.testing.kernel import Calendar, Machine
+from quorate.testing.event_queue import EventQueue
+from quorate.testing.machine import Machine
 
 BUFFER_BYTES = 128 << 10
 GIVE_UP_S = 924.6  # Linux, with tcp_retries2 = 15
 LOOPBACK_S = 0.000_02
-RETRANSMIT_S, RETRANSMIT_MAX_S = 0.2, 120.0
+RETRANSMIT_S = 0.2
+RETRANSMIT_MAX_S = 120.0
 
 
 class Segment(enum.Enum):
@@ -38,7 +40,7 @@ class End:
     ended = False  # the other end has finished sending
 
     @property
-    def patience_s(self) -> float:
+    def timeout_s(self) -> float:
         """How long unacknowledged data is sent again before the connection counts as dead."""
         return GIVE_UP_S
 
@@ -58,41 +60,46 @@ class Wire:
     """One direction of the link between two hosts."""
 
     def __init__(
-        self, calendar: Calendar, src: Machine, dst: Machine, delay_s: tuple[float, float]
+        self, queue: EventQueue, src: Machine, dst: Machine, delay_s: tuple[float, float]
     ) -> None:
-        self.calendar, self.src, self.dst = calendar, src, dst
+        self.queue = queue
+        self.src = src
+        self.dst = dst
         self.open = True
         self.range_s = (LOOPBACK_S, LOOPBACK_S) if src is dst else delay_s
         self.loss = 0.0
         self.bytes_per_s = float("inf")
         self.streams: dict[Stream, None] = {}
 
-    def delay_s(self, chance: float) -> float:
-        """The delay of one segment; `chance` is a random number from [0, 1)."""
+    def delay_s(self, fraction: float) -> float:
+        """The delay of one segment; `fraction` is a random number from [0, 1)."""
         low, high = self.range_s
         if self.loss:
-            if chance < self.loss:
+            if fraction < self.loss:
                 return high + RETRANSMIT_S
-            chance = (chance - self.loss) / (1 - self.loss)
-        return low + (high - low) * chance
+            fraction = (fraction - self.loss) / (1 - self.loss)
+        return low + (high - low) * fraction
 
 
 class Stream:
     """One direction of a connection."""
 
     def __init__(self, wire: Wire, src: End, dst: End) -> None:
-        self.wire, self.src, self.dst = wire, src, dst
+        self.wire = wire
+        self.src = src
+        self.dst = dst
         self.back: Stream
         self.unacknowledged = 0
-        self._unheard = 0  # bytes that have arrived, but whose acknowledgement has not
+        self._delivered = 0  # bytes that have arrived, but whose acknowledgement has not
         self._waiting: deque[bytes | Segment] = deque()
         self._unread: deque[bytes] = deque()  # beyond the receiver's buffer
         self._last = 0.0
-        self._stuck_since = self._full_since = -1.0
+        self._stalled_since = -1.0  # negative: not stalled
+        self._full_since = -1.0  # negative: the receiver has room
         self._deadline = float("inf")
         self.lost = False  # a firewall on the way forgot the connection
-        name = f"{wire.calendar.seed} {src.name} {dst.name}"
-        self._chance = zlib.crc32(name.encode())
+        name = f"{wire.queue.seed} {src.name} {dst.name}"
+        self._random = zlib.crc32(name.encode())
 
     @property
     def room(self) -> int:
@@ -108,35 +115,35 @@ class Stream:
         """Send a segment, or keep it until the link carries it."""
         if type(data) is bytes:
             self.unacknowledged += len(data)
-            self.wire.calendar.witness(data)
+            self.wire.queue.add_to_digest(data)
         if self.carries and not self._waiting:
             self._transmit(data)
         else:
-            if not self._waiting and not self._unheard:
-                self._stuck_since = -1.0  # nothing has been waiting until now
+            if not self._waiting and not self._delivered:
+                self._stalled_since = -1.0  # nothing has been waiting until now
             self._waiting.append(data)
-            self.stick(self.src.patience_s)
+            self.stall(self.src.timeout_s)
 
     def reset(self) -> None:
         """Refuse what the other end has sent, and drop the data that waits to be sent."""
         self._waiting.clear()
-        self._unheard = 0
+        self._delivered = 0
         self.send(Segment.RST)
 
     def _transmit(self, data: bytes | Segment) -> None:
         # Each stream has its own random numbers: the order in which a program sends to several
         # peers at one moment may depend on memory addresses, and must not change the run.
-        self._chance = (self._chance * 1_103_515_245 + 12_345) & 0x7FFF_FFFF
-        now = max(self.src.host.now, self.wire.calendar.now)  # the process may be asleep or gone
-        sent = now + self.wire.delay_s(self._chance / 0x8000_0000)
+        self._random = (self._random * 1_103_515_245 + 12_345) & 0x7FFF_FFFF
+        now = max(self.src.host.now, self.wire.queue.now)  # the process may be asleep or gone
+        sent = now + self.wire.delay_s(self._random / 0x8000_0000)
         size = len(data) if type(data) is bytes else 0
         self._last = max(self._last, sent) + size / self.wire.bytes_per_s
-        self.wire.calendar.at(self._last, self._arrive, data)
+        self.wire.queue.at(self._last, self._arrive, data)
 
     def _arrive(self, data: bytes | Segment) -> None:
         if not self.dst.host.powered or self.lost:
             self._waiting.append(data)
-            return self.stick(self.src.patience_s)
+            return self.stall(self.src.timeout_s)
         if type(data) is not bytes:
             self.wire.streams.pop(self, None)
         if data is Segment.RST:
@@ -165,10 +172,10 @@ class Stream:
 
     def _fill(self) -> None:
         """Handle a receiver that does not read: a sender with its own timeout gives up."""
-        now = self.wire.calendar.now
-        if self._full_since < 0 and self.src.patience_s < GIVE_UP_S:
+        now = self.wire.queue.now
+        if self._full_since < 0 and self.src.timeout_s < GIVE_UP_S:
             self._full_since = now
-            self.wire.calendar.at(now + self.src.patience_s, self._give_up_full, now)
+            self.wire.queue.at(now + self.src.timeout_s, self._give_up_full, now)
 
     def _give_up_full(self, since: float) -> None:
         if self._full_since == since:
@@ -176,45 +183,49 @@ class Stream:
 
     def _acknowledge(self, size: int) -> None:
         if not self.back.carries:
-            self._unheard += size
-            return self.stick(self.src.patience_s)
+            self._delivered += size
+            return self.stall(self.src.timeout_s)
         full = self.room <= 0
         self.unacknowledged -= size
         if full:
             self.src.touch()
 
-    def stick(self, patience_s: float) -> None:
-        """Let the sender give up after `patience_s`, unless the link carries data again."""
-        now = self.wire.calendar.now
-        if self._stuck_since < 0:
-            self._stuck_since, self._deadline = now, float("inf")
-        if now + patience_s < self._deadline:
-            self._deadline = now + patience_s
-            self.wire.calendar.at(self._deadline, self._give_up, self._deadline)
+    def stall(self, timeout_s: float) -> None:
+        """Let the sender give up after `timeout_s`, unless the link carries data again."""
+        now = self.wire.queue.now
+        if self._stalled_since < 0:
+            self._stalled_since = now
+            self._deadline = float("inf")
+        if now + timeout_s < self._deadline:
+            self._deadline = now + timeout_s
+            self.wire.queue.at(self._deadline, self._give_up, self._deadline)
 
     def _give_up(self, deadline: float) -> None:
-        if self._stuck_since >= 0 and self._deadline == deadline:
+        if self._stalled_since >= 0 and self._deadline == deadline:
             self.src.fail(errno.ETIMEDOUT)
 
     def resume(self) -> None:
         """Schedule the next retransmission, if the link carries data again."""
-        if self._stuck_since < 0 or not self.carries or not self.back.carries:
+        if self._stalled_since < 0 or not self.carries or not self.back.carries:
             return
-        if not self._waiting and not self._unheard:
-            self._stuck_since = -1.0
+        if not self._waiting and not self._delivered:
+            self._stalled_since = -1.0
             return
-        now, since = self.wire.calendar.now, self._stuck_since
-        wait, again = RETRANSMIT_S, since + RETRANSMIT_S
+        now = self.wire.queue.now
+        since = self._stalled_since
+        wait = RETRANSMIT_S
+        again = since + RETRANSMIT_S
         while again < now:
             wait = min(2 * wait, RETRANSMIT_MAX_S)
             again += wait
-        self.wire.calendar.at(again, self._retransmit, since)
+        self.wire.queue.at(again, self._retransmit, since)
 
     def _retransmit(self, since: float) -> None:
-        if self._stuck_since != since or not self.carries or not self.back.carries:
+        if self._stalled_since != since or not self.carries or not self.back.carries:
             return
-        self._stuck_since = -1.0
-        unheard, self._unheard = self._unheard, 0
-        self._acknowledge(unheard)
+        self._stalled_since = -1.0
+        delivered = self._delivered
+        self._delivered = 0
+        self._acknowledge(delivered)
         while self._waiting:
             self._transmit(self._waiting.popleft())

@@ -14,8 +14,8 @@ from quorate.kernel.ballot_cycles import repeats
 from quorate.protocols import class_at
 from quorate.runtime import boot
 from quorate.runtime.state_codec import Image
-from quorate.workbench.sim.execution import Execution, Impossible
 from quorate.workbench.sim.monitor import NO_DEADLOCK
+from quorate.workbench.sim.trace_executor import Execution, Impossible
 from quorate.workbench.traces.crashes import final_crashes, unheard_steps
 from quorate.workbench.traces.reader import read_header, read_trace
 
@@ -49,21 +49,21 @@ def _end(world: World, execution: Execution, header: Header) -> str | None:
 
     If several properties broke, the one that the header names counts.
     """
-    judge, name = execution.judge, header.violated
-    judge.everything()
+    monitor, name = execution.monitor, header.violated
+    monitor.everything()
     kinds = {prop.name: prop.kind for prop in world.properties}
-    if judge.violated is None and (
+    if monitor.violated is None and (
         kinds.get(name or "") is not Kind.AT_REST or execution.at_rest()
     ):
-        judge.ended(name)
-    if name is not None and name not in judge.broken:
+        monitor.ended(name)
+    if name is not None and name not in monitor.broken:
         execution.gone.clear()  # the recording may end before a node that was down returned
-        judge.everything()
-    if name in judge.broken:
-        judge.violated = name
+        monitor.everything()
+    if name in monitor.broken:
+        monitor.violated = name
     if (name or "").startswith(NO_DEADLOCK):
         return None  # what happens within the network is not recorded
-    if name not in (None, judge.violated):
+    if name not in (None, monitor.violated):
         return f"the end: {name} is not violated here, but it is in the trace"
     return None
 
@@ -87,14 +87,14 @@ def replay(world: World, trace: Trace) -> Replay:
             lines.append(_again(execution, record, index not in silent))
         except (Impossible, UsageError) as problem:
             where = f"record {index + 1}, {record.node}: {problem}"
-            return Replay(execution.judge.violated, index + 1, where, tuple(lines))
+            return Replay(execution.monitor.violated, index + 1, where, tuple(lines))
     difference = _end(world, execution, trace.header)
     if begun is not None and not repeats(begun, execution.state(), world.rounds):
         difference = difference or f"the end: it is not as it was before record {loop + 1}"
-    return Replay(execution.judge.violated, len(lines), difference, tuple(lines))
+    return Replay(execution.monitor.violated, len(lines), difference, tuple(lines))
 
 
-def load(path: Path) -> tuple[Actor, Trace]:
+def load_recording(path: Path) -> tuple[Actor, Trace]:
     """A real node as it was when its recording began, and the recording.
 
     Raises UsageError if the file is not such a recording, or if its actors are not found.

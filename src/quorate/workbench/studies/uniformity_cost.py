@@ -36,7 +36,7 @@ MESSAGES = 20
 SEEDS = 10
 LIMIT_S = 60
 STEPS_MAX = 10_000_000
-FAULTS = Faults(delay_us=(500, 2_000), slow=0.01, slow_us=20_000, disk_us=1_000)
+FAULTS = Faults(delay_us=(500, 2_000), delay=0.01, extra_delay_us=20_000, disk_us=1_000)
 HANDLE_US = 10
 """Assumed time that a node takes to send or to receive a message."""
 

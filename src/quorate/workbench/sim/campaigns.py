@@ -13,12 +13,12 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Header, NodeId, Noted, Trace, World, forget, noted
-from quorate.workbench.adversary import arm
+from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim.faults import Faults, giving_way, written
 from quorate.workbench.sim.parallel import spread
-from quorate.workbench.sim.run import STEPS_MAX, Run, simulate
+from quorate.workbench.sim.single_run import STEPS_MAX, Run, simulate
 
 CHUNK = 10
 UNDECIDED_MAX = 3
@@ -53,7 +53,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     def build(self) -> World:
         """The world to run. Raises UsageError if the task names something that does not exist."""
         world = build_world(self.protocol, self.world, self.settings, self.mutant)
-        return arm(world, self.adversaries)
+        return with_adversaries(world, self.adversaries)
 
     @classmethod
     def of(cls, header: Header) -> Task:

@@ -1,0 +1,72 @@
+"""The clocks of a simulated host, which can drift and jump."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable
+
+from quorate.testing.machine import Machine
+
+BOOT_S = 1_700_000_000.0
+
+
+class Clocks:
+    """The clocks of a host. Created by its host, as `Host.clocks`.
+
+    Timers follow the monotonic clock.
+    """
+
+    def __init__(self, machine: Machine, draw: random.Random, wake: Callable[[], None]) -> None:
+        self._machine = machine
+        self._wake = wake
+        self._rate = 1.0
+        self._since = 0.0
+        self._monotonic = draw.uniform(10, 100_000)  # hosts were not booted at the same time
+        self._wall = BOOT_S + draw.uniform(-0.1, 0.1) - self._monotonic
+
+    def monotonic(self) -> float:
+        """Read the clock that `time.monotonic` shows to programs on this host.
+
+        Returns:
+            Seconds since an arbitrary start. They never go back.
+        """
+        return self._monotonic + (self._machine.now - self._since) * self._rate
+
+    def wall(self) -> float:
+        """Read the clock that `time.time` shows to programs on this host.
+
+        Returns:
+            Seconds since the epoch.
+        """
+        return self._wall + self.monotonic()
+
+    def virtual_time(self, monotonic: float) -> float:
+        """Convert a reading of the monotonic clock to the time of the world.
+
+        Args:
+            monotonic: The reading, in seconds.
+
+        Returns:
+            The value of `World.now` at which the clock shows it, at its current rate.
+        """
+        return self._since + (monotonic - self._monotonic) / self._rate
+
+    def drift(self, rate: float) -> None:
+        """Make both clocks run fast or slow from now on.
+
+        Args:
+            rate: Seconds on the clocks for each second of the world. 1 ends the drift.
+        """
+        self._machine.now = max(self._machine.now, self._machine.queue.now)  # it may have slept
+        self._monotonic = self.monotonic()
+        self._since = self._machine.now
+        self._rate = rate
+        self._wake()  # its timers are now due at other virtual times
+
+    def jump(self, seconds: float) -> None:
+        """Move the time of day. The monotonic clock does not jump.
+
+        Args:
+            seconds: How far forward; negative for back.
+        """
+        self._wall += seconds

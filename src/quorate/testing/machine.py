@@ -1,0 +1,75 @@
+"""The operating system of a simulated host: its address, descriptor tables and limits."""
+
+from __future__ import annotations
+
+import errno
+import itertools
+import os
+from collections.abc import Callable
+from typing import Any
+
+from quorate.testing.event_queue import EventQueue
+
+FILES_MAX = 1024
+SMALL_BYTES = 64 << 10  # the largest buffer that a process short of memory still gets
+
+
+def error_of(code: int) -> OSError:
+    """The exception that the system raises for an error number."""
+    return OSError(code, os.strerror(code))
+
+
+class Machine:
+    """A host as its own programs and other hosts see it. `now` is the time that its process has
+    reached, which is ahead of the queue while the process is busy."""
+
+    def __init__(self, queue: EventQueue, name: str, number: int) -> None:
+        self.queue = queue
+        self.name = name
+        self.address = f"10.0.{number >> 8}.{number & 255}"
+        self.now = queue.now
+        self.powered = True
+        self.running = False  # whether there is a process, paused or not
+        # Tells the process that a socket may have become ready.
+        self.touch: Callable[[int], None] = lambda fd: None
+        self.files_max = FILES_MAX
+        self.out_of_memory = False
+        self.sockets: dict[int, Any] = {}
+        self.listening: dict[int, Any] = {}
+        self.open_files: dict[int, Any] = {}
+        self._ports = itertools.cycle(range(32_768, 61_000))
+        self._fds = itertools.count(1_000_000)
+
+    def spend(self, seconds: float) -> None:
+        """Block the running thread."""
+        self.now += seconds
+
+    def next_port(self) -> int:
+        """A free port for a socket that did not choose one."""
+        return next(port for port in self._ports if port not in self.listening)
+
+    @property
+    def files_open(self) -> int:
+        """How many files and sockets the process has open."""
+        return len(self.sockets) + len(self.open_files)
+
+    def refuse_too_many_files(self) -> None:
+        """Raise OSError if the process has reached its limit of open files and sockets."""
+        if self.files_open >= self.files_max:
+            raise error_of(errno.EMFILE)
+
+    def refuse_without_memory(self, size: int) -> None:
+        """Raise MemoryError for a large buffer if the process is short of memory."""
+        if self.out_of_memory and size > SMALL_BYTES:
+            raise MemoryError(f"cannot allocate {size} bytes")
+
+    def open_socket(self, sock: Any) -> int:
+        """The number of a new socket."""
+        self.refuse_too_many_files()
+        fd = next(self._fds)
+        self.sockets[fd] = sock
+        return fd
+
+    def close_socket(self, fd: int) -> None:
+        """Forget a socket."""
+        self.sockets.pop(fd, None)

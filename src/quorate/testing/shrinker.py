@@ -1,0 +1,64 @@
+"""The search for the fewest random faults with which a seed still fails."""
+
+from __future__ import annotations
+
+import re
+import sys
+import time
+import traceback
+from collections.abc import Callable
+from typing import TypeVar
+
+from quorate.testing.event_queue import SimulationError
+from quorate.testing.single_run import Run
+
+__tracebackhide__ = True  # pytest shows the user's code only
+T = TypeVar("T")
+SHRINK_RUNS_MAX = 60
+SHRINK_S = 120.0  # a program that blocks is found only after BLOCKED_S
+_NOT_OF_USERS = sys.stdlib_module_names | {"quorate"}
+
+
+def shrink(
+    again: Callable[..., Run[T]], run: Run[T], only: frozenset[int] | None
+) -> tuple[Run[T], frozenset[int]]:
+    """Find a run that fails in the same way with as few random faults as possible."""
+    kept = frozenset(fault.number for fault in run.faults)
+    if only is not None:
+        return run, only & kept
+    size = max(len(kept) // 2, 1)
+    runs = 0
+    until = time.monotonic() + SHRINK_S
+    while kept and runs < SHRINK_RUNS_MAX:
+        before = kept
+        order = sorted(kept, reverse=True)
+        for start in range(0, len(order), size):
+            if time.monotonic() > until:
+                return run, kept
+            fewer = kept - set(order[start : start + size])
+            runs = runs + 1
+            smaller = again(fewer)
+            if _signature(smaller.error) == _signature(run.error):
+                run = smaller
+                kept = fewer
+        if size == 1 and kept == before:
+            break
+        size = max(size // 2, 1)
+    return run, kept
+
+
+def _signature(error: BaseException | None) -> object:
+    """What distinguishes failures: the type of the error, and the line of the test or program."""
+    if isinstance(error, SimulationError):
+        if error.__cause__ is None:  # it has not ended, or a program blocks
+            return re.sub(r"[\d.]+", "", str(error))
+        error = error.__cause__
+    while isinstance(error, BaseExceptionGroup):  # otherwise all errors from a TaskGroup look alike
+        error = error.exceptions[0]
+    trace = None if error is None else error.__traceback__
+    lines = [
+        (frame.f_code.co_filename, line)
+        for frame, line in traceback.walk_tb(trace)
+        if frame.f_globals.get("__name__", "").partition(".")[0] not in _NOT_OF_USERS
+    ]
+    return type(error), lines[-1:]

@@ -1,0 +1,147 @@
+"""One run of a scenario, with one seed."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import gc
+import os
+import shutil
+import sys
+import tempfile
+import threading
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Generic, TypeVar
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.testing import syscalls
+from quorate.testing.event_queue import Event
+from quorate.testing.faults import Fault
+from quorate.testing.module_state import restored
+from quorate.testing.programs import Program
+from quorate.testing.simulation import Simulation
+from quorate.testing.watchdog import watched
+from quorate.testing.world import World
+
+__tracebackhide__ = True  # pytest shows the user's code only
+T = TypeVar("T")
+LIMIT_S = 3600.0
+_MEMORY = Path("/dev/shm")
+_LOCK = threading.RLock()  # system calls are replaced for all threads at once
+
+
+class Run(msgspec.Struct, Generic[T], frozen=True):
+    """One run of a scenario: what it returned or raised, and what happened.
+
+    Attributes:
+        seed: The seed.
+        result: What the scenario returned, or None if it failed.
+        error: What the scenario raised, or the SimulationError of a program. None if it passed.
+        seconds: The virtual time at its end.
+        digest: A checksum of its steps. Equal runs have equal digests.
+        faults: The random faults that were drawn.
+        counts: How many random faults of each kind happened.
+        events: What happened to hosts, and what programs logged.
+    """
+
+    seed: int
+    result: T | None
+    error: BaseException | None
+    seconds: float
+    digest: str
+    faults: list[Fault]
+    counts: Counter[str]
+    events: list[Event]
+
+
+def run_seed(
+    scenario: Program[T],
+    seed: int,
+    only: frozenset[int] | None = None,
+    limit_s: float = LIMIT_S,
+) -> Run[T]:
+    """Run a scenario with one seed. A failure is returned, not raised.
+
+    Args:
+        scenario: A coroutine function that takes a `World`.
+        seed: Decides everything that is random.
+        only: The numbers of the random faults that happen. None for all.
+        limit_s: Virtual seconds after which an unfinished scenario fails.
+
+    Returns:
+        The run, with its result or its error.
+
+    Raises:
+        UsageError: If called within another simulation.
+
+    Example:
+        >>> import asyncio
+        >>> from quorate.testing import World, run_seed
+        >>> async def scenario(world: World) -> str:
+        ...     await asyncio.sleep(600)
+        ...     return "awake"
+        >>> run = run_seed(scenario, seed=7)
+        >>> run.result, round(run.seconds)
+        ('awake', 600)
+    """
+    if _LOCK._is_owned():  # type: ignore[attr-defined]
+        raise UsageError("a simulation cannot run within another")
+    with _LOCK, _outside_event_loop():
+        where = _MEMORY if os.access(_MEMORY, os.W_OK) else None
+        directory = Path(tempfile.mkdtemp(prefix="quorate-", dir=where))
+        simulation = Simulation(seed, directory, only)
+        world = World(simulation)
+        result = None
+        error = None
+        collects = gc.isenabled()
+        gc.disable()  # it would run at different times in different runs
+        try:
+            with (
+                contextlib.chdir("."),  # undoes a program's change of directory
+                restored(scenario, world.events),
+                syscalls.installed(simulation),
+                contextlib.closing(simulation),
+            ):
+                try:
+                    with watched(simulation.queue):
+                        result = simulation.run(scenario(world), limit_s)
+                except _failures() as raised:
+                    if type(raised).__name__ == "XFailed":  # pytest.xfail, which is no failure
+                        raise
+                    error = raised
+                return Run(
+                    seed, result, error, world.now, simulation.queue.digest(), world.faults,
+                    world.counts, list(world.events),
+                )  # fmt: skip
+        finally:
+            if collects:
+                gc.enable()
+            shutil.rmtree(directory, ignore_errors=True)
+
+
+@contextlib.contextmanager
+def _outside_event_loop() -> Iterator[None]:
+    """If a coroutine starts the simulation, leave its event loop until the simulation ends."""
+    loop = asyncio._get_running_loop()
+    task = None if loop is None else asyncio.current_task(loop)
+    if loop is not None and task is not None:
+        asyncio.tasks._leave_task(loop, task)
+    asyncio._set_running_loop(None)
+    try:
+        yield
+    finally:
+        asyncio._set_running_loop(loop)
+        if loop is not None and task is not None:
+            asyncio.tasks._enter_task(loop, task)
+
+
+def _failures() -> tuple[type[BaseException], ...]:
+    """The exceptions that fail a scenario. Those of pytest.fail and pytest.raises are no subclass
+    of Exception."""
+    pytest = sys.modules.get("pytest")
+    of_pytest = () if pytest is None else (pytest.fail.Exception,)
+    return Exception, asyncio.CancelledError, *of_pytest

@@ -1,0 +1,70 @@
+"""Replacements for sockets, name resolution and host names."""
+
+from __future__ import annotations
+
+import errno
+import os
+import platform
+import socket
+from collections.abc import Iterator
+from functools import partial
+from typing import Any
+
+from quorate.errors import UsageError
+from quorate.testing.process import Process
+from quorate.testing.simulation import Simulation
+from quorate.testing.sockets import Socket
+from quorate.testing.syscalls.patches import Patch, dispatch
+
+
+def network_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Connect programs to the simulated network."""
+    yield socket, "socket", _socket_class(simulation)
+    resolve = simulation.network.resolve
+    names = {"getaddrinfo": simulation.network.addresses, "gethostbyname": resolve}
+    names["gethostbyaddr"] = lambda name: (name, [], [resolve(name)])  # for socket.getfqdn
+    for name, answer in names.items():
+        of_host = partial(lambda answer, _, *args, **options: answer(*args, **options), answer)
+        yield socket, name, dispatch(simulation, getattr(socket, name), of_host)
+    yield (
+        socket,
+        "gethostname",
+        dispatch(simulation, socket.gethostname, lambda process: process.name),
+    )
+    yield platform, "node", dispatch(simulation, platform.node, lambda process: process.name)
+    if hasattr(os, "uname"):  # Windows has none
+        yield os, "uname", dispatch(simulation, os.uname, partial(_uname, os.uname()))
+
+
+def _uname(real: Any, process: Process) -> Any:
+    return type(real)((real.sysname, process.name, *real[2:]))
+
+
+def _socket_class(simulation: Simulation) -> Any:
+    """The class that programs see as `socket.socket`."""
+    real = socket.socket
+
+    def new(
+        process: Process,
+        family: int = -1,
+        type: int = -1,
+        proto: int = -1,
+        fileno: int | None = None,
+    ) -> Socket:
+        if fileno is not None:  # a real event loop makes such a pair to wake itself
+            raise UsageError(
+                "a simulated host has only one event loop: use quorate.AsyncClient instead of "
+                "Client, and await a server instead of calling `run_app`"
+            )
+        if family not in (-1, socket.AF_INET) or type not in (-1, socket.SOCK_STREAM):
+            raise OSError(errno.EAFNOSUPPORT, "a simulated host has TCP over IPv4 only")
+        return Socket(process.machine, simulation.network)
+
+    class Kind(type):
+        def __call__(cls, *args: Any, **options: Any) -> Any:
+            return dispatch(simulation, real, new)(*args, **options)
+
+        def __instancecheck__(cls, each: object) -> bool:
+            return isinstance(each, real | Socket)
+
+    return Kind("socket", (real,), {"__slots__": ()})

@@ -1,0 +1,46 @@
+"""Replacements for the functions that signal, identify or end a process."""
+
+from __future__ import annotations
+
+import os
+import signal
+from collections.abc import Iterator
+from typing import Any
+
+from quorate.testing.process import Process
+from quorate.testing.simulation import Simulation
+from quorate.testing.syscalls.patches import Patch, dispatch
+
+
+def process_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Apply signals and exits to the simulated process, not to the test."""
+
+    def handler(process: Process, number: int) -> Any:
+        return process.signal_handlers.get(number, (signal.SIG_DFL,))[0]
+
+    def handle(process: Process, number: int, by: Any) -> Any:
+        former = handler(process, number)
+        process.signal_handlers[number] = by, (number, None)
+        if by == signal.SIG_DFL:
+            del process.signal_handlers[number]
+        return former
+
+    def exit_now(process: Process, code: int) -> None:
+        exited = SystemExit(code)
+        process.exit(exited)
+        raise exited
+
+    yield signal, "signal", dispatch(simulation, signal.signal, handle)
+    yield signal, "getsignal", dispatch(simulation, signal.getsignal, handler)
+    yield os, "getpid", dispatch(simulation, os.getpid, lambda process: process.pid)
+    yield (
+        os,
+        "kill",
+        dispatch(simulation, os.kill, lambda process, *args: process.send_signal(*args)),
+    )
+    # Servers such as uvicorn exit by raising the signal that they caught.
+    raised = dispatch(
+        simulation, signal.raise_signal, lambda process, sig: process.send_signal(process.pid, sig)
+    )
+    yield signal, "raise_signal", raised
+    yield os, "_exit", dispatch(simulation, os._exit, exit_now)

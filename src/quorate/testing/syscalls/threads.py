@@ -1,0 +1,101 @@
+"""Replacements for threads, thread pools and locks."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+from quorate.errors import UsageError
+from quorate.testing.process import Process
+from quorate.testing.simulation import Simulation
+from quorate.testing.syscalls.patches import CANNOT_WAIT, Patch, dispatch
+
+
+def thread_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Refuse real threads, which cannot run in virtual time, and simulate those of pools."""
+
+    def start(_: Process, *args: Any, **options: Any) -> None:
+        raise UsageError(
+            "a simulated host has only the threads of asyncio.to_thread and ThreadPoolExecutor"
+        )
+
+    for name in ("_start_new_thread", "_start_joinable_thread"):  # up to Python 3.12, and later
+        if hasattr(threading, name):
+            yield threading, name, dispatch(simulation, getattr(threading, name), start)
+    submit = ThreadPoolExecutor.submit
+
+    def submitted(pool: Any, /, *args: Any, **options: Any) -> Any:
+        process = None if pool._shutdown else simulation.caller()  # the real pool refuses the call
+        return (submit if process is None else process.submit)(pool, *args, **options)
+
+    yield ThreadPoolExecutor, "submit", submitted
+
+    anyio = sys.modules.get("anyio")  # it has its own threads, which Starlette and FastAPI use
+    if anyio is not None:
+        real = anyio.to_thread.run_sync
+
+        async def run_sync(
+            func: Any,
+            *args: Any,
+            abandon_on_cancel: bool = False,
+            limiter: Any = None,
+            **options: Any,
+        ) -> Any:
+            options |= {"abandon_on_cancel": abandon_on_cancel, "limiter": limiter}
+            if simulation.caller() is None:
+                return await real(func, *args, **options)
+            async with limiter or anyio.to_thread.current_default_thread_limiter():
+                with anyio.CancelScope(shield=not abandon_on_cancel):
+                    return await asyncio.to_thread(func, *args)
+
+        yield anyio.to_thread, "run_sync", run_sync
+
+
+def wait_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Refuse to block on another thread: only one runs at a time, so the wait would never end."""
+    real = threading.Condition.wait
+
+    def refuse_waiting() -> None:
+        if simulation.caller() is not None:
+            raise UsageError(CANNOT_WAIT)
+
+    def wait(condition: threading.Condition, timeout: float | None = None) -> bool:
+        if timeout != 0:  # mostly on behalf of a Future, an Event or a Queue
+            refuse_waiting()
+        return real(condition, timeout)
+
+    lock = threading.Lock
+
+    class Lock:
+        """A real lock that refuses to wait forever for its own thread."""
+
+        def __init__(self) -> None:
+            self._lock = lock()
+            self._holder = 0
+
+        def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+            if blocking and timeout != 0 and self._holder == threading.get_ident():
+                refuse_waiting()
+            if taken := self._lock.acquire(blocking, timeout):
+                self._holder = threading.get_ident()
+            return taken
+
+        def release(self) -> None:
+            self._holder = 0
+            self._lock.release()
+
+        def __enter__(self) -> bool:
+            return self.acquire()
+
+        def __exit__(self, *_: object) -> None:
+            self.release()
+
+        def __getattr__(self, name: str) -> Any:
+            return getattr(self._lock, name)
+
+    yield threading.Condition, "wait", wait
+    yield threading, "Lock", Lock

@@ -1,0 +1,68 @@
+"""A count of all two-round protocols for three generals, by the way in which each fails."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import product
+
+import msgspec
+
+BITS = (0, 1)
+Relay = tuple[int, ...]
+"""What a lieutenant tells the other one: two bits, indexed by the commander's order."""
+Rule = tuple[int, ...]
+"""What a lieutenant does: four bits, indexed by twice the commander's order plus the other's word.
+"""
+
+
+class ShortProtocol(msgspec.Struct, frozen=True):
+    """The rules of both lieutenants. The commander sends orders, then each relays and decides."""
+
+    relays: tuple[Relay, Relay]
+    rules: tuple[Rule, Rule]
+
+
+class Census(msgspec.Struct, frozen=True):
+    """How many protocols there are, how many withstand any one traitor, and how many fail only to
+    agree, only to obey a loyal commander, or both."""
+
+    protocols: int
+    survive: int
+    disagree: int
+    disobey: int
+    both: int
+
+
+def protocols() -> Iterator[ShortProtocol]:
+    """All protocols of two rounds."""
+    relays = tuple(product(BITS, repeat=2))
+    rules = tuple(product(BITS, repeat=4))
+    for left, right, one, two in product(relays, relays, rules, rules):
+        yield ShortProtocol((left, right), (one, two))
+
+
+def agrees(protocol: ShortProtocol) -> bool:
+    """IC1 with a traitor as commander: whatever he tells each lieutenant, they do the same."""
+    (left, right), (one, two) = protocol.relays, protocol.rules
+    return all(one[2 * a + right[b]] == two[2 * b + left[a]] for a, b in product(BITS, BITS))
+
+
+def obeys(protocol: ShortProtocol) -> bool:
+    """IC2 with a traitor as lieutenant: whatever he says, the other one obeys the commander."""
+    return all(
+        rule[2 * order + lie] == order
+        for rule in protocol.rules
+        for order, lie in product(BITS, BITS)
+    )
+
+
+def census() -> Census:
+    """Check all protocols of two rounds."""
+    found = [(agrees(each), obeys(each)) for each in protocols()]
+    return Census(
+        protocols=len(found),
+        survive=found.count((True, True)),
+        disagree=found.count((False, True)),
+        disobey=found.count((True, False)),
+        both=found.count((False, False)),
+    )

@@ -1,0 +1,160 @@
+"""The command `quorate impossible`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Annotated, Any
+
+import typer
+
+from quorate._util import terminal
+from quorate.errors import UsageError
+from quorate.kernel import Header, brief
+from quorate.protocols import build_world, settings_of, worlds_of
+from quorate.workbench import display
+from quorate.workbench.studies.lockstep import Staged
+from quorate.workbench.studies.three_generals.census import Census, census
+from quorate.workbench.studies.three_generals.hexagon import Scene, hexagon, refuted
+
+INPUTS = "order=attack,retreat"
+THREE = "three"
+
+
+def impossible_command(
+    protocol: Annotated[
+        str | None,
+        typer.Argument(metavar="PROTOCOL", help="A protocol for three nodes, or FILE.py."),
+    ] = None,
+    world: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help=f"Default: {THREE} if it exists, otherwise main."),
+    ] = None,
+    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    inputs: Annotated[
+        str | None,
+        typer.Option(metavar="NAME=A,B", help=f"The two values of a setting; {INPUTS}."),
+    ] = None,
+    trace: display.TraceFile = None,
+    json: terminal.Json = False,
+) -> int:
+    """Refute a protocol by which three generals are to agree although one may be a traitor.
+
+    After Fischer, Lynch and Merritt: finds lies of one traitor that make the protocol break a
+    promise, and shows the run. The exit code is 2 if there are none. Without PROTOCOL, checks every
+    deterministic protocol of two rounds, and counts those that withstand a traitor.
+    """
+    if protocol is None:
+        if world or settings or inputs or trace:
+            raise UsageError("name a PROTOCOL to refute, or leave out all options but --json")
+        found = census()
+        terminal.print_json(found) if json else show_census(found)
+        return 0 if found.survive == 0 else 1
+    headers = _headers(protocol, world, display.parse_settings(settings), inputs)
+    one, two = (build_world(each.protocol, each.world, each.settings) for each in headers)
+    scenes = hexagon((one, two), headers)
+    broken = refuted(scenes)
+    if broken is not None and broken.staged is not None and trace is not None:
+        display.write_trace(broken.staged.trace, trace)
+    terminal.print_json(_as_data(scenes, headers)) if json else show_scenes(scenes, headers)
+    return 0 if broken else 2
+
+
+def _headers(
+    protocol: str, world: str | None, settings: Mapping[str, str], inputs: str | None
+) -> tuple[Header, Header]:
+    worlds = worlds_of(protocol)
+    name = world or (THREE if THREE in worlds else "main")
+    if name in worlds and inputs is None and "order" not in settings_of(worlds[name]):
+        raise UsageError(
+            f"say which setting is the input, and two values of it: --inputs NAME=A,B; "
+            f"world {name} has {', '.join(settings_of(worlds[name])) or 'no settings'}"
+        )
+    setting, equals, values = (inputs or INPUTS).partition("=")
+    pair = values.split(",")
+    if not (setting and equals and len(pair) == 2):
+        raise UsageError(f"--inputs takes NAME=A,B, not {inputs!r}")
+    one, two = (
+        Header(
+            protocol=protocol, world=name, settings={**settings, setting: value}, executor="check"
+        )
+        for value in pair
+    )
+    return one, two
+
+
+def show_census(found: Census) -> None:
+    """Print the counts as a table."""
+    terminal.say(
+        "Deterministic protocols of two rounds for a commander and two lieutenants, one of whom "
+        "may be a traitor, with orders of one bit:"
+    )
+    print()
+    rows = {
+        "all": found.protocols,
+        "withstand any one traitor": found.survive,
+        "let loyal lieutenants disagree, only": found.disagree,
+        "disobey a loyal commander, only": found.disobey,
+        "do both": found.both,
+    }
+    terminal.table(("", "protocols"), [(name, f"{n:,}") for name, n in rows.items()])
+    print()
+    terminal.say("For a protocol of any length: quorate impossible PROTOCOL")
+
+
+def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> None:
+    """Print the outcome of each scene, and the run of the first that violates a property."""
+    terminal.table(
+        ("traitor", "loyal", "input", "outcome"),
+        [
+            (scene.traitor, " ".join(scene.loyal), _input(scene, headers), _outcome(scene))
+            for scene in scenes
+        ],
+    )
+    print()
+    broken = refuted(scenes)
+    if broken is None or broken.staged is None:
+        return terminal.say("No scene violates a property.")
+    lies, trace = broken.staged.lies[broken.traitor], broken.staged.trace
+    terminal.say(f"{broken.traitor} is the traitor, and breaks {_broken(broken.staged)}. He says:")
+    for to, message in lies:
+        print(f"  → {to} {brief(message)}")
+    print()
+    display.print_diagram(trace)
+    print()
+    return display.print_steps(display.lines_of(trace), None, "")
+
+
+def _input(scene: Scene, headers: tuple[Header, Header]) -> str:
+    """The setting in which the two inputs differ."""
+    other = headers[1 - scene.input].settings
+    mine = headers[scene.input].settings
+    return ", ".join(f"{key}={value}" for key, value in mine.items() if other[key] != value)
+
+
+def _outcome(scene: Scene) -> str:
+    if scene.staged is None:
+        return f"cannot happen: {scene.obstacle.removeprefix('byzantine: ')}"
+    return f"breaks {_broken(scene.staged)}" if scene.staged.violated else "holds"
+
+
+def _broken(staged: Staged) -> str:
+    return ", ".join(staged.violated)
+
+
+def _as_data(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> dict[str, Any]:
+    broken = refuted(scenes)
+    return {
+        "refuted": broken is not None,
+        "traitor": broken.traitor if broken else None,
+        "violated": broken.staged.violated if broken and broken.staged else (),
+        "says": broken.staged.trace.header.lies if broken and broken.staged else {},
+        "scenes": [
+            {
+                "traitor": scene.traitor,
+                "loyal": scene.loyal,
+                "input": _input(scene, headers),
+                "outcome": _outcome(scene),
+            }
+            for scene in scenes
+        ],
+    }

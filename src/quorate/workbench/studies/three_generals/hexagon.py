@@ -1,0 +1,91 @@
+"""The hexagon argument, which refutes any given protocol for three generals."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import Header, Network, NodeId, World
+from quorate.workbench.modelcheck.world_model import Model
+from quorate.workbench.studies.lockstep import Lockstep, Seat, Staged, staged
+
+SIZE = 3
+
+
+class Scene(msgspec.Struct, frozen=True):
+    """Two neighbours in the ring as loyal nodes of a group of three, whose third is the traitor.
+
+    `input` is the number of the input they begin with. `staged` is None, and `obstacle` the reason,
+    if the protocol keeps the traitor from saying what he has to, for instance by signatures.
+    """
+
+    traitor: NodeId
+    loyal: tuple[NodeId, NodeId]
+    input: int
+    staged: Staged | None
+    obstacle: str = ""
+
+
+def hexagon(worlds: tuple[World, World], headers: tuple[Header, Header]) -> tuple[Scene, ...]:
+    """Run the ring, and check each pair of neighbours that begins with one of two inputs.
+
+    The worlds differ in the input only; `headers` are those of their traces. Raises UsageError
+    unless they have the same three processes, and for protocols that flip coins.
+    """
+    for world in worlds:
+        if len(world.processes) != SIZE:
+            raise UsageError(
+                f"the hexagon is for {SIZE} processes, and this world has {len(world.processes)}"
+            )
+    models = [Model(msgspec.structs.replace(w, byzantine={}), Network.FIFO, 0) for w in worlds]
+    if worlds[0].hosts() != worlds[1].hosts():
+        raise UsageError("the two inputs must leave the names of nodes as they are")
+    hosts = worlds[0].hosts()
+    seats = [Seat(model, process) for model in models for process in range(SIZE)]
+
+    def route(seat: int, to: NodeId) -> int | None:
+        process = hosts[to]
+        near = (seat, (seat - 1) % len(seats), (seat + 1) % len(seats))
+        return next(each for each in near if each % SIZE == process)
+
+    return tuple(_scenes(worlds, headers, Lockstep(seats, route)))
+
+
+def _scenes(
+    worlds: tuple[World, World], headers: tuple[Header, Header], run: Lockstep
+) -> Iterator[Scene]:
+    for left in range(2 * SIZE):
+        right = (left + 1) % (2 * SIZE)
+        nodes = {left: left % SIZE, right: right % SIZE}
+        which = _world_of(worlds, left, right)
+        if which is None:
+            continue
+        world = worlds[which]
+        (third,) = set(range(SIZE)) - set(nodes.values())
+        traitors = frozenset(name for name, process in world.hosts().items() if process == third)
+        loyal = (world.processes[left % SIZE].me, world.processes[right % SIZE].me)
+        name = world.processes[third].me
+        try:
+            found = staged(world, run, nodes, traitors, headers[which])
+        except UsageError as obstacle:
+            yield Scene(name, loyal, which, None, str(obstacle))
+        else:
+            yield Scene(name, loyal, which, found)
+
+
+def _world_of(worlds: tuple[World, World], left: int, right: int) -> int | None:
+    """The number of the world in which both of two neighbours begin as they do in the ring."""
+    for which, world in enumerate(worlds):
+        if all(
+            worlds[seat // SIZE].processes[seat % SIZE] == world.processes[seat % SIZE]
+            for seat in (left, right)
+        ):
+            return which
+    return None
+
+
+def refuted(scenes: tuple[Scene, ...]) -> Scene | None:
+    """The first scene that violates a property."""
+    return next((each for each in scenes if each.staged and each.staged.violated), None)
