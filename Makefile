@@ -61,13 +61,11 @@ bench-service: $(READY)
 	$(PY) -m benchmarks.speed service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
 	$(PY) -m benchmarks.speed failover --json > benchmarks/results/failover.json
 	$(PY) -m benchmarks.speed store --json > benchmarks/results/store.json
-	PYTHONPATH=. $(PY) scripts/docs.py docs/reference/speed.md
 
 # Takes ten minutes, too.
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(PY) benchmarks/locks.py > benchmarks/results/locks.json
-	PYTHONPATH=. $(PY) scripts/docs.py docs/reference/locks.md
 
 docs: $(READY)
 	PYTHONPATH=. $(PY) scripts/docs.py

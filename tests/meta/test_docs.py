@@ -1,122 +1,118 @@
-"""Generated pages are up to date, and everything that the documentation names exists."""
+"""Everything that the documentation names exists. test_site.py checks the built site."""
 
 from __future__ import annotations
 
 import ast
 import pkgutil
 import re
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-import pytest
+from meta.source import PACKAGE, ROOT, tracked, tree
+from quorate.cli.commands import all_commands, load
 
-from meta.source import PACKAGE, ROOT, script, tracked, tree
-from quorate.cli.commands import all_commands
-
-MAKERS = script("docs").makers()
-
-
-KEPT = "docs/reference/"
-"""Generated pages under version control. The others are built by `make docs`."""
-
-
-@pytest.mark.parametrize("name", sorted(name for name in MAKERS if name.startswith(KEPT)))
-def test_a_generated_page_is_up_to_date(name: str) -> None:
-    assert (ROOT / name).read_text() == MAKERS[name](), "make docs"
-
-
-@pytest.mark.parametrize("name", sorted(name for name in MAKERS if not name.startswith(KEPT)))
-def test_an_uncommitted_page_can_be_built(name: str) -> None:
-    assert MAKERS[name]().startswith("# ")
-
-
-def test_every_command_is_documented_with_help_for_each_option() -> None:
-    commands = script("docs").commands()
-    page = MAKERS["docs/reference/cli.md"]()
-    assert commands
-    for name, command in commands.items():
-        assert f"## quorate {name}\n" in page
-        assert command.help, name
-        options = [p for p in command.params if p.param_type_name == "option"]
-        silent = [option.name for option in options if not option.help]
-        assert not silent, name
-
-
-def pages_by_hand() -> list[str]:
-    return sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("*.md")) + sorted(
-        str(path.relative_to(ROOT)) for path in (ROOT / "docs").rglob("*.md")
-    )
-
-
-@pytest.mark.parametrize("name", pages_by_hand())
-def test_every_relative_link_leads_somewhere(name: str) -> None:
-    page = ROOT / name
-    for target in re.findall(r"\]\((?!https?:|#)([^)#]+)[^)]*\)", page.read_text()):
-        assert (page.parent / target).exists(), target
-
-
-MADE = {
+DOCS = ROOT / "docs"
+PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md")])
+HISTORY = sorted([ROOT / "CHANGELOG.md", *DOCS.glob("adr/0024-*.md")])
+"""Pages that list names which no longer exist."""
+CREATED = {
     "./cluster",
     "./monday",
     "./saved",
-    "n2.toml",
-    "n4.toml",
-    "cluster.toml",
-    "run.json",
-    "worker.py",
     ".venv/bin/python",
     ".venv/bin/quorate",
+    "build/site",
+    "cluster.toml",
+    "n2.toml",
+    "n4.toml",
+    "run.json",
+    "worker.py",
 }
 """Files that pages mention, but that exist only after a command has run."""
 
 
-@pytest.mark.parametrize("name", pages_by_hand())
-def test_every_file_and_module_that_a_page_mentions_exists(name: str) -> None:
+def offenders(rule: Callable[[Path], Iterable[str]]) -> list[str]:
+    pages = [page for page in PAGES if page not in HISTORY]
+    return [f"{page.relative_to(ROOT)}: {what}" for page in pages for what in sorted(rule(page))]
+
+
+def code_words(page: Path) -> set[str]:
+    return {word for code in re.findall(r"`([^`\n]+)`", page.read_text()) for word in code.split()}
+
+
+def test_every_relative_link_leads_to_a_file() -> None:
+    """Only pages of the site may link to generated pages; its build checks those links."""
+
+    def dead(page: Path) -> Iterator[str]:
+        for link in re.findall(r"\]\((?!https?:|mailto:|#)([^)#]+)[^)]*\)", page.read_text()):
+            target = (page.parent / link).resolve()
+            if not target.exists() and not (DOCS in page.parents and DOCS in target.parents):
+                yield link
+
+    assert offenders(dead) == []
+
+
+def test_every_file_that_a_page_mentions_exists() -> None:
     """Paths may be relative to any folder: `workbench/sim/engine.py` is a file of the package."""
-    words = {
-        word
-        for code in re.findall(r"`([^`\n]+)`", (ROOT / name).read_text())
-        for word in code.split()
-    }
-    paths = {w for w in words if re.fullmatch(r"[\w.-]+(/[\w.-]+)+/?|[\w-]+\.(py|toml|json)", w)}
     files = "".join(f"/{path.relative_to(ROOT)}/" for path in tracked())
-    missing = {path for path in paths - MADE if f"/{path.rstrip('/')}/" not in files}
-    for word in words:
-        if re.fullmatch(r"quorate(\.\w+)+", word):
+    is_path = re.compile(r"[\w.-]+(/[\w.-]+)+/?|[\w-]+\.(py|toml|json)").fullmatch
+
+    def missing(page: Path) -> list[str]:
+        paths = filter(is_path, code_words(page) - CREATED)
+        return [path for path in paths if f"/{path.rstrip('/')}/" not in files]
+
+    assert offenders(missing) == []
+
+
+def test_every_dotted_name_that_a_page_mentions_exists() -> None:
+    def missing(page: Path) -> Iterator[str]:
+        for name in filter(re.compile(r"quorate(\.\w+)+").fullmatch, code_words(page)):
             try:
-                pkgutil.resolve_name(word)
+                pkgutil.resolve_name(name)
             except (ImportError, AttributeError):
-                missing.add(word)
-    assert not missing
+                yield name
+
+    assert offenders(missing) == []
 
 
-def defined(path: Path) -> set[str]:
+def definitions(path: Path) -> Iterator[str]:
     """The classes, functions and methods of a file, methods as `Class.method`."""
-    found = set()
-    for node in tree(path).body:
+    for node in tree(path).body if path.exists() else ():
         if isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef):
-            found.add(node.name)
-            found |= {f"{node.name}.{getattr(each, 'name', '')}" for each in node.body}
-    return found
+            yield node.name
+            yield from (f"{node.name}.{getattr(each, 'name', '')}" for each in node.body)
 
 
-@pytest.mark.parametrize("name", pages_by_hand())
-def test_every_function_that_a_page_names_with_its_file_exists(name: str) -> None:
-    """Such as `workbench/modelcheck/checker.py:check`, relative to the package."""
-    named = re.findall(r"`([\w/]+\.py):([\w.]+)`", (ROOT / name).read_text())
-    assert not [f"{file}:{what}" for file, what in named if what not in defined(PACKAGE / file)]
+def test_every_function_that_a_page_names_with_its_file_exists() -> None:
+    """Such as `runtime/wal.py:Wal.append`, relative to the package."""
+
+    def missing(page: Path) -> list[str]:
+        named = re.findall(r"`([\w/]+\.py):([\w.]+)`", page.read_text())
+        return [f"{file}:{name}" for file, name in named if name not in definitions(PACKAGE / file)]
+
+    assert offenders(missing) == []
 
 
-@pytest.mark.parametrize("name", pages_by_hand())
-def test_every_quorate_command_that_a_page_shows_exists(name: str) -> None:
+def test_every_quorate_command_that_a_page_shows_exists() -> None:
     known = {command.split()[0] for command in all_commands()}
-    text = (ROOT / name).read_text()
-    shown = re.findall(r"^(?:\$ )?(?:\.venv/bin/)?quorate ([a-z][a-z-]*)", text, re.MULTILINE)
-    assert set(shown) <= known
+    shown = re.compile(r"(?:^(?:\$ )?(?:\.venv/bin/)?|`)quorate ([a-z][a-z-]*)", re.MULTILINE)
+    assert offenders(lambda page: set(shown.findall(page.read_text())) - known) == []
 
 
 def test_every_make_target_that_a_page_shows_exists() -> None:
-    makefile = (ROOT / "Makefile").read_text()
-    targets = set(re.findall(r"^([a-z]+):", makefile, re.MULTILINE))
-    for name in pages_by_hand():
-        shown = re.findall(r"`make ([a-z]+)`|^\$? ?make ([a-z]+)", (ROOT / name).read_text(), re.M)
-        assert {a or b for a, b in shown} <= targets, name
+    targets = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
+
+    def missing(page: Path) -> set[str]:
+        shown = re.findall(r"`make ([a-z-]+)`|^\$? ?make ([a-z-]+)", page.read_text(), re.MULTILINE)
+        return {inline or in_block for inline, in_block in shown} - targets
+
+    assert offenders(missing) == []
+
+
+def test_every_command_and_option_has_help() -> None:
+    silent = []
+    for name in all_commands():
+        command = load(name)
+        options = [each for each in command.params if each.param_type_name == "option"]
+        silent += [f"{name}: {each.name}" for each in (command, *options) if not each.help]
+    assert silent == []

@@ -1,0 +1,86 @@
+"""A page for each protocol, from its docstrings, its catalogue entry and its failure-free run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from docsite.diagrams import timeline
+from docsite.lecture import link_to
+from docsite.markup import block, escape, figure, fill, table
+from quorate.kernel.cost import sentence
+from quorate.protocols import Protocol, all_protocols, paragraphs, settings_of
+from quorate.workbench.mutants import find_mutants
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.studies.lecture import claims
+
+
+def pages() -> dict[str, str]:
+    """The index and the pages of all protocols, by their paths in the site."""
+    protocols = sorted(all_protocols(), key=lambda protocol: protocol.title.lower())
+    rows = [(f"[{each.title}]({each.name}.md)", escape(each.summary)) for each in protocols]
+    index = fill("protocols/index.md", count=len(rows), table=table(("Protocol", "Summary"), rows))
+    return {"protocols/index.md": index} | {f"protocols/{p.name}.md": _page(p) for p in protocols}
+
+
+def _page(protocol: Protocol) -> str:
+    summary = protocol.summary[0].upper() + protocol.summary[1:]
+    facts = [
+        ("**Name**", f"`{protocol.name}`"),
+        ("**Model**", escape(protocol.model)),
+        ("**Quorum**", escape(protocol.quorum)),
+        ("**Cost**", escape(sentence(protocol.cost))),
+        ("**Survives a crash**", ", ".join(f"`{name}`" for name in protocol.stable) or "nothing"),
+    ]
+    properties = [(escape(each.name), each.kind.value) for each in protocol.properties]
+    worlds = [
+        (f"`{name}`", " ".join(f"`{key}={value}`" for key, value in settings_of(maker).items()))
+        for name, maker in protocol.worlds.items()
+    ]
+    mutants = [
+        (f"`{each.name}`", escape(each.summary), escape(each.breaks))
+        for each in find_mutants(protocol.name)
+    ]
+    mentions = [
+        f"- {link_to(claim, '../lecture/')}: {escape(claim.says)}\n"
+        for claim in claims()
+        if protocol.name in claim.protocols
+    ]
+    parts = [
+        f"# {protocol.title}\n",
+        f"{escape(summary)}.\n{{ .lead }}\n",
+        figure(timeline(failure_free_diagram(protocol))),
+        "A run without failures, in which each message takes 1 ms. Green dots are outputs.\n"
+        "{ .caption }\n",
+        *(f"{escape(paragraph)}\n" for paragraph in protocol.description[1:]),
+        table(("", ""), facts),
+        _section("Roles", ("Role", "Duty"), _described(protocol.roles)),
+        _section("Messages", ("Message", "Meaning"), _described(protocol.messages)),
+        _section("Properties", ("Property", "Must hold"), properties),
+        _section("Worlds", ("World", "Settings"), worlds),
+        _section("Mutants", ("Mutant", "Mistake", "Violates"), mutants),
+        "## Try it\n",
+        block("\n".join(_commands(protocol)), "sh"),
+    ]
+    if mentions:
+        parts += ["## In the lecture\n", "".join(mentions)]
+    return "\n".join(parts)
+
+
+def _section(title: str, headings: tuple[str, ...], rows: list[tuple[str, ...]]) -> str:
+    return f"## {title}\n\n{table(headings, rows)}" if rows else ""
+
+
+def _described(classes: Iterable[type]) -> list[tuple[str, ...]]:
+    return [(f"`{each.__name__}`", escape(paragraphs(each)[0])) for each in classes]
+
+
+def _commands(protocol: Protocol) -> list[str]:
+    name = protocol.name
+    checkable = "small" in protocol.worlds
+    commands = [f"quorate show {name} --source", f"quorate simulate {name} --seeds 100"]
+    if checkable:
+        commands.append(f"quorate check {name}")
+    if mutants := find_mutants(name):
+        verb = "check" if checkable else "simulate"
+        commands.append(f"quorate {verb} {name} --mutant {mutants[0].name}")
+    return commands

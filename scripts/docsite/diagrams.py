@@ -1,0 +1,207 @@
+"""Draws runs of protocols as SVG.
+
+Text and lines use `currentColor`, and the accents are readable on white and on black, so one
+picture serves light and dark pages.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from html import escape
+from itertools import cycle
+from typing import NamedTuple
+
+from quorate.kernel import Choice, Crash, Start, Timeout, brief, core
+from quorate.workbench.traces.spacetime import Sent, SpaceTime, Step
+
+ACCENTS = ("#3b82f6", "#d97706", "#a855f7", "#0d9488", "#ec4899", "#8a8f1a", "#64748b")
+GREEN = "#16a34a"
+RED = "#ef4444"
+FONT = "ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace"
+LETTER = 7.3
+"""The width of a letter of FONT at 12 px."""
+HALO = "paint-order:stroke;stroke:var(--md-default-bg-color,#fff);stroke-width:4px"
+"""Keeps text readable where it crosses a line."""
+DELAY_US = 1_000
+"""The time that a message takes in a failure-free run."""
+
+
+def timeline(run: SpaceTime, instants_max: int = 10) -> str:
+    """A failure-free run as papers draw it: a line for each node, and time from left to right."""
+    flights = [
+        (run.steps[message.sent].at_us, message)
+        for message in run.messages
+        if message.sent is not None and not message.local
+    ]
+    instants = sorted(
+        {at_us + delay for at_us, _ in flights for delay in (0, DELAY_US)}
+        | {step.at_us for step in run.steps if step.outputs}
+    )
+    shown = instants[:instants_max]
+    flights = [(at_us, message) for at_us, message in flights if at_us + DELAY_US in shown]
+    colours = _colours(message for _, message in flights)
+    kinds: dict[int, dict[str, None]] = defaultdict(dict)
+    for at_us, message in flights:
+        kinds[at_us][message.name] = None
+    emitting = [step for step in run.steps if step.outputs and step.at_us in shown]
+    outputs: dict[int, dict[str, None]] = defaultdict(dict)
+    for step in emitting:
+        outputs[step.at_us] |= {type(output).__name__: None for _, output in step.outputs}
+
+    longest = max(len(name) for names in (*kinds.values(), *outputs.values()) for name in names)
+    column = max(longest * LETTER + 12, min(150, 560 / max(1, len(shown) - 1)))
+    left = max(map(len, run.nodes)) * LETTER + 52
+    top = 16 * max(map(len, kinds.values()), default=0) + 24
+    x = {at_us: left + number * column for number, at_us in enumerate(shown)}
+    y = [top + 48 * lane for lane in range(len(run.nodes))]
+    right = max(x.values(), default=left) + 56
+
+    shapes = []
+    for name, lane_y in zip(run.nodes, y, strict=True):
+        shapes.append(_line(left - 40, lane_y, right, lane_y, opacity=0.35))
+        shapes.append(_text(2, lane_y + 4, name, anchor="start"))
+    for at_us, column_x in x.items():
+        shapes.append(_line(column_x, top - 14, column_x, y[-1] + 14, opacity=0.1))
+        shapes.append(_text(column_x, y[-1] + 32, f"{at_us / 1000:g} ms"))
+        for row, name in enumerate(kinds[at_us]):
+            shapes.append(_text(column_x + column / 2, 14 + 16 * row, name, colours[name]))
+        for row, name in enumerate(outputs[at_us]):
+            shapes.append(_text(column_x, y[-1] + 50 + 16 * row, name, GREEN))
+    for at_us, message in flights:
+        ends = (x[at_us], y[message.source], x[at_us + DELAY_US], y[message.target])
+        shapes.append(_arrow(*ends, colours[message.name], brief(message.msg)))
+    for step in emitting:
+        centre = f'cx="{x[step.at_us]:.0f}" cy="{y[step.node]}"'
+        shapes.append(f'<circle {centre} r="4" fill="{GREEN}"/>')
+    if shown != instants:
+        shapes.append(_text(right, y[-1] + 32, "…", anchor="end"))
+    height = y[-1] + 42 + 16 * max(map(len, outputs.values()))
+    return _svg(right + 4, height, "Messages between the nodes, over time", shapes)
+
+
+class _Mark(NamedTuple):
+    """An event on one node."""
+
+    lane: int
+    text: str
+    colour: str = "currentColor"
+
+
+def sequence(run: SpaceTime, rows_max: int = 40, column: int = 150, *, lost: bool = True) -> str:
+    """A run as a sequence diagram, with a row for each event. A long run loses its middle.
+
+    `lost` says whether to draw the messages that never arrive.
+    """
+    rows = [row for step in run.steps for row in _rows(run, step)]
+    if not lost:
+        rows = [row for row in rows if isinstance(row, _Mark) or row.received is not None]
+    x = [column // 2 + 10 + column * lane for lane in range(len(run.nodes))]
+    width = column * len(x) + 20
+    if len(rows) > rows_max:
+        omitted = _Mark(len(x) // 2, f"… {len(rows) - rows_max:,} events omitted …")
+        rows = [*rows[:4], omitted, *rows[4 - rows_max :]]
+    colours = _colours(row for row in rows if isinstance(row, Sent))
+    height = 24 * len(rows) + 44
+
+    shapes = []
+    for name, lane_x in zip(run.nodes, x, strict=True):
+        shapes.append(_line(lane_x, 24, lane_x, height, opacity=0.35))
+        shapes.append(_text(lane_x, 15, name, bold=True))
+    for number, row in enumerate(rows):
+        y = 52 + 24 * number
+        if isinstance(row, _Mark):
+            text = _shorten(row.text, width)
+            half = len(text) * LETTER / 2
+            middle = min(max(x[row.lane], half), width - half)
+            shapes.append(_text(middle, y, text, row.colour, bold=row.colour != "currentColor"))
+            continue
+        start, end = x[row.source], x[row.target]
+        label = brief(row.msg).removesuffix("()")
+        shapes.append(_text((start + end) / 2, y - 5, _shorten(label, abs(end - start))))
+        if row.received is None:
+            end += 16 if end < start else -16
+            shapes.append(_line(start, y, end, y, colours[row.name], dashed=True))
+            shapes.append(_text(end, y + 4, "✕", RED))
+        else:
+            shapes.append(_arrow(start, y, end, y, colours[row.name], label))
+    return _svg(width, height, "The events of a run, from top to bottom", shapes)
+
+
+def _rows(run: SpaceTime, step: Step) -> Iterator[Sent | _Mark]:
+    """A message is drawn where it arrives or, if it never does, where it was sent."""
+    if step.received is not None and not run.messages[step.received].local:
+        yield run.messages[step.received]
+    match core(step.event):
+        case Crash():
+            yield _Mark(step.node, "✖ crash", RED)
+        case Start(recovered=True):
+            yield _Mark(step.node, "▲ restart")
+        case Timeout(timer=timer):
+            yield _Mark(step.node, f"timeout: {brief(timer)}")
+        case Choice(key=key, value=value):
+            yield _Mark(step.node, f"{key}={brief(value)}")
+    for _, output in step.outputs:
+        yield _Mark(step.node, f"● {brief(output)}", GREEN)
+    for message in (run.messages[number] for number in step.sent):
+        if message.received is None and not message.local:
+            yield message
+
+
+def _colours(messages: Iterable[Sent]) -> dict[str, str]:
+    return dict(zip(dict.fromkeys(message.name for message in messages), cycle(ACCENTS)))
+
+
+def _shorten(text: str, width: float) -> str:
+    letters = int(width / LETTER)
+    return text if len(text) <= letters else text[: letters - 1] + "…"
+
+
+def _svg(width: float, height: float, label: str, shapes: list[str]) -> str:
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" role="img" aria-label="{label}" '
+        f'width="{width:.0f}" height="{height:.0f}" viewBox="0 0 {width:.0f} {height:.0f}" '
+        f'font-family="{FONT}" font-size="12">{"".join(shapes)}</svg>'
+    )
+
+
+def _text(
+    x: float,
+    y: float,
+    text: str,
+    colour: str = "currentColor",
+    *,
+    anchor: str = "middle",
+    bold: bool = False,
+) -> str:
+    return (
+        f'<text x="{x:.0f}" y="{y:.0f}" fill="{colour}" text-anchor="{anchor}" '
+        f'font-weight="{700 if bold else 400}" style="{HALO}">{escape(text)}</text>'
+    )
+
+
+def _line(
+    x1: float,
+    y1: float,
+    x2: float,
+    y2: float,
+    colour: str = "currentColor",
+    *,
+    opacity: float = 1,
+    dashed: bool = False,
+) -> str:
+    return (
+        f'<path d="M{x1:.0f} {y1:.0f}L{x2:.0f} {y2:.0f}" stroke="{colour}" stroke-width="1.3" '
+        f'opacity="{opacity}" stroke-dasharray="{"3 3" if dashed else "none"}"/>'
+    )
+
+
+def _arrow(x1: float, y1: float, x2: float, y2: float, colour: str, tooltip: str) -> str:
+    # The head is not a <marker>, whose id would have to be unique among the pictures of a page.
+    angle = math.degrees(math.atan2(y2 - y1, x2 - x1))
+    head = (
+        f'<path d="M0 0l-9 -3.5v7z" fill="{colour}" '
+        f'transform="translate({x2:.0f} {y2:.0f}) rotate({angle:.0f})"/>'
+    )
+    return f"<g><title>{escape(tooltip)}</title>{_line(x1, y1, x2, y2, colour)}{head}</g>"

@@ -1,0 +1,74 @@
+"""A page for each chapter of the lecture, with its claims and the runs that show them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+from docsite.diagrams import sequence
+from docsite.markup import block, escape, figure, fill
+from quorate.protocols import find
+from quorate.workbench.display import world_of
+from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
+from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
+from quorate.workbench.traces.spacetime import build_diagram
+
+
+def pages(should_run: Callable[[Claim], bool]) -> dict[str, str]:
+    """The index and the chapters, by their paths in the site. Running all claims takes minutes."""
+    contents = []
+    chapters = {}
+    for number, (chapter, headings) in enumerate(CHAPTERS.items(), start=1):
+        count = sum(claim.section in headings for claim in claims())
+        contents.append(f"{number}. [{chapter}]({_file(chapter)}): {count} claims\n")
+        sections = [_section(heading, should_run) for heading in headings]
+        chapters[f"lecture/{_file(chapter)}"] = "\n".join([f"# {number}. {chapter}\n", *sections])
+    return {"lecture/index.md": fill("lecture/index.md", chapters="".join(contents))} | chapters
+
+
+def link_to(claim: Claim, folder: str = "") -> str:
+    """A link to a claim, from a page that reaches the lecture's pages through `folder`."""
+    return f"[{escape(claim.section)}]({folder}{_file(chapter_of(claim.section))}#{claim.name})"
+
+
+def _file(chapter: str) -> str:
+    return re.sub(r"\W+", "-", chapter.lower()) + ".md"
+
+
+def _section(heading: str, should_run: Callable[[Claim], bool]) -> str:
+    parts = [_claim(claim, should_run(claim)) for claim in claims() if claim.section == heading]
+    if not parts and heading in SHOWN_BY:
+        parts = [f"See {link_to(find_claim(SHOWN_BY[heading]))}.\n"]
+    return "\n".join([f"## {escape(heading)}\n", *parts]) if parts else ""
+
+
+def _claim(claim: Claim, run: bool) -> str:
+    protocols = [f"[{find(name).title}](../protocols/{name}.md)" for name in claim.protocols]
+    about = [escape(claim.source), *protocols, f"`quorate lecture {claim.name}`"]
+    parts = [
+        f"{escape(claim.says)}\n{{ .claim #{claim.name} }}\n",
+        f"{' · '.join(about)}\n{{ .source }}\n",
+    ]
+    for finding in claim.show() if run else ():
+        if not finding.agrees:
+            raise AssertionError(f"{claim.name}: {finding.what}: {finding.found}")
+        parts.append(_finding(finding))
+    return "\n".join(parts)
+
+
+def _finding(finding: Finding) -> str:
+    """A line with the outcome, which unfolds to the command and the diagram."""
+    outcome = "violated, as predicted" if finding.found == "violated" else finding.found
+    title = f"{escape(finding.what)} → **{escape(outcome)}**"
+    if finding.detail:
+        title += f" ({escape(finding.detail)})"
+    body = []
+    if finding.command:
+        body.append(block(finding.command, "sh"))
+    if finding.trace is not None:
+        run = build_diagram(finding.trace, world_of(finding.trace.header).processes)
+        body.append(figure(sequence(run)))
+    if not body:
+        return f"{title}\n{{ .finding }}\n"
+    kind = "failure" if finding.found == "violated" else "success"
+    return f"/// details | {title}\n    type: {kind}\n\n" + "\n".join(body) + "///\n"

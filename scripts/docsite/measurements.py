@@ -1,0 +1,266 @@
+"""The pages of measurements: their prose is in docs/, their figures in benchmarks/results/."""
+
+from __future__ import annotations
+
+import json
+from collections import defaultdict
+from importlib import import_module
+from typing import Any
+
+import msgspec
+
+from docsite import ROOT
+from docsite.markup import block, fill, printed, table
+from quorate.protocols import find
+from quorate.workbench.studies.mutant_search import SearchResult, by_mutant
+
+STUDIES = "quorate.workbench.studies"
+RESULTS = ROOT / "benchmarks" / "results"
+
+Parts = dict[str, object]
+"""The values of the placeholders of a page."""
+
+
+def pages() -> dict[str, str]:
+    """The pages, by their paths in the site."""
+    parts = {
+        "speed": _speed(),
+        "locks": _locks(),
+        "service-under-faults": _faults(),
+        "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
+        "checkers": _checkers(),
+        "what-seeds-find": _campaigns(),
+        "cost": _cost(),
+        "cap": _study("cap", f"{STUDIES}.cap.command", "CapFigures"),
+        "detectors": _study("detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
+        "uniformity": _study("uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
+    }
+    paths = {f"measurements/{name}.md": values for name, values in parts.items()}
+    return {path: fill(path, **values) for path, values in paths.items()}
+
+
+def load_result(name: str) -> dict[str, Any]:
+    """The recorded result of a benchmark."""
+    found: dict[str, Any] = json.loads((RESULTS / f"{name}.json").read_text())
+    return found
+
+
+def _study(name: str, study: str, kind: str) -> Parts:
+    """The page of a study: its recorded results, as its command prints them."""
+    module = import_module(study)
+    report = msgspec.json.decode(
+        (RESULTS / f"{name}.json").read_bytes(), type=getattr(module, kind)
+    )
+    return {"figures": block(printed(lambda: module.show(report)))}
+
+
+def _speed() -> Parts:
+    service, failover, store = map(load_result, ("service", "failover", "store"))
+    found = {
+        (r["operation"], r["clients"], r["connections"] < r["clients"], r["system"]): r
+        for r in service["rows"]
+    }
+    rows: list[tuple[object, ...]] = []
+    for (operation, callers, shared, system), ours in found.items():
+        theirs = found.get((operation, callers, shared, "etcd"))
+        if system == "etcd" or theirs is None:
+            continue
+        rates = ours["per_second"], theirs["per_second"]
+        cells = (*map(round, rates), f"{rates[0] / rates[1]:.1f} ×")
+        times = (f"{r['p50_ms']:.1f} / {r['p99_ms']:.1f}" for r in (ours, theirs))
+        what = {"put": "writes", "get": "reads"}[operation]
+        costs = (round(r["cpu_us"]) for r in (ours, theirs))
+        rows.append((callers, what, "shared" if shared else "own", *cells, *times, *costs))
+    headings = (
+        *("callers", "", "connection", "Quorate/s", "etcd/s", "ratio"),
+        *("p50 / p99 ms", "etcd", "CPU µs", "etcd"),
+    )
+    gaps: list[tuple[object, ...]] = [
+        (r["leader"], r["times"], f"{r['p50_s']:.2f} s", f"{r['p99_s']:.2f} s")
+        for r in failover["rows"]
+    ]
+    large_store: list[tuple[object, ...]] = [
+        (f"memory of a replica with {store['keys']:,} keys of {store['value_bytes']:,} bytes",
+         f"{store['memory_mb']:,.0f} MB"),
+        ("its start", f"{store['start_s']:.1f} s"),
+        ("a new disk, until the replica votes again", f"{store['catch_up_s']:.1f} s"),
+        ("a snapshot, under load", f"{store['snapshot_s']:.1f} s"),
+        ("p50 / p99 of writes before it", _span(store, "before")),
+        ("p50 / p99 of writes meanwhile", _span(store, "during")),
+    ]  # fmt: skip
+    return {
+        "throughput": table(headings, rows),
+        "machine": service["machine"],
+        "failover": table(("leader", "times", "p50", "p99"), gaps),
+        "sizes": table(("what", "figure"), large_store),
+    }
+
+
+def _checkers() -> Parts:
+    found = load_result("specifications")
+    names = ("quorate", "tlc", "stateright")
+    rows: list[tuple[object, ...]] = [
+        (
+            f"`{each['model']}`",
+            each["quorate"]["states"],
+            *(f"{each[name]['cpu_s']:.1f} s" if name in each else "" for name in names),
+            *(f"{each[name]['peak_mb']:,} MB" if name in each else "" for name in names),
+        )
+        for each in found["rows"]
+    ]
+    headings = ("model", "states", "Quorate", "TLC", "Stateright", "memory", "TLC", "Stateright")
+    return {"table": table(headings, rows), "machine": found["machine"], "note": found["note"]}
+
+
+def _span(store: dict[str, Any], when: str) -> str:
+    return f"{store[f'p50_{when}_ms']:.1f} / {store[f'p99_{when}_ms']:.1f} ms"
+
+
+def _locks() -> Parts:
+    found = load_result("locks")
+    names = {"redis_py": "redis-py", "postgresql": "PostgreSQL, psycopg", "quorate": "**Quorate**"}
+    systems = [
+        (f"{names.get(row['system'], row['system'])} {row['version']}", row)
+        for row in found["rows"]
+    ]
+
+    def of_systems(columns: dict[str, str], absent: str) -> str:
+        rows: list[tuple[object, ...]] = []
+        for name, row in systems:
+            cells = (row.get(key, "–") for key in columns.values())
+            rows.append((name, *(absent if cell is None else cell for cell in cells)))
+        return table(("", *columns), rows)
+
+    trouble = {
+        "two holders (s): work outlasts the lease": "both_s_in_a_long_body",
+        "after a pause": "both_s_after_a_pause",
+        "after a restart of the service": "both_s_after_a_restart",
+        "take-over (s): after a kill": "taken_over_s_after_a_kill",
+        "after a pause began": "taken_over_s_after_a_pause_began",
+    }
+    cost = {
+        "acquire and release, median ms: alone": "median_ms_1",
+        "64 contenders": "median_ms_64",
+        "longest": "longest_ms_64",
+        "lines to write": "lines",
+    }
+    ledger = load_result("ledger")
+    kinds = {
+        "seeds": "seeds",
+        "with doubled rows": "seeds_with_doubled_rows",
+        "in processes: pauses": "pauses",
+        "rows": "rows",
+        "doubled": "doubled",
+    }
+    fences = [
+        ("with a fence" if row["fenced"] else "without", *(row[key] for key in kinds.values()))
+        for row in ledger
+    ]
+    website = load_result("website")
+    gaps = [
+        (row["how"], website["strikes"], row["median_s"], row["longest_s"])
+        for row in website["rows"]
+    ]
+    return {
+        "website": website,
+        "gaps": table(("", "times", "no worker (s): median", "longest"), gaps),
+        "ledger": table(("", *kinds), fences),
+        "minutes": ledger[0]["minutes"],
+        "ttl_s": found["ttl_s"],
+        "machine": found["machine"],
+        "load": found["load"],
+        "trouble": of_systems(trouble, "never"),
+        "cost": of_systems(cost, "–"),
+    }
+
+
+def _faults() -> Parts:
+    found, guards = load_result("simulated"), load_result("guards")
+    headings = ("faults at a time", "seeds", "operations", "virtual s", "CPU s", "violations")
+    names = ("at_once", "seeds", "operations", "virtual_seconds", "cpu_seconds")
+    rows = found["rows"]
+    kinds = sorted(kind for kind in rows[0]["struck"] if not kind.startswith("history "))
+    lines = found["lines"]
+    return {
+        "seeds": table(headings, [(*map(row.get, names), len(row["failures"])) for row in rows]),
+        "struck": table(
+            ("fault", "one at a time", "two at a time"),
+            [(kind, *(row["struck"].get(kind, 0) for row in rows)) for kind in kinds],
+        ),
+        "lines": lines["lines"],
+        "ran": lines["ran"] / lines["lines"],
+        "line_seeds": lines["seeds"],
+        "guards": table(
+            ("guard removed", "property violated", "seeds"),
+            [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
+        ),
+        "machine": found["machine"],
+    }
+
+
+def _campaigns() -> Parts:
+    found = {name: load_result(name) for name in ("seeds", "traitors", "ablation", "coverage")}
+
+    def violations(name: str, subject: str) -> str:
+        return table(
+            (subject, "seeds", "deliveries", "violations"),
+            [
+                (each[subject], each["seeds"], each["deliveries"], len(each["failures"]))
+                for each in found[name]["rows"]
+            ],
+        )
+
+    visited = ("protocol", "seeds", "reachable", "visited")
+    return {
+        "machine": found["seeds"]["machine"],
+        "seeds": violations("seeds", "protocol"),
+        "traitors": violations("traitors", "adversary"),
+        "ablation": found["ablation"]["command"],
+        "guards": table(
+            ("protocol", "guard removed", "seeds, random", "seeds, pct", "steps"),
+            _ablation_rows(found["ablation"]["rows"]),
+        ),
+        "coverage": table(
+            ("protocol", "seeds", "reachable states", "visited", "share", "state × fault pairs"),
+            [
+                (
+                    *map(each.get, visited),
+                    f"{each['share']:.1%}",
+                    f"{each['pairs']} of {each['pairs_possible']}",
+                )
+                for each in found["coverage"]["rows"]
+            ],
+        ),
+    }
+
+
+def _ablation_rows(found: list[dict[str, Any]]) -> list[tuple[object, ...]]:
+    rows: list[tuple[object, ...]] = []
+    for names, searches in by_mutant(msgspec.convert(found, list[SearchResult])).items():
+        seeds = [searches[how].seed for how in ("random", "pct")]
+        small = min((h.shrunk for h in searches.values() if h.shrunk is not None), default="–")
+        cells = ["–" if seed is None else seed + 1 for seed in seeds]
+        rows.append((*names, *cells, small))
+    return rows
+
+
+def _cost() -> Parts:
+    measured: dict[tuple[str, str], dict[str, int]] = defaultdict(dict)
+    commit_protocols = set()
+    for row in load_result("cost")["rows"]:
+        settings = dict(row["settings"])
+        if settings.pop("participants", None):
+            commit_protocols.add(row["protocol"])
+        if row["participants"] == 5 and settings.pop("faults", 1) == 1:
+            variant = ", ".join(name for name, value in settings.items() if value is True)
+            measured[row["protocol"], variant][row["quantity"]] = row["measured"]
+
+    def of(commit: bool) -> str:
+        rows = [
+            (f"[{find(name).title}](../protocols/{name}.md)", variant, *costs.values())
+            for (name, variant), costs in measured.items()
+            if (name in commit_protocols) == commit
+        ]
+        return table(("protocol", "variant", *next(iter(measured.values()))), rows)
+
+    return {"commit": of(commit=True), "others": of(commit=False)}

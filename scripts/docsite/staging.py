@@ -1,0 +1,49 @@
+"""Adapts pages that are written to be read in the repository to the site generator."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+from pathlib import Path
+
+from docsite import DOCS, ROOT
+
+PROJECT_PAGES = {
+    ROOT / "CONTRIBUTING.md": "project/contributing.md",
+    ROOT / "SECURITY.md": "project/security.md",
+    ROOT / "CHANGELOG.md": "project/changelog.md",
+}
+"""Files outside docs/ that are also pages of the site."""
+
+LINK = re.compile(r"(!?)\[([^]]*)\]\((?!https?:|mailto:|#)([^)#\s]+)(#[^)]*)?\)")
+FILE_BLOCK = re.compile(r"^```(\w+) (\S+)(?: (\w+))?$", re.MULTILINE)
+LEXERS = {"edn": "clojure"}
+
+
+def stage(page: str, text: str, source: Path, folder: Path) -> None:
+    """Write the text of the file `source` as `page` of the generator's input in `folder`."""
+    destination = folder / page
+
+    def relink(link: re.Match[str]) -> str:
+        image, label, path, anchor = link.groups("")
+        target = (source.parent / path).resolve()
+        if target.is_relative_to(DOCS):
+            staged = folder / target.relative_to(DOCS)
+        elif target in PROJECT_PAGES:
+            staged = folder / PROJECT_PAGES[target]
+        elif image:
+            staged = Path(shutil.copy(target, folder / "assets"))
+        else:  # Source code has no public address yet.
+            return f'<span title="{target.relative_to(ROOT)}">{label}</span>'
+        return f"{image}[{label}]({os.path.relpath(staged, destination.parent)}{anchor})"
+
+    destination.parent.mkdir(parents=True, exist_ok=True)
+    destination.write_text(FILE_BLOCK.sub(_titled, LINK.sub(relink, text)))
+
+
+def _titled(fence: re.Match[str]) -> str:
+    """Guides name the file of a code block after its language (see tests/meta/test_guides.py)."""
+    language, file, replaced = fence.groups()
+    title = f"{file}: replace {replaced}" if replaced else file
+    return f'```{LEXERS.get(language, language)} title="{title}"'

@@ -1,0 +1,107 @@
+"""The documentation site builds without a warning, and works in a browser without the internet."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import threading
+from collections.abc import Iterator
+from functools import cache, partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+
+import pytest
+from playwright.sync_api import Page, expect, sync_playwright
+
+from docs import build
+from lint_docstrings import PUBLIC_MODULES, public_objects
+from quorate.cli.commands import all_commands
+from quorate.protocols import names
+from quorate.workbench.studies.lecture import claims
+
+pytestmark = pytest.mark.slow
+PATIENCE_MS = 120_000
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return build(tmp_path_factory.mktemp("site"), quick=True)
+
+
+@cache
+def anchors(page: Path) -> list[str]:
+    return re.findall(r' id="([^"]+)"', page.read_text())
+
+
+def dead_links(site: Path) -> Iterator[str]:
+    for page in site.rglob("*.html"):
+        if page.name == "404.html":  # its links are absolute, because it is served at any path
+            continue
+        for link in set(re.findall(r' (?:href|src)="([^"]+)"', page.read_text())):
+            url = urlsplit(link)
+            target = (page.parent / unquote(url.path)).resolve() if url.path else page
+            if url.scheme:
+                continue
+            if not target.exists() or (url.fragment and url.fragment not in anchors(target)):
+                yield f"{page.relative_to(site)}: {link}"
+
+
+def pages_outside_the_navigation(site: Path) -> list[str]:
+    navigation = (site.parent / "mkdocs.yml").read_text()
+    staged = site.parent / "docs"
+    pages = [page.relative_to(staged).as_posix() for page in staged.rglob("*.md")]
+    return [page for page in pages if f'"{page}"' not in navigation]
+
+
+def undocumented(site: Path) -> Iterator[str]:
+    """The protocols, claims, commands and public names that the site lacks."""
+    for name in names():
+        if 'class="diagram"' not in (site / "protocols" / f"{name}.html").read_text():
+            yield name
+    lecture = {anchor for page in site.glob("lecture/*.html") for anchor in anchors(page)}
+    yield from (claim.name for claim in claims() if claim.name not in lecture)
+    for command in all_commands():
+        if f"quorate-{command.replace(' ', '-')}" not in anchors(site / "reference/cli.html"):
+            yield command
+    for module in PUBLIC_MODULES:
+        page = site / "reference" / "api" / f"{module}.html"
+        yield from (name for name in public_objects([module]) if name not in anchors(page))
+
+
+@pytest.fixture
+def page(site: Path) -> Iterator[Page]:
+    """The home page in Chromium. A script error or a request to another host fails the test."""
+    program = shutil.which("chromium")
+    assert program, "Chromium is missing: apt install chromium"
+    handler = partial(SimpleHTTPRequestHandler, directory=site)
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server, sync_playwright() as playwright:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        home = f"http://127.0.0.1:{server.server_port}/"
+        errors: list[Exception] = []
+        requested: list[str] = []
+        browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
+        page = browser.new_page(base_url=home)
+        page.set_default_timeout(PATIENCE_MS)
+        page.on("pageerror", lambda error: errors.append(error))
+        page.on("request", lambda request: requested.append(request.url))
+        page.goto(home)
+        yield page
+        browser.close()
+        server.shutdown()
+    assert errors == []
+    assert [url for url in requested if url.startswith("http") and home not in url] == []
+
+
+def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
+    """One test, because each worker of pytest-xdist would build the site again."""
+    assert list(dead_links(site)) == []
+    assert pages_outside_the_navigation(site) == []
+    assert list(undocumented(site)) == []
+
+    page.get_by_role("button", name="Search").first.click()
+    page.get_by_role("combobox").fill("idempotency")
+    result = page.locator("a[href*='one-worker-of-many.html?h=']").first
+    expect(result).to_be_visible(timeout=PATIENCE_MS)
+    result.click()
+    expect(page.locator("h1")).to_contain_text("One worker of many", timeout=PATIENCE_MS)
