@@ -1,283 +1,190 @@
-"""Pages that show the results in benchmarks/results/, and helpers that write Markdown."""
+"""Draws the pictures of the README: `python scripts/figures.py [NAME…]`.
+
+Unlike the generated pages of the site, they are committed, so that the README shows them anywhere.
+"""
 
 from __future__ import annotations
 
 import io
-import json
 import os
-from collections.abc import Callable, Mapping
-from contextlib import redirect_stdout
-from functools import partial
-from importlib import import_module
+import re
+import select
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from html import escape
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-ROOT = Path(__file__).parents[1]
-STUDIES = "quorate.workbench.studies"
-RESULTS = ROOT / "benchmarks" / "results"
+import matplotlib.pyplot as plt
+from matplotlib.axes import Axes
 
+from docsite import DOCS, ROOT
+from docsite.diagrams import FONT, sequence
+from docsite.measurements import load_result
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import build_world
+from quorate.workbench.traces.spacetime import build_diagram
 
-def page(name: str, **parts: object) -> str:
-    """A page of scripts/pages/ with its parts filled in."""
-    return (ROOT / "scripts" / "pages" / f"{name}.md").read_text().format(**parts)
-
-
-def table(headings: tuple[str, ...], rows: list[tuple[object, ...]]) -> str:
-    """A table in Markdown. Integers are right-aligned and have thousands separators."""
-    told = [[f"{c:,}" if isinstance(c, int) else str(c) for c in row] for row in rows]
-    first = rows[0] if rows else headings
-    marks = ["---:" if isinstance(cell, int) else "---" for cell in first]
-    lines = [headings, marks, *told]
-    return "".join(f"| {' | '.join(line)} |\n" for line in lines)
-
-
-def block(text: str) -> str:
-    """A block of preformatted text."""
-    return f"```text\n{text}```\n"
+BLUE = "#4f6bed"
+GREY = "#7d8590"
+"""Readable on white and on black."""
+THEME = (
+    "<style>svg{color:#1f2328;background:#fff;--md-default-bg-color:#fff}"
+    "@media(prefers-color-scheme:dark)"
+    "{svg{color:#e6edf3;background:#0d1117;--md-default-bg-color:#0d1117}}</style>"
+)
+"""The colours that an inline diagram would inherit from its page."""
 
 
-def printed(write: Callable[[], object]) -> str:
-    """What a function writes to stdout, on a terminal of 80 columns."""
-    before = os.environ.get("COLUMNS")
-    os.environ["COLUMNS"] = "80"
-    try:
-        with redirect_stdout(io.StringIO()) as out:
-            write()
-    finally:
-        if before is None:
-            del os.environ["COLUMNS"]
-        else:
-            os.environ["COLUMNS"] = before
-    return out.getvalue().rstrip() + "\n"
+class Line(NamedTuple):
+    """A line that appeared in one of two terminals."""
+
+    at_s: float
+    terminal: int
+    text: str
 
 
-def _result(name: str) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads((RESULTS / f"{name}.json").read_text())
-    return found
+def record_takeover() -> tuple[list[Line], float]:
+    """Run the README's first program twice, and kill the active one. Also returns when."""
+    readme = (ROOT / "README.md").read_text()
+    program = re.findall(r"^```python\n(.*?)^```$", readme, re.MULTILINE | re.DOTALL)[0]
+    os.environ.pop("QUORATE", None)
+    workers: list[subprocess.Popen[bytes]] = []
+    lines: list[Line] = []
+
+    def start() -> None:
+        command = [sys.executable, "worker.py"]
+        workers.append(subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, bufsize=0))
+
+    def read(count: int) -> None:
+        terminals: dict[Any, int] = {
+            worker.stdout: number for number, worker in enumerate(workers) if not worker.returncode
+        }
+        for _ in range(count):
+            pipe = select.select(terminals, [], [], 60)[0][0]
+            lines.append(Line(time.monotonic(), terminals[pipe], pipe.readline().decode().strip()))
+
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        Path(folder, "worker.py").write_text(program)
+        try:
+            start()
+            read(1)
+            start()
+            read(2)
+            time.sleep(0.9)
+            workers[0].kill()
+            killed_at = time.monotonic()
+            workers[0].wait()
+            read(2)
+        finally:
+            for worker in workers:
+                worker.kill()
+                worker.communicate()
+    assert [line.terminal for line in lines] == [0, 0, 0, 1, 1], lines
+    return lines, killed_at
 
 
-def _shown(name: str, study: str, kind: str) -> str:
-    """The page of a study: its recorded results, as its command prints them."""
-    import msgspec
+def takeover() -> str:
+    """Two terminals side by side, with each line at the height of the time when it appeared."""
+    lines, killed_at = record_takeover()
+    width = 400
+    left = (0, width + 16)
 
-    module = import_module(study)
-    report = msgspec.json.decode(
-        (RESULTS / f"{name}.json").read_bytes(), type=getattr(module, kind)
+    def y(at_s: float) -> float:
+        return 80 + 21 * (at_s - lines[0].at_s)
+
+    def text(terminal: int, top: float, words: str, colour: str) -> str:
+        position = f'x="{left[terminal] + 18}" y="{top:.0f}"'
+        return f'<text {position} fill="{colour}">{escape(words)}</text>'
+
+    height = round(y(lines[-1].at_s)) + 20
+    shapes = []
+    for terminal, x in enumerate(left):
+        shapes.append(f'<rect x="{x}" width="{width}" height="{height}" rx="9" fill="#1c2128"/>')
+        for number, colour in enumerate(("#ff5f57", "#febc2e", "#28c840")):
+            shapes.append(f'<circle cx="{x + 22 + 18 * number}" cy="20" r="5.5" fill="{colour}"/>')
+        shapes.append(text(terminal, 58, "$ python worker.py", "#79c0ff"))
+    shapes += [text(line.terminal, y(line.at_s), line.text, "#e6edf3") for line in lines]
+    successor = next(line for line in lines if line.terminal == 1)
+    note = f"# takes over {successor.at_s - killed_at:.1f} s after the kill"
+    shapes.append(text(0, y(killed_at), "# kill -9", "#ff7b72"))
+    shapes.append(text(1, y(lines[0].at_s), "# stands by", "#9198a1"))
+    shapes.append(text(1, y(successor.at_s - 1), note, "#56d364"))
+    size = f'width="{left[1] + width}" height="{height}" viewBox="0 0 {left[1] + width} {height}"'
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" {size} font-family="{FONT}" font-size="15">\n'
+        + "\n".join(shapes)
+        + "\n</svg>\n"
     )
-    return page(name, figures=block(printed(lambda: module.show(report))))
 
 
-def _speed() -> str:
-    service, failover, store = map(_result, ("service", "failover", "store"))
-    found = {
-        (r["operation"], r["clients"], r["connections"] < r["clients"], r["system"]): r
-        for r in service["rows"]
+def counterexample() -> str:
+    """The shortest run in which Paxos decides two values if proposers ignore earlier votes."""
+    world = build_world("paxos", mutant="ignores_votes")
+    trace = next(verdict.trace for verdict in check(world).verdicts if verdict.trace)
+    svg = sequence(build_diagram(trace, world.processes), column=126, lost=False)
+    return svg.replace(">", f">{THEME}", 1) + "\n"
+
+
+def benchmark() -> str:
+    """Throughput beside etcd, and the time that a lock takes beside other lock services."""
+    style = dict.fromkeys(("text.color", "axes.labelcolor", "xtick.color", "ytick.color"), GREY)
+    with plt.rc_context({**style, "axes.edgecolor": GREY, "font.size": 9, "svg.hashsalt": "0"}):
+        picture, (writes, reads, locks) = plt.subplots(1, 3, figsize=(9.6, 2.6), layout="tight")
+        _plot_throughput(writes, "put", "Durable writes per second")
+        _plot_throughput(reads, "get", "Linearizable reads per second")
+        _plot_lock_latency(locks)
+        for axes in picture.axes:
+            axes.spines[["top", "right", "bottom"]].set_visible(False)
+            axes.set_xticks([])
+            axes.tick_params(length=0)
+            axes.invert_yaxis()
+            axes.margins(x=0.25)
+        writes.legend(frameon=False, loc="upper right")
+        svg = io.StringIO()
+        picture.savefig(svg, format="svg", transparent=True, metadata={"Date": None})
+    return svg.getvalue()
+
+
+def _plot_throughput(axes: Axes, operation: str, title: str) -> None:
+    """Each caller has its own connection, which is the case that favours Quorate least."""
+    for label, colour, shift in (("Quorate", BLUE, -0.2), ("etcd", GREY, 0.2)):
+        rates = {
+            row["clients"]: row["per_second"]
+            for row in load_result("service")["rows"]
+            if (row["system"], row["operation"]) == (label.lower(), operation)
+            and row["connections"] == row["clients"]
+        }
+        positions = [number + shift for number in range(len(rates))]
+        bars = axes.barh(positions, list(rates.values()), 0.38, color=colour, label=label)
+        axes.bar_label(bars, fmt="{:,.0f}", padding=3, fontsize=8)
+    axes.set_yticks(range(len(rates)), [f"{n} callers" if n > 1 else "1 caller" for n in rates])
+    axes.set_title(f"{title}\n(more is better)", fontsize=10)
+
+
+def _plot_lock_latency(axes: Axes) -> None:
+    names = {
+        "postgresql": "PostgreSQL",
+        "redis_py": "Redis",
+        "quorate": "Quorate",
+        "kazoo": "ZooKeeper",
     }
-    rows: list[tuple[object, ...]] = []
-    for (operation, callers, shared, system), ours in found.items():
-        theirs = found.get((operation, callers, shared, "etcd"))
-        if system == "etcd" or theirs is None:
-            continue
-        rates = ours["per_second"], theirs["per_second"]
-        cells = (*map(round, rates), f"{rates[0] / rates[1]:.1f} ×")
-        times = (f"{r['p50_ms']:.1f} / {r['p99_ms']:.1f}" for r in (ours, theirs))
-        what = {"put": "writes", "get": "reads"}[operation]
-        costs = (round(r["cpu_us"]) for r in (ours, theirs))
-        rows.append((callers, what, "shared" if shared else "own", *cells, *times, *costs))
-    headings = (
-        *("callers", "", "connection", "Quorate/s", "etcd/s", "ratio"),
-        *("p50 / p99 ms", "etcd", "CPU µs", "etcd"),
-    )
-    gaps: list[tuple[object, ...]] = [
-        (r["leader"], r["times"], f"{r['p50_s']:.2f} s", f"{r['p99_s']:.2f} s")
-        for r in failover["rows"]
-    ]
-    sizes: list[tuple[object, ...]] = [
-        (f"memory of a replica with {store['keys']:,} keys of {store['value_bytes']:,} bytes",
-         f"{store['memory_mb']:,.0f} MB"),
-        ("its start", f"{store['start_s']:.1f} s"),
-        ("a new disk, until the replica votes again", f"{store['catch_up_s']:.1f} s"),
-        ("a snapshot, under load", f"{store['snapshot_s']:.1f} s"),
-        ("p50 / p99 of writes before it", _span(store, "before")),
-        ("p50 / p99 of writes meanwhile", _span(store, "during")),
-    ]  # fmt: skip
-    return page(
-        "speed",
-        throughput=table(headings, rows),
-        machine=service["machine"],
-        failover=table(("leader", "times", "p50", "p99"), gaps),
-        sizes=table(("what", "figure"), sizes),
-    )
+    medians = {row["system"]: row["median_ms_1"] for row in load_result("locks")["rows"]}
+    colours = [BLUE if system == "quorate" else GREY for system in names]
+    bars = axes.barh(list(names.values()), [medians[each] for each in names], 0.5, color=colours)
+    axes.bar_label(bars, fmt="{:.2f} ms", padding=3, fontsize=8)
+    axes.set_title("Acquire and release a lock\n(less is better)", fontsize=10)
 
 
-def _checkers() -> str:
-    found = _result("specifications")
-    names = ("quorate", "tlc", "stateright")
-    rows: list[tuple[object, ...]] = [
-        (
-            f"`{each['model']}`",
-            each["quorate"]["states"],
-            *(f"{each[name]['cpu_s']:.1f} s" if name in each else "" for name in names),
-            *(f"{each[name]['peak_mb']:,} MB" if name in each else "" for name in names),
-        )
-        for each in found["rows"]
-    ]
-    headings = ("model", "states", "Quorate", "TLC", "Stateright", "memory", "TLC", "Stateright")
-    return page(
-        "checkers", table=table(headings, rows), machine=found["machine"], note=found["note"]
-    )
-
-
-def _span(store: dict[str, Any], when: str) -> str:
-    return f"{store[f'p50_{when}_ms']:.1f} / {store[f'p99_{when}_ms']:.1f} ms"
-
-
-def _locks() -> str:
-    found = _result("locks")
-    names = {"redis_py": "redis-py", "postgresql": "PostgreSQL, psycopg", "quorate": "**Quorate**"}
-    systems = [
-        (f"{names.get(row['system'], row['system'])} {row['version']}", row)
-        for row in found["rows"]
-    ]
-
-    def of_systems(columns: dict[str, str], absent: str) -> str:
-        rows: list[tuple[object, ...]] = []
-        for name, row in systems:
-            cells = (row.get(key, "–") for key in columns.values())
-            rows.append((name, *(absent if cell is None else cell for cell in cells)))
-        return table(("", *columns), rows)
-
-    trouble = {
-        "two at work, s: in a body longer than the lease": "both_s_in_a_long_body",
-        "after a pause": "both_s_after_a_pause",
-        "after a restart of the service": "both_s_after_a_restart",
-        "taken over, s: after a kill": "taken_over_s_after_a_kill",
-        "after a pause began": "taken_over_s_after_a_pause_began",
-    }
-    cost = {
-        "acquire and release, median ms: alone": "median_ms_1",
-        "64 that want it": "median_ms_64",
-        "longest": "longest_ms_64",
-        "lines to write": "lines",
-    }
-    ledger = _result("ledger")
-    kinds = {
-        "seeds": "seeds",
-        "with doubled rows": "seeds_with_doubled_rows",
-        "in processes: pauses": "pauses",
-        "rows": "rows",
-        "doubled": "doubled",
-    }
-    fences = [
-        ("with a fence" if row["fenced"] else "without", *(row[key] for key in kinds.values()))
-        for row in ledger
-    ]
-    website = _result("website")
-    gaps = [
-        (row["how"], website["strikes"], row["median_s"], row["longest_s"])
-        for row in website["rows"]
-    ]
-    return page(
-        "locks",
-        website=website,
-        gaps=table(("", "times", "nobody at work, s: median", "longest"), gaps),
-        ledger=table(("", *kinds), fences),
-        minutes=ledger[0]["minutes"],
-        ttl_s=found["ttl_s"],
-        machine=found["machine"],
-        load=found["load"],
-        trouble=of_systems(trouble, "never"),
-        cost=of_systems(cost, "–"),
-    )
-
-
-def _faults() -> str:
-    found, guards = _result("simulated"), _result("guards")
-    headings = ("faults at a time", "seeds", "operations", "virtual s", "CPU s", "violations")
-    names = ("at_once", "seeds", "operations", "virtual_seconds", "cpu_seconds")
-    rows = found["rows"]
-    kinds = sorted(kind for kind in rows[0]["struck"] if not kind.startswith("history "))
-    lines = found["lines"]
-    return page(
-        "service-under-faults",
-        seeds=table(headings, [(*map(row.get, names), len(row["failures"])) for row in rows]),
-        struck=table(
-            ("fault", "one at a time", "two at a time"),
-            [(kind, *(row["struck"].get(kind, 0) for row in rows)) for kind in kinds],
-        ),
-        lines=lines["lines"],
-        ran=lines["ran"] / lines["lines"],
-        line_seeds=lines["seeds"],
-        guards=table(
-            ("guard removed", "broken promise", "seeds"),
-            [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
-        ),
-        machine=found["machine"],
-    )
-
-
-def _campaigns() -> str:
-    found = {name: _result(name) for name in ("seeds", "traitors", "ablation", "coverage")}
-
-    def violations(name: str, subject: str) -> str:
-        return table(
-            (subject, "seeds", "deliveries", "violations"),
-            [
-                (each[subject], each["seeds"], each["deliveries"], len(each["failures"]))
-                for each in found[name]["rows"]
-            ],
-        )
-
-    visited = ("protocol", "seeds", "reachable", "visited")
-    return page(
-        "what-seeds-find",
-        machine=found["seeds"]["machine"],
-        seeds=violations("seeds", "protocol"),
-        traitors=violations("traitors", "adversary"),
-        ablation=found["ablation"]["command"],
-        guards=table(
-            ("protocol", "guard removed", "seeds, random", "seeds, pct", "steps"),
-            _hunts(found["ablation"]["rows"]),
-        ),
-        coverage=table(
-            ("protocol", "seeds", "reachable states", "visited", "share", "state × fault pairs"),
-            [
-                (
-                    *map(each.get, visited),
-                    f"{each['share']:.1%}",
-                    f"{each['pairs']} of {each['pairs_possible']}",
-                )
-                for each in found["coverage"]["rows"]
-            ],
-        ),
-    )
-
-
-def _hunts(found: list[dict[str, Any]]) -> list[tuple[object, ...]]:
-    import msgspec
-
-    from quorate.workbench.studies.mutant_search import SearchResult, by_mutant
-
-    rows: list[tuple[object, ...]] = []
-    for names, hunts in by_mutant(msgspec.convert(found, list[SearchResult])).items():
-        seeds = [hunts[how].seed for how in ("random", "pct")]
-        small = min((h.shrunk for h in hunts.values() if h.shrunk is not None), default="–")
-        cells = ["–" if seed is None else seed + 1 for seed in seeds]
-        rows.append((*names, *cells, small))
-    return rows
-
-
-MEASURED: Mapping[str, Callable[[], str]] = {
-    "cap": partial(_shown, "cap", f"{STUDIES}.cap.command", "CapFigures"),
-    "checkers": _checkers,
-    "detectors": partial(_shown, "detectors", f"{STUDIES}.detectors.command", "DetectorFigures"),
-    "speed": _speed,
-    "locks": _locks,
-    "service-under-faults": _faults,
-    "uniformity": partial(_shown, "uniformity", f"{STUDIES}.uniformity_cost", "UniformityFigures"),
-    "byzantine": partial(
-        _shown, "byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"
-    ),
-    "what-seeds-find": _campaigns,
+PICTURES: dict[str, Callable[[], str]] = {
+    "takeover": takeover,
+    "benchmark": benchmark,
+    "counterexample": counterexample,
 }
-"""The functions that make the pages of measurements in docs/reference/."""
+
+if __name__ == "__main__":
+    for name in sys.argv[1:] or PICTURES:
+        (DOCS / "assets" / f"{name}.svg").write_text(PICTURES[name]())
