@@ -39,23 +39,19 @@ from quorate.properties.replication import (
 )
 from quorate.protocols.pbft import Client, Replica
 from quorate.protocols.pbft.messages import (
-    Beginning,
     Commit,
     Group,
     NewView,
-    Operation,
-    Past,
     Prepare,
     PrePrepare,
     Request,
-    Snapshot,
     ViewChange,
-    Vote,
-    digest,
+    ViewChangeBody,
+    ViewStart,
     group_of,
-    named,
 )
 from quorate.protocols.pbft.new_view import choose
+from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest, digest
 
 GENESIS = (0, digest(Snapshot()))
 BATCHES = tuple((Signed("c1", Operation("c1", 1, op)),) for op in (b"a", b"b"))
@@ -85,7 +81,7 @@ class Sparing(Replica):
                 kept = [(key, each) for key, each in votes.items() if is_open and each == vote]
                 setattr(new, name, Map(kept))
         if new.view == 1 and not (new.leaving and new.group.primary(1) == new.me):
-            new.ballots = Map()
+            new.view_changes = Map()
         if new.leaving is None:
             new.new_view = None
         return new, effects
@@ -103,9 +99,9 @@ class Usurper(Actor):
 
     group: Group
     universe: Universe
-    pasts: tuple[Past, ...]
+    pasts: tuple[ViewChangeBody, ...]
     heard: Map[NodeId, ViewChange] = Map()
-    begun: frozenset[Beginning] = frozenset()
+    begun: frozenset[ViewStart] = frozenset()
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         for to, m in self.universe:
@@ -114,11 +110,11 @@ class Usurper(Actor):
     def on_view_change(self, ctx: Context, src: NodeId, m: ViewChange) -> None:
         self.heard = self.heard.put(src, m)
         for votes in self.quorums():
-            beginning = choose(self.group, {v.sealed.author: v.sealed.content for v in votes})
-            if beginning is not None and beginning not in self.begun:
-                self.begun |= {beginning}
+            view_start = choose(self.group, {v.sealed.author: v.sealed.content for v in votes})
+            if view_start is not None and view_start not in self.begun:
+                self.begun |= {view_start}
                 others = tuple(node for node in self.group.nodes if node != self.me)
-                ctx.broadcast(others, NewView(1, votes, beginning))
+                ctx.broadcast(others, NewView(1, votes, view_start))
 
     def quorums(self) -> Iterator[tuple[ViewChange, ...]]:
         theirs = [m for _, m in self.heard.sorted()]
@@ -130,11 +126,11 @@ class Usurper(Actor):
             yield tuple(theirs)
 
 
-def pasts() -> tuple[Past, ...]:
+def pasts() -> tuple[ViewChangeBody, ...]:
     """Everything that a traitor may claim about its past when it leaves for view 1."""
-    a, b = (((1, Vote(0, named(batch))),) for batch in BATCHES)
+    a, b = (((1, Vote(0, batch_digest(batch))),) for batch in BATCHES)
     pairs = product(((), a, b), ((), a, b, tuple(sorted(a + b))))
-    return tuple(Past(1, 0, (GENESIS,), prepared, known) for prepared, known in pairs)
+    return tuple(ViewChangeBody(1, 0, (GENESIS,), prepared, known) for prepared, known in pairs)
 
 
 def universe(group: Group, me: NodeId) -> Universe:
@@ -143,7 +139,7 @@ def universe(group: Group, me: NodeId) -> Universe:
     told: list[tuple[NodeId, Message]] = []
     for to in group.nodes:
         for view, batch in product((0, 1), BATCHES):
-            name = named(batch)
+            name = batch_digest(batch)
             if group.primary(view) == me:
                 told.append((to, PrePrepare(view, 1, name, batch)))
             told += [(to, Prepare(view, 1, name)), (to, Commit(view, 1, name))]

@@ -21,10 +21,10 @@ from quorate.protocols.abcast_by_consensus import (
     Decide,
     Estimate,
     Instance,
+    Invoke,
     Orderer,
     Propose,
     Tell,
-    Wish,
 )
 from quorate.workbench.modelcheck import check
 
@@ -46,7 +46,7 @@ def sends(effects: tuple[object, ...]) -> list[Send]:
 def test_a_message_is_sent_to_all_and_proposed() -> None:
     after, effects = orderer().step(Start(False))
     assert outputs(effects) == [Multicast("a")]
-    assert sends(effects) == [Send("n2", Tell("a")), Send("n1.1", Wish("a"))]
+    assert sends(effects) == [Send("n2", Tell("a")), Send("n1.1", Invoke("a"))]
     assert after.told == {"a"}
 
 
@@ -57,7 +57,7 @@ def test_a_message_is_repeated_until_it_is_delivered() -> None:
 
 def test_messages_of_others_are_proposed_with_waiting_ones_in_sorted_order() -> None:
     after, effects = orderer("b").step(Receive("n2", Tell("a")))
-    assert sends(effects) == [Send("n1.1", Wish("a b"))]
+    assert sends(effects) == [Send("n1.1", Invoke("a b"))]
     assert after.told == {"a", "b"}
 
 
@@ -82,7 +82,7 @@ def test_batches_are_delivered_in_the_order_of_their_instances() -> None:
 
 def test_delivered_messages_are_not_proposed_again() -> None:
     _, effects = orderer("a", "c").step(InstanceOutput("n1.1", Decided("a")))
-    assert Send("n1.2", Wish("b c")) in sends(effects)
+    assert Send("n1.2", Invoke("b c")) in sends(effects)
 
 
 def instance(wish: str = "", **fields: object) -> Instance:
@@ -106,7 +106,7 @@ def test_an_instance_without_a_proposal_learns_the_decision() -> None:
 
 
 def test_an_instance_without_a_proposal_asks_for_the_decision() -> None:
-    asking, effects = instance().step(Receive("n1", Wish("")))
+    asking, effects = instance().step(Receive("n1", Invoke("")))
     assert sends(effects) == []
     _, effects = asking.step(Timeout("ask"))
     assert sends(effects) == [Send(n, Estimate(0, "", 0)) for n in ("n2.1", "n3.1")]
@@ -115,9 +115,9 @@ def test_an_instance_without_a_proposal_asks_for_the_decision() -> None:
 
 
 def test_an_instance_keeps_its_first_proposal() -> None:
-    begun, _ = instance().step(Receive("n1", Wish("a")))
+    begun, _ = instance().step(Receive("n1", Invoke("a")))
     assert begun.estimate == "a"
-    assert begun.step(Receive("n1", Wish("a b"))) == (begun, (Ignore("already begun"),))
+    assert begun.step(Receive("n1", Invoke("a b"))) == (begun, (Ignore("already begun"),))
 
 
 def test_delivered_messages_survive_a_crash() -> None:

@@ -24,9 +24,9 @@ from quorate.protocols.command_consensus import (
     DEFAULT,
     Back,
     Commander,
+    Invoke,
     Lieutenant,
     Order,
-    Wish,
 )
 from quorate.workbench.modelcheck import check
 
@@ -49,7 +49,7 @@ def test_step_1_the_commander_proposes_to_all_subordinates() -> None:
 
 def test_step_2_subordinates_run_consensus_on_the_order() -> None:
     after, effects = lieutenant().step(Receive("p1", Order("attack")))
-    assert effects == (CancelTimer("suspect"), Send("p2.c", Wish("attack")))
+    assert effects == (CancelTimer("suspect"), Send("p2.c", Invoke("attack")))
     assert not after.is_waiting
 
 
@@ -62,7 +62,7 @@ def test_a_lieutenant_outputs_only_the_decision_of_its_instance() -> None:
 @pytest.mark.parametrize("event", [Timeout("suspect"), Receive("p1", Back(0))])
 def test_it_proposes_the_default_if_the_commander_has_failed(event: Timeout | Receive) -> None:
     _, effects = lieutenant().step(event)
-    assert Send("p2.c", Wish(DEFAULT)) in effects
+    assert Send("p2.c", Invoke(DEFAULT)) in effects
 
 
 def test_it_proposes_once() -> None:

@@ -9,7 +9,7 @@ from quorate.kernel import Emit, InstanceOutput, Send, Start
 from quorate.properties.consensus import Decided, Proposed
 from quorate.properties.delivery import Delivered, Entered
 from quorate.protocols import build_world
-from quorate.protocols.consensus_by_abcast import Node, Wish
+from quorate.protocols.consensus_by_abcast import Invoke, Node
 from quorate.workbench.modelcheck import check
 
 MEMBER = "n1.abcast"
@@ -20,7 +20,7 @@ def test_a_node_multicasts_its_value_in_each_view_that_begins_empty() -> None:
     assert effects == (Emit(Proposed("a")),)
     for number in (1, 2):
         _, effects = node.step(InstanceOutput(MEMBER, Entered(number, ())))
-        assert effects == (Send(MEMBER, Wish("a")),)
+        assert effects == (Send(MEMBER, Invoke("a")),)
 
 
 def test_a_node_decides_the_first_delivered_value() -> None:

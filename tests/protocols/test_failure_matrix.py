@@ -430,7 +430,7 @@ class ForgetsConclusion(three_phase_commit.Participant):
 
 class TakesPart(three_phase_commit.Participant):
     def on_state_req(self, ctx: Context, src: str, m: three_phase_commit.StateReq) -> None:
-        ctx.send(src, three_phase_commit.State(self.standing))
+        ctx.send(src, three_phase_commit.State(self.status))
 
 
 # tm stops after telling rm1, which stops too. rm2 aborts, and stops before it tells anybody.

@@ -23,7 +23,7 @@ from quorate.kernel import (
 )
 from quorate.properties.consensus import Decided, Failed, Proposed
 from quorate.protocols import build_world
-from quorate.protocols.flooding_consensus import Back, Node, Patient, Values, Wish
+from quorate.protocols.flooding_consensus import Back, Invoke, Node, Patient, Values
 from quorate.workbench.modelcheck import check
 from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, FlpResult, Initial, flp
 
@@ -112,14 +112,14 @@ def test_a_restarted_node_announces_itself_and_drops_out() -> None:
     assert effects == (Emit(Failed()), Send("n1", Back(0)), Send("n3", Back(0)))
     assert after.is_done
     assert told(after, ("n1", Back(0)))[1] == (Ignore("already decided"),)
-    assert after.step(Receive("n2", Wish("x")))[1] == (Ignore("it has failed"),)
+    assert after.step(Receive("n2", Invoke("x")))[1] == (Ignore("it has failed"),)
 
 
 def test_a_node_may_get_its_value_later_and_keeps_earlier_messages() -> None:
     waits = Node("n2", GROUP, 2, None)
     before, _ = told(waits, ("n1", Values(1, A)), ("n3", Values(1, C)))
     assert before.round == 0
-    after, effects = before.step(Receive("n2", Wish("b")))
+    after, effects = before.step(Receive("n2", Invoke("b")))
     assert Emit(Proposed("b")) in effects
     assert (after.round, after.known) == (2, A | B | C)
 

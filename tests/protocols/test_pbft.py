@@ -15,22 +15,18 @@ from quorate.properties.replication import Accepted, Committed, Performed
 from quorate.protocols import build_world, find
 from quorate.protocols.pbft import Client, Replica
 from quorate.protocols.pbft.messages import (
-    Bodies,
     Checkpoint,
     Commit,
     Fetch,
-    Operation,
+    MissingBatch,
     Prepare,
     PrePrepare,
     Reply,
     Request,
-    Sealed,
-    Snapshot,
     State,
     Status,
-    digest,
-    named,
 )
+from quorate.protocols.pbft.state import Operation, Sealed, Snapshot, batch_digest, digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.cost import cost_rows, expected
@@ -51,7 +47,7 @@ def sealed(
 
 
 def ordered(*requests: Sealed, seq: int = 1, view: int = 0) -> PrePrepare:
-    return PrePrepare(view, seq, named(requests), requests)
+    return PrePrepare(view, seq, batch_digest(requests), requests)
 
 
 def sends(effects: tuple[Effect, ...]) -> list[Send]:
@@ -59,7 +55,7 @@ def sends(effects: tuple[Effect, ...]) -> list[Send]:
 
 
 A, B = sealed("a"), sealed("b", client="c2")
-PA = named((A,))
+PA = batch_digest((A,))
 
 
 def prepared(*preparing: NodeId, **settings: Any) -> Cast:
@@ -166,7 +162,7 @@ def test_a_backup_that_accepts_a_pre_prepare_sends_prepares() -> None:
         ("r1", ordered(A, seq=0), Ignore("outside the window")),
         ("r1", ordered(A, seq=5), Ignore("outside the window")),
         ("r1", PrePrepare(0, 1, PA, (B,)), Ignore("does not match its digest")),
-        ("r1", PrePrepare(0, 1, named((A, B)), (B, A)), Ignore("does not match its digest")),
+        ("r1", PrePrepare(0, 1, batch_digest((A, B)), (B, A)), Ignore("does not match its digest")),
         ("r1", PrePrepare(0, 1, b"", ()), Ignore("does not match its digest")),
     ],
 )
@@ -197,7 +193,7 @@ def test_a_prepare_of_the_primary_does_not_count() -> None:
     assert not is_prepared(prepared("r1"))
 
 
-@pytest.mark.parametrize("other", [Prepare(0, 1, named((B,))), Prepare(1, 1, PA)])
+@pytest.mark.parametrize("other", [Prepare(0, 1, batch_digest((B,))), Prepare(1, 1, PA)])
 def test_prepares_of_another_digest_or_view_do_not_count(other: Prepare) -> None:
     table = prepared()
     table.say("r3", "r2", other)
@@ -253,7 +249,9 @@ def test_a_quorum_of_commits_executes_a_prepared_request() -> None:
     assert Send("c1", Reply(0, 1, b"1")) in effects
 
 
-@pytest.mark.parametrize("other", [Commit(0, 1, named((B,))), Commit(1, 1, PA), Commit(0, 2, PA)])
+@pytest.mark.parametrize(
+    "other", [Commit(0, 1, batch_digest((B,))), Commit(1, 1, PA), Commit(0, 2, PA)]
+)
 def test_commits_of_another_digest_view_or_number_do_not_count(other: Commit) -> None:
     table = prepared("r3")
     table.say("r3", "r2", Commit(0, 1, PA))
@@ -273,8 +271,8 @@ def test_requests_are_executed_in_the_order_of_their_numbers() -> None:
     for seq, each in ((2, B), (1, A)):
         table.say("r1", "r2", ordered(each, seq=seq))
         for node in ("r3", "r4"):
-            table.say(node, "r2", Prepare(0, seq, named((each,))))
-            table.say(node, "r2", Commit(0, seq, named((each,))))
+            table.say(node, "r2", Prepare(0, seq, batch_digest((each,))))
+            table.say(node, "r2", Commit(0, seq, batch_digest((each,))))
     done = [output.op for node, output in table.outputs(Performed) if node == "r2"]
     assert done == [b"a", b"b"]
 
@@ -300,10 +298,10 @@ def test_the_timer_starts_again_after_each_executed_request() -> None:
 
 
 def test_a_request_with_a_bad_mac_is_accepted_if_f_plus_1_vouch_for_it() -> None:
-    doubtful = sealed("a", to=("r1", "r3", "r4"))
+    unverified = sealed("a", to=("r1", "r3", "r4"))
     table = cast()
-    assert sends(table.say("r1", "r2", ordered(doubtful))) == []
-    assert 1 in table.actors["r2"].doubtful
+    assert sends(table.say("r1", "r2", ordered(unverified))) == []
+    assert 1 in table.actors["r2"].unverified
     effects = table.say("r3", "r2", Prepare(0, 1, PA))
     assert Send("r4", Prepare(0, 1, PA)) in sends(effects)
 
@@ -459,8 +457,10 @@ def test_a_replica_recovers_everything_that_it_missed() -> None:
 
 def test_missing_requests_are_fetched_and_checked() -> None:
     table = committed(A)
-    assert sends(table.say("r3", "r2", Status(0, False, 0, 1, (PA,)))) == [Send("r3", Bodies((A,)))]
-    assert table.say("r3", "r2", Bodies((B,))) == (Ignore("not a missing batch"),)
+    assert sends(table.say("r3", "r2", Status(0, False, 0, 1, (PA,)))) == [
+        Send("r3", MissingBatch((A,)))
+    ]
+    assert table.say("r3", "r2", MissingBatch((B,))) == (Ignore("not a missing batch"),)
     assert table.say("c1", "r2", Status(0, False, 0, 1, (PA,))) == (Ignore("not a replica"),)
 
 

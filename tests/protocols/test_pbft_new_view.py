@@ -10,8 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import NULL, Beginning, Group, Past, Vote, group_of
+from quorate.protocols.pbft.messages import Group, ViewChangeBody, ViewStart, group_of
 from quorate.protocols.pbft.new_view import checkpoint, choose, is_well_formed, request
+from quorate.protocols.pbft.state import NULL, Vote
 
 FOUR = group_of(4, signed=False, interval=5, window=20, views=0, resends=True)
 Votes = Mapping[int, tuple[bytes, int]]
@@ -23,8 +24,8 @@ def past(
     prepared: Votes | None = None,
     pre_prepared: Mapping[tuple[int, bytes], int] | None = None,
     view: int = 9,
-) -> Past:
-    return Past(
+) -> ViewChangeBody:
+    return ViewChangeBody(
         view,
         stable,
         tuple((checkpoints or {0: b"g"}).items()),
@@ -33,11 +34,11 @@ def past(
     )
 
 
-def said(*pasts: Past) -> dict[NodeId, Past]:
+def said(*pasts: ViewChangeBody) -> dict[NodeId, ViewChangeBody]:
     return {f"r{i}": each for i, each in enumerate(pasts, start=1)}
 
 
-def prepared(digest: bytes, view: int, seq: int = 1, **more: int) -> Past:
+def prepared(digest: bytes, view: int, seq: int = 1, **more: int) -> ViewChangeBody:
     also = {(seq, name.encode()): at for name, at in more.items()}
     return past(0, None, {seq: (digest, view)}, {(seq, digest): view, **also})
 
@@ -62,7 +63,7 @@ def test_an_unstable_checkpoint_is_chosen_if_all_have_it() -> None:
     pasts = said(*[past(5, {10: b"ten"})] * 3)
     assert checkpoint(FOUR, pasts) == (10, b"ten")
     assert request(FOUR, pasts, 11) == NULL
-    assert choose(FOUR, pasts) == Beginning(10, b"ten")
+    assert choose(FOUR, pasts) == ViewStart(10, b"ten")
 
 
 def test_a_checkpoint_may_have_supporters_that_do_not_list_it() -> None:
@@ -91,13 +92,13 @@ def test_a_false_digest_in_the_same_view_needs_one_more_witness() -> None:
     good, liar = prepared(b"d", 0), prepared(b"e", 0)
     assert request(FOUR, said(good, good, liar), 1) is None
     assert choose(FOUR, said(good, good, liar)) is None
-    assert choose(FOUR, said(good, good, good, liar)) == Beginning(0, b"g", (b"d",))
+    assert choose(FOUR, said(good, good, good, liar)) == ViewStart(0, b"g", (b"d",))
 
 
 def test_a_claim_of_a_single_replica_is_not_chosen() -> None:
     liar = prepared(b"e", 5)
     assert request(FOUR, said(EMPTY, EMPTY, liar), 1) is None
-    assert choose(FOUR, said(EMPTY, EMPTY, EMPTY, liar)) == Beginning(0, b"g")
+    assert choose(FOUR, said(EMPTY, EMPTY, EMPTY, liar)) == ViewStart(0, b"g")
 
 
 def test_the_request_of_the_latest_view_is_chosen() -> None:
@@ -114,16 +115,16 @@ def test_a_prepared_request_needs_another_replica_that_pre_prepared_it() -> None
 
 def test_gaps_are_filled_and_null_requests_at_the_end_are_left_out() -> None:
     two, three = prepared(b"b", 0, seq=2), prepared(b"b", 0, seq=2)
-    assert choose(FOUR, said(two, three, EMPTY)) == Beginning(0, b"g", (NULL, b"b"))
+    assert choose(FOUR, said(two, three, EMPTY)) == ViewStart(0, b"g", (NULL, b"b"))
     forged = past(prepared={7: (b"x", 0)})
-    assert choose(FOUR, said(EMPTY, EMPTY, EMPTY, forged)) == Beginning(0, b"g")
+    assert choose(FOUR, said(EMPTY, EMPTY, EMPTY, forged)) == ViewStart(0, b"g")
 
 
 def test_a_null_request_at_the_end_stays_if_it_was_prepared() -> None:
     """A replica may have executed it, and would miss another request with the same number."""
     null = prepared(NULL, 1)
-    assert choose(FOUR, said(null, null, null)) == Beginning(0, b"g", (NULL,))
-    assert choose(FOUR, said(null, null, EMPTY)) == Beginning(0, b"g", (NULL,))
+    assert choose(FOUR, said(null, null, null)) == ViewStart(0, b"g", (NULL,))
+    assert choose(FOUR, said(null, null, EMPTY)) == ViewStart(0, b"g", (NULL,))
 
 
 # A comparison with the rules as the paper has them: by sets of messages.
@@ -132,7 +133,7 @@ DIGESTS = [b"a", b"b"]
 
 
 @st.composite
-def pasts_of(draw: st.DrawFn) -> Past:
+def pasts_of(draw: st.DrawFn) -> ViewChangeBody:
     stable = draw(st.integers(0, 2))
     listed = draw(st.dictionaries(st.integers(stable, 3), st.sampled_from(DIGESTS), max_size=3))
     seqs, views = st.integers(stable + 1, 3 + stable), st.integers(0, 2)
@@ -141,13 +142,13 @@ def pasts_of(draw: st.DrawFn) -> Past:
     return past(stable, listed, some, draw(st.dictionaries(keys, views, max_size=4)), view=3)
 
 
-def quorums(pasts: Mapping[NodeId, Past], size: int) -> Iterator[list[Past]]:
+def quorums(pasts: Mapping[NodeId, ViewChangeBody], size: int) -> Iterator[list[ViewChangeBody]]:
     """Every subset of S of this size."""
     for names in combinations(sorted(pasts), size):
         yield [pasts[name] for name in names]
 
 
-def may_begin_at(pasts: Mapping[NodeId, Past], n: int, f: int) -> set[tuple[int, bytes]]:
+def may_begin_at(pasts: Mapping[NodeId, ViewChangeBody], n: int, f: int) -> set[tuple[int, bytes]]:
     listed = {each for p in pasts.values() for each in p.checkpoints}
     return {
         (seq, digest)
@@ -157,19 +158,21 @@ def may_begin_at(pasts: Mapping[NodeId, Past], n: int, f: int) -> set[tuple[int,
     }
 
 
-def may_hold(pasts: Mapping[NodeId, Past], n: int, f: int, seq: int) -> list[tuple[int, bytes]]:
+def may_hold(
+    pasts: Mapping[NodeId, ViewChangeBody], n: int, f: int, seq: int
+) -> list[tuple[int, bytes]]:
     """The pairs (view, digest) that conditions A1 and A2 allow, and (-1, null) for condition B."""
     strong = -(-(n + f + 1) // 2)
 
-    def last(p: Past) -> tuple[int, bytes] | None:
+    def last(p: ViewChangeBody) -> tuple[int, bytes] | None:
         return next(((v.view, v.digest) for at, v in p.prepared if at == seq), None)
 
-    def a1(some: list[Past], view: int, digest: bytes) -> bool:
+    def a1(some: list[ViewChangeBody], view: int, digest: bytes) -> bool:
         ok = ((-1, b"") if last(p) is None else last(p) for p in some)
         fine = all(it is not None and (it[0] < view or it == (view, digest)) for it in ok)
         return fine and all(p.stable < seq for p in some)
 
-    def a2(some: list[Past], view: int, digest: bytes) -> bool:
+    def a2(some: list[ViewChangeBody], view: int, digest: bytes) -> bool:
         return all(
             any(at == seq and v.digest == digest and v.view >= view for at, v in p.pre_prepared)
             for p in some
@@ -221,12 +224,12 @@ def test_the_choice_is_what_the_rules_of_the_paper_admit(n: int, data: st.DataOb
         past(5, {5: b"x"}, {5: (b"a", 0)}),  # not above the stable checkpoint
         past(5, {4: b"x"}),
         past(-1),
-        Past(9, 0, ((0, b"g"), (0, b"h")), (), ()),
-        Past(9, 0, ((0, b"g"),), ((1, Vote(0, b"a")), (1, Vote(1, b"b"))), ()),
-        Past(9, 0, ((0, b"g"),), (), ((1, Vote(0, b"a")), (1, Vote(1, b"a")))),
+        ViewChangeBody(9, 0, ((0, b"g"), (0, b"h")), (), ()),
+        ViewChangeBody(9, 0, ((0, b"g"),), ((1, Vote(0, b"a")), (1, Vote(1, b"b"))), ()),
+        ViewChangeBody(9, 0, ((0, b"g"),), (), ((1, Vote(0, b"a")), (1, Vote(1, b"a")))),
     ],
 )
-def test_an_impossible_past_is_refused(bad: Past) -> None:
+def test_an_impossible_past_is_refused(bad: ViewChangeBody) -> None:
     assert not is_well_formed(FOUR, bad)
 
 

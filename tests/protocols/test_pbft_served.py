@@ -28,22 +28,22 @@ from quorate.protocols.pbft.messages import (
     Checkpoint,
     Executed,
     Fetch,
-    Operation,
+    Invoke,
     Ordered,
     PrePrepare,
     Reply,
     Request,
     State,
-    Wish,
-    digest,
 )
+from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.state import (
     BATCH_BYTES_SOFT,
     EACH_BYTES_MIN,
     LATEST_BYTES_MAX,
+    Operation,
     Snapshot,
+    digest,
 )
-from quorate.protocols.pbft.view_change import Replica
 
 NODES = ("r1", "r2", "r3", "r4")
 NO = (Ignore("not the answer that the host owes"),)
@@ -230,13 +230,13 @@ def test_results_from_before_an_installed_state_are_ignored() -> None:
 
 def test_a_client_sends_the_requests_of_its_host() -> None:
     table = Hosts(clients=1)
-    table.say("c1", "c1", Wish(70, b"x"))
+    table.say("c1", "c1", Invoke(70, b"x"))
     no = (Ignore("not the next request of its host"),)
-    assert table.say("c1", "c1", Wish(80, b"y")) == no
+    assert table.say("c1", "c1", Invoke(80, b"y")) == no
     table.run()
-    assert table.say("c1", "c1", Wish(70, b"y")) == no
-    assert table.say("r1", "c1", Wish(80, b"y")) == no
-    table.say("c1", "c1", Wish(80, b"y"))
+    assert table.say("c1", "c1", Invoke(70, b"y")) == no
+    assert table.say("r1", "c1", Invoke(80, b"y")) == no
+    table.say("c1", "c1", Invoke(80, b"y"))
     table.run()
     found = [(name, output.timestamp, output.result) for name, output in table.outputs(Accepted)]
     assert found == [("c1", 70, b"1 x"), ("c1", 80, b"2 y")]
@@ -250,9 +250,9 @@ def test_hosts_agree_despite_losses_delays_and_restarts(seed: int) -> None:
     wished = {"c1": 0, "c2": 0}
     for turn in range(1_500):
         for client, number in wished.items():
-            if table.actors[client].wanted is None and number < 6 and turn < 900:
+            if table.actors[client].operation is None and number < 6 and turn < 900:
                 wished[client] = number + 1
-                table.say(client, client, Wish(number + 1, f"{client}.{number + 1}".encode()))
+                table.say(client, client, Invoke(number + 1, f"{client}.{number + 1}".encode()))
         lossy = turn < 600
         if lossy and draw.random() < 0.01:
             table.restart(draw.choice(NODES))

@@ -13,24 +13,20 @@ from protocols.test_pbft import NODES, PA, A, B, cast, committed, ordered, prepa
 from quorate.kernel import Authenticated, Ignore, NodeId, Send, Signed
 from quorate.properties.replication import Committed, Performed
 from quorate.protocols.pbft.messages import (
-    NULL,
-    Beginning,
     Checkpoint,
     Commit,
     NewView,
-    Past,
     Prepare,
     PrePrepare,
     Request,
-    Snapshot,
     Status,
     ViewChange,
     ViewChangeAck,
-    Vote,
-    digest,
-    named,
+    ViewChangeBody,
+    ViewStart,
 )
-from quorate.protocols.pbft.normal import VIEW_MS
+from quorate.protocols.pbft.replica import VIEW_MS
+from quorate.protocols.pbft.state import NULL, Snapshot, Vote, batch_digest, digest
 
 GENESIS = (0, digest(Snapshot()))
 
@@ -39,7 +35,7 @@ def leaving(
     node: NodeId, view: int = 1, to: tuple[NodeId, ...] = NODES, signed: bool = False, **more: Any
 ) -> ViewChange:
     """The view change of a replica that knows only what is given."""
-    past = msgspec.structs.replace(Past(view, 0, (GENESIS,), (), ()), **more)
+    past = msgspec.structs.replace(ViewChangeBody(view, 0, (GENESIS,), (), ()), **more)
     return ViewChange(Signed(node, past) if signed else Authenticated(node, past, to))
 
 
@@ -53,17 +49,17 @@ def ack(m: ViewChange) -> ViewChangeAck:
     return ViewChangeAck(m.sealed.content.view, m.sealed.author, digest(m.sealed.content))
 
 
-def past_of(table: Cast, node: NodeId) -> Past:
+def past_of(table: Cast, node: NodeId) -> ViewChangeBody:
     past = table.actors[node].leaving.sealed.content
-    assert isinstance(past, Past)
+    assert isinstance(past, ViewChangeBody)
     return past
 
 
-def begun(choice: Beginning, *votes: ViewChange, view: int = 1) -> NewView:
+def begun(choice: ViewStart, *votes: ViewChange, view: int = 1) -> NewView:
     return NewView(view, votes, choice)
 
 
-START = Beginning(*GENESIS)
+START = ViewStart(*GENESIS)
 THREE = tuple(leaving(node) for node in ("r2", "r3", "r4"))
 
 
@@ -78,7 +74,9 @@ def test_after_a_timeout_a_replica_reports_its_prepared_requests() -> None:
     votes = ((1, vote),)
     said = ViewChange(
         Authenticated(
-            "r2", Past(1, 0, (GENESIS,), votes, (*votes, (2, Vote(0, named((B,)))))), NODES
+            "r2",
+            ViewChangeBody(1, 0, (GENESIS,), votes, (*votes, (2, Vote(0, batch_digest((B,)))))),
+            NODES,
         )
     )
     assert sends(effects) == [Send(node, said) for node in ("r1", "r3", "r4")]
@@ -91,7 +89,7 @@ def test_a_view_change_has_only_what_follows_the_stable_checkpoint() -> None:
     for node in ("r3", "r4"):
         table.say(node, "r2", leaving(node))
     past = past_of(table, "r2")
-    assert past == Past(1, 2, ((2, digest(table.actors["r2"].state)),), (), ())
+    assert past == ViewChangeBody(1, 2, ((2, digest(table.actors["r2"].state)),), (), ())
 
 
 def test_a_replica_that_left_a_view_no_longer_votes_in_it() -> None:
@@ -132,7 +130,7 @@ def test_f_replicas_cannot_make_others_leave_a_view() -> None:
         for node in ("r1", "r2", "r3"):
             table.say("r4", node, leaving("r4", view))
     assert {table.actors[node].view for node in ("r1", "r2", "r3")} == {0}
-    assert all(len(table.actors[node].ballots) == 1 for node in ("r1", "r2", "r3"))
+    assert all(len(table.actors[node].view_changes) == 1 for node in ("r1", "r2", "r3"))
 
 
 def test_the_next_primary_gets_a_timeout_that_doubles_each_time() -> None:
@@ -217,7 +215,7 @@ def test_with_signatures_the_new_primary_need_not_wait() -> None:
     table = cast(signed=True)
     for node in ("r3", "r4"):
         table.say(node, "r2", leaving(node, signed=True))
-    assert [m.beginning for m in new_views(table)] == [START]
+    assert [m.view_start for m in new_views(table)] == [START]
 
 
 @pytest.mark.parametrize(
@@ -242,7 +240,7 @@ def test_an_acknowledgement_counts_once_and_not_for_its_sender(
 def test_a_backup_enters_a_view_with_the_right_beginning() -> None:
     votes = (knowing("r1", PA), *THREE[1:], knowing("r2", PA))
     table = cast()
-    effects = table.say("r2", "r3", begun(Beginning(*GENESIS, (PA,)), *votes))
+    effects = table.say("r2", "r3", begun(ViewStart(*GENESIS, (PA,)), *votes))
     assert (table.actors["r3"].view, table.actors["r3"].leaving) == (1, None)
     assert [m for m in sends(effects) if type(m.msg) is Prepare] == [
         Send(node, Prepare(1, 1, PA)) for node in ("r1", "r2", "r4")
@@ -260,11 +258,11 @@ FOUR_PREPARED = (knowing("r1", PA), knowing("r2", PA), leaving("r3"), leaving("r
             Ignore("not the state that the view must begin with"),
         ),  # A is left out
         (
-            begun(Beginning(*GENESIS, (b"x",)), *FOUR_PREPARED),
+            begun(ViewStart(*GENESIS, (b"x",)), *FOUR_PREPARED),
             Ignore("not the state that the view must begin with"),
         ),
         (
-            begun(Beginning(5, b"x", (PA,)), *FOUR_PREPARED),
+            begun(ViewStart(5, b"x", (PA,)), *FOUR_PREPARED),
             Ignore("not the state that the view must begin with"),
         ),
         (
@@ -336,14 +334,14 @@ def test_a_waiting_replica_is_sent_the_new_view() -> None:
 
 
 def test_a_null_request_fills_a_gap_and_disables_no_timer() -> None:
-    pb = named((B,))
+    pb = batch_digest((B,))
     votes = ((2, Vote(0, pb)),)
     both = (
         leaving("r1", prepared=votes, pre_prepared=votes),
         leaving("r2", prepared=votes, pre_prepared=votes),
     )
     table = prepared()
-    table.say("r2", "r3", begun(Beginning(*GENESIS, (NULL, pb)), *both, THREE[1]))
+    table.say("r2", "r3", begun(ViewStart(*GENESIS, (NULL, pb)), *both, THREE[1]))
     table.say("c2", "r3", Request(B))
     for seq, each in ((1, NULL), (2, pb)):
         for kind in (Prepare, Commit):
@@ -357,7 +355,7 @@ def test_a_null_request_fills_a_gap_and_disables_no_timer() -> None:
 
 def test_the_first_requests_of_a_new_view_are_fixed_even_after_a_crash() -> None:
     table = cast()
-    table.say("r2", "r3", begun(Beginning(*GENESIS, (PA,)), *FOUR_PREPARED))
+    table.say("r2", "r3", begun(ViewStart(*GENESIS, (PA,)), *FOUR_PREPARED))
     for _ in range(2):
         effects = table.say("r2", "r3", ordered(B, view=1))
         assert effects == (Ignore("outside the window"),)
@@ -371,7 +369,7 @@ def test_doubtful_requests_of_the_old_view_get_no_vote_in_the_new_one() -> None:
     table.say("r1", "r3", ordered(unsure))
     table.say("r2", "r3", begun(START, *THREE))  # it had not left itself
     assert sends(table.say("r4", "r3", Prepare(0, 1, PA))) == []
-    assert Send("r2", Prepare(1, 1, named((B,)))) in sends(
+    assert Send("r2", Prepare(1, 1, batch_digest((B,)))) in sends(
         table.say("r2", "r3", ordered(B, view=1))
     )
 

@@ -8,7 +8,7 @@ import msgspec
 import pytest
 
 from protocols.cast import Cast
-from protocols.led import led, settle, world
+from protocols.paxos_cluster import settle, with_leader, world
 from quorate.kernel import (
     Ballot,
     Flexible,
@@ -73,8 +73,8 @@ def test_a_cluster_is_created_once_all_nodes_have_met() -> None:
     cast.run()
     assert versions(cast) == [1, 1, 1]
     assert all(actor.ready for actor in cast.actors.values())
-    seats = cast.actors["n2"].members.all
-    assert [seat.disk for seat in seats] == ["disk of n1", "disk of n2", "disk of n3"]
+    roster = cast.actors["n2"].members.all
+    assert [member.disk for member in roster] == ["disk of n1", "disk of n2", "disk of n3"]
 
 
 def test_an_existing_cluster_is_not_created_again() -> None:
@@ -90,12 +90,12 @@ def test_an_existing_cluster_is_not_created_again() -> None:
     assert versions(cast) == [0, 0, 0]
 
 
-def test_a_founder_that_lost_its_disk_asks_the_others_again() -> None:
-    founder = world("bootstrap").processes[0]
-    assert isinstance(founder, Replica)
-    founder, _ = founder.step(Receive("n1", Begin("first disk")))
+def test_a_bootstrapping_node_that_lost_its_disk_asks_the_others_again() -> None:
+    first = world("bootstrap").processes[0]
+    assert isinstance(first, Replica)
+    first, _ = first.step(Receive("n1", Begin("first disk")))
     late = Greet("disk of n2", (), "s", "", 0, "an earlier disk")
-    _, (asked,) = founder.step(Receive("n2", late))
+    _, (asked,) = first.step(Receive("n2", late))
     assert isinstance(asked, Send)
     assert asked.msg == Greet("first disk", (), "first disk", "", 0, "first disk")
 
@@ -106,7 +106,7 @@ def test_a_node_that_has_not_started_ignores_greetings() -> None:
     assert node.step(Receive("n1", greet))[1] == (Ignore("has not begun"),)
 
 
-def test_a_disk_without_a_seat_has_no_vote() -> None:
+def test_a_disk_that_is_not_admitted_has_no_vote() -> None:
     blank = world("replaced").processes[2]
     for message in (Prepare(FIRST, 0), Accept(FIRST, 1, b"v", 0)):
         assert blank.step(Receive("n1", message)) == (blank, (Ignore("has no vote"),))
@@ -118,7 +118,7 @@ def test_a_disk_without_a_seat_has_no_vote() -> None:
 
 
 def test_a_node_with_an_empty_disk_votes_again_once_it_has_caught_up() -> None:
-    cast = led()
+    cast = with_leader()
     cast.say("c1", "n1", Propose(b"kept"))
     cast.run()
     cast.actors["n3"] = msgspec.structs.replace(
@@ -133,8 +133,8 @@ def test_a_node_with_an_empty_disk_votes_again_once_it_has_caught_up() -> None:
             cast.ring("n3", "greet")
     assert cast.actors["n3"].ready
     assert cast.actors["n3"].decided >= 1
-    seat = cast.actors["n1"].members.get("n3")
-    assert seat == Member("n3", "a new disk", True, "")
+    member = cast.actors["n1"].members.get("n3")
+    assert member == Member("n3", "a new disk", True, "")
     changes = [
         members_in(output.members) for node, output in cast.outputs(MembersChanged) if node == "n1"
     ]
@@ -144,12 +144,12 @@ def test_a_node_with_an_empty_disk_votes_again_once_it_has_caught_up() -> None:
     again = Greet(
         "a new disk", ("a new disk",), "a later start", "", cast.actors["n3"].members.version, ""
     )
-    assert led().say("n3", "n2", again) == (Ignore("may have a seat by now"),)
+    assert with_leader().say("n3", "n2", again) == (Ignore("may be a member by now"),)
 
 
 def test_a_node_that_cannot_vote_yet_catches_up_from_others() -> None:
     """Members may have changed since, and the node that knows may need this vote to be elected."""
-    node = led().actors["n3"]
+    node = with_leader().actors["n3"]
     node = msgspec.structs.replace(node, ready=False, confirmed=frozenset(), leader="")
     welcome = Receive("n1", Welcome(node.incarnation, b""))
     ready, effects = node.step(welcome)
@@ -162,7 +162,7 @@ def test_a_node_that_cannot_vote_yet_catches_up_from_others() -> None:
 
 
 def test_a_restored_disk_is_distinguished_from_its_original() -> None:
-    cast = led()
+    cast = with_leader()
     copy = Greet("disk of n3", ("an old start",), "a new start", "", 1, "")
     cast.actors["n1"].peer_incarnations = Map({"n3": ("disk of n3", "a later start")})
     assert Send("n3", Outdated("a new start")) in cast.say("n3", "n1", copy)
@@ -171,7 +171,7 @@ def test_a_restored_disk_is_distinguished_from_its_original() -> None:
     assert (outdated.ready, outdated.confirmed) == (False, frozenset())
     assert outdated.step(Receive("n1", Outdated(node.incarnation)))[1] == (Ignore("already known"),)
     assert node.step(Receive("n1", Welcome("another start", b"")))[1] == (
-        Ignore("meant for an earlier start"),
+        Ignore("meant for an earlier incarnation"),
     )
 
 
@@ -183,7 +183,7 @@ def started(cast: Cast, node: str, start: str, storage: str) -> None:
 
 
 def test_a_node_that_restarts_often_is_not_taken_for_a_copy() -> None:
-    cast = led()
+    cast = with_leader()
     for number in range(5):
         started(cast, "n3", f"start {number}", "")
         cast.run(lost=lambda src, to, _: "n1" in (src, to))
@@ -194,7 +194,7 @@ def test_a_node_that_restarts_often_is_not_taken_for_a_copy() -> None:
 
 
 def test_a_copied_disk_votes_only_if_no_original_is_in_use() -> None:
-    cast = led()
+    cast = with_leader()
     for node in ("n1", "n2", "n3"):
         started(cast, node, f"start of {node}", f"{node}, as it was")
     cast.run()
@@ -206,9 +206,9 @@ def test_a_copied_disk_votes_only_if_no_original_is_in_use() -> None:
         cast.ring(node, timer)
         cast.run()
     copy = cast.actors["n3"]
-    assert copy.disk == "a copy"  # it got a seat of its own from the leader
+    assert copy.disk == "a copy"  # the leader admitted it as a new disk
 
-    cast = led()
+    cast = with_leader()
     for node in ("n1", "n2", "n3"):
         started(cast, node, f"start of {node}", f"{node}, as it was")
     cast.run()
@@ -225,7 +225,7 @@ def test_a_copied_disk_votes_only_if_no_original_is_in_use() -> None:
 
 def test_copied_disks_can_restart_while_only_one_of_them_votes() -> None:
     """That one has not voted yet, so the others may still replace the originals."""
-    cast = led()
+    cast = with_leader()
     for node in ("n1", "n2", "n3"):
         started(cast, node, f"start of {node}", f"{node}, as it was")
     cast.run()
@@ -242,9 +242,9 @@ def test_copied_disks_can_restart_while_only_one_of_them_votes() -> None:
 
 def copied(version: int, listed: frozenset[str], *learners: str) -> Replica:
     """The only voter of a cluster, on a copy of its disk."""
-    seats = (Member("n1", "disk of n1"), *[Member(name, votes=False) for name in learners])
+    roster = (Member("n1", "disk of n1"), *[Member(name, votes=False) for name in learners])
     (node,) = replicas(("n1",), (Member("n1", "disk of n1"),))
-    snapshot = Snapshot(1, value_of(Members(version, seats)))
+    snapshot = Snapshot(1, value_of(Members(version, roster)))
     node = msgspec.structs.replace(
         node,
         fixed_incarnation="",
@@ -262,8 +262,8 @@ def test_a_copy_from_before_others_joined_does_not_lead_alone() -> None:
     assert not node.ready
     blank = Greet("disk of n2", (), "disk of n2", "", 0, "")
     assert node.step(Receive("n2", blank))[0].ready  # n2 has not been in use
-    seats = (Member("n1", "disk of n1"), Member("n2", votes=False))
-    later, _ = node.step(Receive("n1", SnapshotRestored(2, value_of(Members(2, seats)))))
+    roster = (Member("n1", "disk of n1"), Member("n2", votes=False))
+    later, _ = node.step(Receive("n1", SnapshotRestored(2, value_of(Members(2, roster)))))
     assert (later.ready, later.disk) == (False, "a copy")  # its former promises are unknown
 
 
@@ -283,15 +283,15 @@ def test_a_copy_does_not_wait_for_former_members() -> None:
 
 
 def test_a_leader_that_others_can_hear_is_not_replaced() -> None:
-    cast = led()
+    cast = with_leader()
     assert cast.say("n2", "n3", PreVote(FIRST, 0)) == (Ignore("still hears from the leader"),)
     cast.actors["n3"].leader = ""
     assert cast.say("n2", "n3", PreVote(FIRST, 0)) == (Send("n2", PreVoteGranted(FIRST)),)
-    assert cast.say("n3", "n2", PreVoteGranted(FIRST)) == (Ignore("an earlier canvass"),)
+    assert cast.say("n3", "n2", PreVoteGranted(FIRST)) == (Ignore("an earlier pre-vote"),)
 
 
 def test_a_node_without_a_link_to_the_leader_learns_from_others() -> None:
-    cast = led()
+    cast = with_leader()
     cast.say("c1", "n1", Propose(b"v"))
     cast.run()
     cast.ring("n1", "heartbeat")
@@ -301,8 +301,8 @@ def test_a_node_without_a_link_to_the_leader_learns_from_others() -> None:
     assert answer.msg.values == ((1, b"v"),)  # type: ignore[attr-defined]
 
 
-def test_leadership_is_handed_over() -> None:
-    cast = led()
+def test_leadership_is_transferred() -> None:
+    cast = with_leader()
     assert cast.say("n1", "n1", TransferLeadership("n9")) == (
         Ignore("not the leader, or not a voter"),
     )
@@ -314,8 +314,8 @@ def test_leadership_is_handed_over() -> None:
 
 
 def test_members_are_added_and_removed_by_the_log() -> None:
-    cast = led()
-    cast.say("n1", "n1", AddLearner("n4", "place"))
+    cast = with_leader()
+    cast.say("n1", "n1", AddLearner("n4", "address"))
     settle(cast)
     assert cast.actors["n1"].members.names == ("n1", "n2", "n3", "n4")
     assert cast.actors["n1"].members.voters == ("n1", "n2", "n3")
@@ -324,11 +324,11 @@ def test_members_are_added_and_removed_by_the_log() -> None:
     settle(cast)
     assert cast.actors["n2"].members.voters == ("n2", "n3")
     assert cast.actors["n1"].state is ReplicaState.FOLLOWER  # it has removed itself
-    assert cast.say("n1", "n2", Greet("d", (), "s", "", 1, "")) == (Ignore("has no seat"),)
+    assert cast.say("n1", "n2", Greet("d", (), "s", "", 1, "")) == (Ignore("not a member"),)
 
 
 def test_a_change_waits_until_a_majority_of_the_new_voters_has_the_log() -> None:
-    cast = led()
+    cast = with_leader()
     cast.say("n1", "n1", RemoveMember("n3"))
     cast.post = []
     assert cast.say("n2", "n1", ProgressAck(99)) == (Ignore("no change is under way"),)
@@ -345,7 +345,7 @@ def test_a_change_waits_until_a_majority_of_the_new_voters_has_the_log() -> None
 
 
 def test_a_new_leader_completes_an_open_change_of_members() -> None:
-    cast = led()
+    cast = with_leader()
     members = cast.actors["n1"].members
     change = Vote(FIRST, value_of(members.without("n3")))
     beyond = Vote(FIRST, b"beyond")
@@ -370,7 +370,7 @@ def test_a_new_leader_completes_an_open_change_of_members() -> None:
 
 @pytest.mark.parametrize("served", [False, True])
 def test_the_host_fetches_a_state_that_replaces_the_log(served: bool) -> None:
-    lagging = msgspec.structs.replace(led().actors["n3"], served=served)
+    lagging = msgspec.structs.replace(with_leader().actors["n3"], served=served)
     state = value_of(Members(2, lagging.members.all))
     after, effects = lagging.step(Receive("n1", InstallSnapshot(9, state)))
     if not served:
@@ -397,5 +397,5 @@ def test_the_host_fetches_a_state_that_replaces_the_log(served: bool) -> None:
 
 
 def test_without_a_host_the_log_keeps_the_latest_change_of_members() -> None:
-    node = msgspec.structs.replace(led().actors["n1"], last_change=5, decided=6)
+    node = msgspec.structs.replace(with_leader().actors["n1"], last_change=5, decided=6)
     assert node.step(Receive("n1", Truncate(4, b"")))[1] == (Ignore("members have changed since"),)

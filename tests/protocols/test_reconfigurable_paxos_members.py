@@ -9,7 +9,7 @@ from unittest import mock
 import msgspec
 
 from protocols.cast import Cast
-from protocols.led import led, settle
+from protocols.paxos_cluster import settle, with_leader
 from quorate.kernel import Ballot, Effect, Ignore, Map, Send, Start
 from quorate.protocols.multi_paxos import (
     Accept,
@@ -53,8 +53,8 @@ def greet(cast: Cast, name: str) -> None:
 
 
 def test_a_node_with_an_empty_disk_recovers_despite_a_dead_new_member() -> None:
-    cast = led()
-    cast.say("n1", "n1", AddLearner("n4", "place"))
+    cast = with_leader()
+    cast.say("n1", "n1", AddLearner("n4", "address"))
     settle(cast)
     for version in (0, 3):  # it joins, asks for its vote, and dies before it has the log
         cast.say("n4", "n1", Greet("disk", (), "disk", "", version, ""))
@@ -70,8 +70,8 @@ def test_a_node_with_an_empty_disk_recovers_despite_a_dead_new_member() -> None:
 
 def test_a_node_with_an_empty_disk_learns_new_members_from_any_other() -> None:
     """A new member may be the leader, and only a leader readmits the node."""
-    cast = led()
-    cast.say("n1", "n1", AddLearner("n4", "place"))
+    cast = with_leader()
+    cast.say("n1", "n1", AddLearner("n4", "address"))
     settle(cast)
     cast.actors["n3"] = msgspec.structs.replace(
         cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk"
@@ -86,7 +86,7 @@ def test_a_node_with_an_empty_disk_learns_new_members_from_any_other() -> None:
 
 def test_a_leader_readmits_a_copy_although_it_was_a_copy_itself() -> None:
     """Otherwise, members that joined later would never confirm it."""
-    cast = led()
+    cast = with_leader()
     cast.actors["n1"].peer_incarnations = Map({"n3": ("disk of n3", "a copy")})
     cast.say("n3", "n1", Greet("disk of n3", ("disk of n3",), "a copy", "", 1, "", True))
     cast.run(lost=lambda src, to, _: to == "n3")
@@ -94,7 +94,7 @@ def test_a_leader_readmits_a_copy_although_it_was_a_copy_itself() -> None:
 
 
 def test_no_log_is_requested_while_the_host_fetches_a_state() -> None:
-    cast = led()
+    cast = with_leader()
     for fetching in (False, True):
         cast.actors["n3"] = msgspec.structs.replace(
             cast.initials["n3"],
@@ -110,12 +110,12 @@ def test_no_log_is_requested_while_the_host_fetches_a_state() -> None:
 
 def test_a_member_that_is_removed_and_added_at_once_votes_again() -> None:
     """It hears the leader all the time, so nothing else reminds it to ask for its vote."""
-    cast = led()
+    cast = with_leader()
     for name in ("n1", "n2", "n3"):
         cast.ring(name, "greet")
     cast.say("n1", "n1", RemoveMember("n3"))
     cast.run()
-    cast.say("n1", "n1", AddLearner("n3", "place"))
+    cast.say("n1", "n1", AddLearner("n3", "address"))
     greet(cast, "n3")
     assert cast.actors["n3"].ready
     assert cast.actors["n1"].members.voters == ("n1", "n2", "n3")
@@ -123,7 +123,7 @@ def test_a_member_that_is_removed_and_added_at_once_votes_again() -> None:
 
 def test_a_read_does_not_wait_for_a_member_that_was_removed() -> None:
     """Otherwise, the only remaining member would never answer a read again."""
-    cast = led(2)
+    cast = with_leader(2)
     cast.say("n1", "n1", RemoveMember("n2"))
     cast.run(lost=lambda src, to, msg: isinstance(msg, Accepted) and src == "n2")
     cast.say("n1", "n1", ReadIndex(7))
@@ -136,7 +136,7 @@ def test_a_read_does_not_wait_for_a_member_that_was_removed() -> None:
 
 def test_the_last_member_remembers_that_it_is_alone(tmp_path: Path) -> None:
     """A decision need not be forced to disk if others know it. Here, no others are left."""
-    cast = led(2)
+    cast = with_leader(2)
     wal = Wal(tmp_path, cluster="c", initial=cast.initials["n1"])
     take = cast.take
 
@@ -160,7 +160,7 @@ def test_the_last_member_remembers_that_it_is_alone(tmp_path: Path) -> None:
 
 def test_the_last_member_learns_this_from_the_removed_leader() -> None:
     """Until the other knows this, it cannot lead without the vote of the former leader."""
-    cast = led(2)
+    cast = with_leader(2)
     cast.say("n1", "n1", RemoveMember("n1"))
     cast.run(lost=lambda src, to, msg: isinstance(msg, Heartbeat))  # it was killed, say
     cast.restart("n1")
@@ -173,14 +173,14 @@ def test_the_last_member_learns_this_from_the_removed_leader() -> None:
 
 
 def test_the_members_in_a_snapshot_decide_later_slots() -> None:
-    cast = led()
+    cast = with_leader()
     leader = cast.actors["n1"]
     for value in (b"a", b"b"):
         cast.say("n1", "n1", Propose(value))
     for node in ("n1", "n2"):
         cast.say(node, "n1", Accepted(leader.promised, 2))
-    seats = tuple(Member(f"n{i}", f"disk of n{i}") for i in range(1, 6))
-    cast.say("n2", "n1", InstallSnapshot(1, value_of(Members(3, seats))))
+    roster = tuple(Member(f"n{i}", f"disk of n{i}") for i in range(1, 6))
+    cast.say("n2", "n1", InstallSnapshot(1, value_of(Members(3, roster))))
     assert cast.actors["n1"].decided == 1  # two of five are no majority
     cast.say("n3", "n1", Accepted(leader.promised, 2))
     assert cast.actors["n1"].decided == 2
@@ -188,7 +188,7 @@ def test_the_members_in_a_snapshot_decide_later_slots() -> None:
 
 def test_a_new_disk_does_not_vote_for_earlier_leaders() -> None:
     """The old disk may have promised this. With a snapshot, the log may not show who leads."""
-    cast = led()
+    cast = with_leader()
     cast.actors["n3"] = msgspec.structs.replace(
         cast.initials["n3"], snapshot=Snapshot(), fixed_incarnation="a new disk", served=True
     )
@@ -207,7 +207,7 @@ def test_a_new_disk_does_not_vote_for_earlier_leaders() -> None:
 
 def test_after_fetching_a_state_a_node_takes_the_log_from_the_leader() -> None:
     """Others have truncated their logs meanwhile, so it would fetch states from them forever."""
-    cast = led()
+    cast = with_leader()
     for _ in range(9):
         cast.say("n1", "n1", Propose(b"a"))
     settle(cast)
@@ -232,7 +232,7 @@ def test_after_fetching_a_state_a_node_takes_the_log_from_the_leader() -> None:
 
 def test_a_returning_node_recognizes_others_that_restarted_often() -> None:
     """Otherwise, it would take them all for copies, and no node could vote any more."""
-    cast = led()
+    cast = with_leader()
 
     def start(name: str, number: int) -> None:
         cast.initials[name] = msgspec.structs.replace(cast.initials[name], fixed_incarnation="")
@@ -253,9 +253,9 @@ def test_a_returning_node_recognizes_others_that_restarted_often() -> None:
 
 def test_two_new_voters_are_admitted_at_once_over_slow_links() -> None:
     """Each asks again before the leader knows that the other has the log."""
-    cast = led()
+    cast = with_leader()
     for name in ("n4", "n5"):
-        cast.say("n1", "n1", AddLearner(name, "place"))
+        cast.say("n1", "n1", AddLearner(name, "address"))
         settle(cast)
         cast.say(name, "n1", Greet(name, (), name, "", 0, ""))
         settle(cast)
@@ -274,8 +274,8 @@ def test_two_new_voters_are_admitted_at_once_over_slow_links() -> None:
 
 def joined_by_one() -> Cast:
     """n1 leads alone, and n2 will vote, too, once it has the log."""
-    cast = led(1)
-    cast.say("n1", "n1", AddLearner("n2", "place"))
+    cast = with_leader(1)
+    cast.say("n1", "n1", AddLearner("n2", "address"))
     settle(cast)
     for version in (0, 3):
         cast.say("n2", "n1", Greet("disk", (), "disk", "", version, ""))
@@ -312,7 +312,7 @@ def test_a_new_voter_that_was_cut_off_catches_up_again() -> None:
 
 def test_a_node_that_lacks_much_of_the_log_does_not_take_over() -> None:
     """It would have to decide all of that again before it could accept a write."""
-    cast = led()
+    cast = with_leader()
     for _ in range(20):
         cast.say("n1", "n1", Propose(b"v"))
         cast.run(lost=lambda src, to, _: to == "n2")

@@ -14,9 +14,9 @@ from quorate.protocols.three_phase_commit import (
     Participant,
     PreCommit,
     Returned,
-    Standing,
     State,
     StateReq,
+    Status,
 )
 from quorate.protocols.two_phase_commit import Abort, Commit, Inquire, Prepared
 from quorate.workbench.modelcheck import check
@@ -24,20 +24,20 @@ from quorate.workbench.sim import Task, campaign
 
 RMS = ("rm1", "rm2", "rm3")
 ALL = frozenset(RMS)
-UNCERTAIN, PRECOMMITTED = Standing.UNCERTAIN, Standing.PRECOMMITTED
+UNCERTAIN, PRECOMMITTED = Status.UNCERTAIN, Status.PRECOMMITTED
 
 
 def participant(**fields: object) -> Participant:
     return Participant("rm1", "tm", succession=RMS, **fields)  # type: ignore[arg-type]
 
 
-def took_over(mine: Standing, *others: Standing) -> tuple[Participant, list[Send]]:
+def took_over(mine: Status, *others: Status) -> tuple[Participant, list[Send]]:
     """rm1 after it has heard the states of all others, and the messages that it then sent."""
     before = participant(prepared=True, precommitted=mine is PRECOMMITTED)
     after, _ = before.step(Timeout("suspect"))
     effects: tuple[object, ...] = ()
-    for node, standing in zip(RMS[1:], others, strict=True):
-        after, effects = after.step(Receive(node, State(standing)))
+    for node, status in zip(RMS[1:], others, strict=True):
+        after, effects = after.step(Receive(node, State(status)))
     return after, [effect for effect in effects if isinstance(effect, Send)]
 
 
@@ -78,7 +78,7 @@ def test_a_coordinator_that_misses_a_vote_aborts() -> None:
 
 def test_a_participant_acknowledges_and_waits_on() -> None:
     after, effects = participant(prepared=True).step(Receive("tm", PreCommit()))
-    assert after.standing is PRECOMMITTED
+    assert after.status is PRECOMMITTED
     assert Send("tm", Ack()) in effects
 
 
@@ -94,14 +94,14 @@ def test_a_waiting_participant_asks_the_others_for_their_states() -> None:
 
 
 @pytest.mark.parametrize("mine", [UNCERTAIN, PRECOMMITTED])
-def test_rule_1_any_aborted_aborts(mine: Standing) -> None:
-    _, sends = took_over(mine, Standing.ABORTED, UNCERTAIN)
+def test_rule_1_any_aborted_aborts(mine: Status) -> None:
+    _, sends = took_over(mine, Status.ABORTED, UNCERTAIN)
     assert sends == [Send("rm2", Abort()), Send("rm3", Abort())]
 
 
 @pytest.mark.parametrize("mine", [UNCERTAIN, PRECOMMITTED])
-def test_rule_2_any_committed_commits(mine: Standing) -> None:
-    _, sends = took_over(mine, UNCERTAIN, Standing.COMMITTED)
+def test_rule_2_any_committed_commits(mine: Status) -> None:
+    _, sends = took_over(mine, UNCERTAIN, Status.COMMITTED)
     assert sends == [Send("rm2", Commit()), Send("rm3", Commit())]
 
 
@@ -113,7 +113,7 @@ def test_rule_3_all_uncertain_abort() -> None:
 
 def test_rule_4_any_precommitted_sends_precommit_to_the_uncertain() -> None:
     after, sends = took_over(UNCERTAIN, PRECOMMITTED, UNCERTAIN)
-    assert (after.outcome, after.standing) == (None, PRECOMMITTED)
+    assert (after.outcome, after.status) == (None, PRECOMMITTED)
     assert sends == [Send("rm3", PreCommit())]
     done, effects = after.step(Receive("rm3", Ack()))
     assert done.outcome is Outcome.COMMITTED
@@ -168,9 +168,9 @@ def test_a_node_without_the_outcome_answers_later() -> None:
     assert open_.step(Receive("rm2", Inquire())) == (open_, (Ignore("not decided yet"),))
 
 
-def returned(standing: Standing, *others: Standing) -> Participant:
+def returned(status: Status, *others: Status) -> Participant:
     """rm1 after a crash of itself and these others."""
-    before = participant(prepared=True, precommitted=standing is PRECOMMITTED)
+    before = participant(prepared=True, precommitted=status is PRECOMMITTED)
     after, _ = before.step(Start(recovered=True))
     for node, other in zip(RMS[1:], others, strict=False):
         after, _ = after.step(Receive(node, Returned(other)))

@@ -17,7 +17,6 @@ from unittest import mock
 from quorate.kernel import Context, Emit, Send
 from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.multi_paxos import CatchUp, Learn
-from quorate.protocols.reconfigurable_paxos import seating
 from quorate.runtime import disk, node, wal
 from quorate.service.api import messages
 from quorate.service.client.recipes import lock as locks
@@ -184,13 +183,14 @@ GUARDS = {
         (disk.Disk, "sync", nothing), OUTAGES
     ),
     "a replica whose disk was emptied does not vote": Guard(
-        (seating.Seated, "update_ready", always_ready), {"kinds": ("emptied",), "at_once": 2}
+        (reconfigurable_paxos.Replica, "update_ready", always_ready),
+        {"kinds": ("emptied",), "at_once": 2}
     ),
     "a new segment of the log takes over what was forced while it was written": Guard(
         (wal.Wal, "_change_over", forgets_what_came_meanwhile), OUTAGES, seed=3
     ),
     "a copy of a disk does not vote while the original may": Guard(
-        (seating.Seated, "copied", never), {"kinds": ("older",), "at_once": 2}
+        (reconfigurable_paxos.Replica, "copied", never), {"kinds": ("older",), "at_once": 2}
     ),
     "a replica that cannot use what it is told waits before it asks again": Guard(
         (reconfigurable_paxos, "Replica", asks_again), LOST, seed=82

@@ -33,7 +33,8 @@ __all__ = [
     "paragraphs", "plan_of", "settings_of", "sources", "unknown", "world_maker", "worlds_of",
 ]  # fmt: skip
 
-WITHIN_MAX, LISTED_MAX = 6, 60
+WITHIN_MAX = 6
+LISTED_MAX = 60
 MUTANTS_OF_FILES = (
     "a mutant in a file of yours is a world of its own: WORLDS = {'main': world, 'broken': …}, and "
     "then --world broken"

@@ -51,7 +51,7 @@ class Tell(Message, frozen=True):
     message: str
 
 
-class Wish(Message, frozen=True):
+class Invoke(Message, frozen=True):
     """Orderer → its instance, within the node: proposes a batch; an empty batch asks the instance
     to find out whether a decision exists."""
 
@@ -65,7 +65,7 @@ class Instance(chandra_toueg.Node):
         if self.wish or self.estimate or self.decided is not None:
             super().on_start(ctx, recovered)
 
-    def on_wish(self, ctx: Context, src: NodeId, m: Wish) -> None:
+    def on_wish(self, ctx: Context, src: NodeId, m: Invoke) -> None:
         if self.estimate or self.decided is not None:
             return ctx.ignore("already begun")
         if not m.batch:
@@ -137,7 +137,7 @@ class Orderer(Actor):
     def propose(self, ctx: Context) -> None:
         """Propose all undelivered messages in the first undecided instance."""
         if self.slot < len(self.slots):
-            ctx.send(self.slots[self.slot], Wish(" ".join(sorted(self.told))))
+            ctx.send(self.slots[self.slot], Invoke(" ".join(sorted(self.told))))
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if not isinstance(output, Decided):

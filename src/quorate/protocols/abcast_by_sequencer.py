@@ -101,7 +101,8 @@ class Member(Speaker[Payload | Next]):
                     self.deliver(ctx, payload.message)
 
     def installed(self, ctx: Context, view: View) -> None:
-        self.sequencer, self.waiting = view.members[0], ()
+        self.sequencer = view.members[0]
+        self.waiting = ()
         self.outbox = tuple(each for each in self.outbox if isinstance(each, Payload))
         super().installed(ctx, view)
 

@@ -137,7 +137,9 @@ class Member(Speaker[Payload | Place]):
             self.deliver(ctx, message)
 
     def installed(self, ctx: Context, view: View) -> None:
-        self.clock, self.waiting, self.offers = 0, Map(), Map()
+        self.clock = 0
+        self.waiting = Map()
+        self.offers = Map()
         self.outbox = tuple(each for each in self.outbox if isinstance(each, Payload))
         super().installed(ctx, view)
 

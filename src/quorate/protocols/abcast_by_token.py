@@ -36,7 +36,8 @@ class Passer(Member):
         super().choose(ctx, sender)
 
     def chosen(self, sender: NodeId) -> None:
-        self.sequencer, self.given = sender, False
+        self.sequencer = sender
+        self.given = False
 
     def handed(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
         """Deliver a payload; a member that receives the token orders the messages that are

@@ -101,7 +101,8 @@ class Node(Actor):
 
     def say(self, ctx: Context, statement: Report | Proposal, phase: Phase) -> None:
         """Send one message for each phase of each round, the same to all nodes."""
-        self.said, self.phase = (*self.said, statement), phase
+        self.said = (*self.said, statement)
+        self.phase = phase
         self.heard = frozenset({(self.me, statement.value)})
         ctx.broadcast(self.others, statement)
 
@@ -137,12 +138,15 @@ class Node(Actor):
 
     def next_round(self, ctx: Context, value: str) -> None:
         if self.rounds_max and self.round >= self.rounds_max:
-            self.phase, self.heard = Phase.NOTHING, frozenset()
+            self.phase = Phase.NOTHING
+            self.heard = frozenset()
             return ctx.ignore("no rounds left")
         self.say(ctx, Report(self.round + 1, value), Phase.REPORTS)
 
     def decide(self, ctx: Context, value: str) -> None:
-        self.decided, self.phase, self.heard = value, Phase.NOTHING, frozenset()
+        self.decided = value
+        self.phase = Phase.NOTHING
+        self.heard = frozenset()
         ctx.output(Decided(value))
         ctx.cancel_timer("repeat")
         ctx.broadcast(self.others, Decision(value))

@@ -30,7 +30,8 @@ from quorate.protocols import Protocol
 ROUND_MS = (200, 200)
 """Twice the maximum message delay."""
 MESSAGES_MAX = 5_000
-ATTACK, RETREAT = "attack", "retreat"
+ATTACK = "attack"
+RETREAT = "retreat"
 
 Path = tuple[NodeId, ...]
 """The generals that relayed an order: the commander first, all different."""

@@ -74,7 +74,8 @@ class Member(Speaker[Stamped]):
         """Reset the vector timestamps, since all members have delivered the same messages.
         Messages still delayed depend on ones that are lost with their senders, and no member
         delivers them."""
-        self.vector, self.waiting = (0,) * len(view.members), ()
+        self.vector = (0,) * len(view.members)
+        self.waiting = ()
         self.outbox = tuple(Stamped(each.message, self.vector) for each in self.outbox)
         super().installed(ctx, view)
 

@@ -95,7 +95,9 @@ class Node(Actor):
         """Phase 1: send this node's estimate to the coordinator of the round."""
         if self.rounds_max and round > self.rounds_max:
             return ctx.ignore("no rounds left")
-        self.round, self.heard, self.acks = round, frozenset(), frozenset()
+        self.round = round
+        self.heard = frozenset()
+        self.acks = frozenset()
         if self.coordinator == self.me:
             self.hear(ctx, self.me, self.stamp, self.estimate)
         else:
@@ -123,8 +125,10 @@ class Node(Actor):
         if not self.quorum.won(frozenset(node for node, _, _ in self.heard)):
             return
         _, value = max((stamp, value) for _, stamp, value in self.heard)
-        self.estimate, self.stamp = value, self.round
-        self.heard, self.acks = frozenset(), frozenset({self.me})
+        self.estimate = value
+        self.stamp = self.round
+        self.heard = frozenset()
+        self.acks = frozenset({self.me})
         ctx.broadcast(self.others, Propose(self.round, value))
         self.count(ctx)
 
@@ -139,7 +143,8 @@ class Node(Actor):
             self.begin(ctx, m.round)
         if m.round != self.round:
             return ctx.ignore("no rounds left")
-        self.estimate, self.stamp = m.value, m.round
+        self.estimate = m.value
+        self.stamp = m.round
         ctx.send(src, Ack(m.round))
 
     def on_ack(self, ctx: Context, src: NodeId, m: Ack) -> None:
@@ -168,7 +173,9 @@ class Node(Actor):
         self.decide(ctx, m.value)
 
     def decide(self, ctx: Context, value: str) -> None:
-        self.decided, self.heard, self.acks = value, frozenset(), frozenset()
+        self.decided = value
+        self.heard = frozenset()
+        self.acks = frozenset()
         ctx.output(Decided(value))
         ctx.cancel_timer("suspect")
 

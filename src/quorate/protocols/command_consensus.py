@@ -32,7 +32,7 @@ from quorate.properties.consensus import (
     plain_agreement,
 )
 from quorate.protocols import Protocol
-from quorate.protocols.flooding_consensus import SUSPECT_MS, Back, Node, Wish
+from quorate.protocols.flooding_consensus import SUSPECT_MS, Back, Invoke, Node
 
 DEFAULT = "none"
 """The value proposed by a lieutenant that has received no order."""
@@ -92,7 +92,7 @@ class Lieutenant(Actor):
             return ctx.ignore("already proposed, or failed")
         self.is_waiting = False
         ctx.cancel_timer("suspect")
-        ctx.send(instance(self.me, C), Wish(value))
+        ctx.send(instance(self.me, C), Invoke(value))
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if isinstance(output, Decided):

@@ -34,7 +34,7 @@ from quorate.protocols.abcast_by_sequencer import Member
 from quorate.protocols.views import Ack, Data, Group, Settled, outweighed
 
 
-class Wish(Message, frozen=True):
+class Invoke(Message, frozen=True):
     """Node → its orderer, within the node: a value to multicast."""
 
     value: str
@@ -43,7 +43,7 @@ class Wish(Message, frozen=True):
 class Orderer(Member):
     """A member of ABCAST by sequencer, which multicasts the value of its node."""
 
-    def on_wish(self, ctx: Context, src: NodeId, m: Wish) -> None:
+    def on_wish(self, ctx: Context, src: NodeId, m: Invoke) -> None:
         self.say(ctx, m.value)
 
 
@@ -64,7 +64,7 @@ class Node(Actor):
             case Entered(history=(first, *_)) | Delivered(number=1, message=first):
                 self.decide(ctx, first)
             case Entered() if self.wish:
-                ctx.send(role, Wish(self.wish))
+                ctx.send(role, Invoke(self.wish))
 
     def decide(self, ctx: Context, value: str) -> None:
         if not self.decided:

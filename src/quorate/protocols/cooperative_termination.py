@@ -61,7 +61,8 @@ def world(
     `spontaneous`: all prepare without a request; `colocated`: tm shares a node with rm1.
     """
     names = tuple(f"rm{i}" for i in range(1, participants + 1))
-    every, asked = frozenset(names), frozenset() if spontaneous else frozenset(names[1:])
+    every = frozenset(names)
+    asked = frozenset() if spontaneous else frozenset(names[1:])
     works = (Participant(rm, "tm", rm not in asked, True, others=every - {rm}) for rm in names)
     roles: tuple[Actor, ...] = (Coordinator("tm", every, asked), *works)
     return World(

@@ -31,7 +31,7 @@ SUSPECT_MS = 200
 ASK_MS = (100, 200)
 
 
-class Wish(Message, frozen=True):
+class Invoke(Message, frozen=True):
     """Another role of the node → node, within the node: the value to propose."""
 
     value: str
@@ -53,7 +53,7 @@ class Back(Message, frozen=True):
 class Node(Actor):
     """Ends a round once each other node has sent its values or failed.
 
-    `wish`: the value to propose; None: it arrives as a `Wish`. `suspect_ms`: the timeout of round
+    `wish`: the value to propose; None: it arrives as a `Invoke`. `suspect_ms`: the timeout of round
     1; 0: it learns of failures only from restarted nodes.
     """
 
@@ -80,7 +80,7 @@ class Node(Actor):
         elif self.wish is not None:
             self.propose(ctx, self.wish)
 
-    def on_wish(self, ctx: Context, src: NodeId, m: Wish) -> None:
+    def on_wish(self, ctx: Context, src: NodeId, m: Invoke) -> None:
         self.propose(ctx, m.value)
 
     def propose(self, ctx: Context, value: str) -> None:
@@ -135,7 +135,9 @@ class Node(Actor):
         ctx.output(Decided(min(self.known)))
 
     def leave(self) -> None:
-        self.round, self.heard, self.failed = self.rounds + 1, frozenset(), frozenset()
+        self.round = self.rounds + 1
+        self.heard = frozenset()
+        self.failed = frozenset()
 
     # The failure detector: timeouts, and announcements of restarted nodes.
 

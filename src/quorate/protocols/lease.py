@@ -94,7 +94,8 @@ class Client(Timed):
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "seek":
-            self.round, self.tries = self.round + 1, self.tries + 1
+            self.round += 1
+            self.tries += 1
             self.ask(ctx)
             ctx.set_timer("give up", PATIENCE_MS)
         elif timer == "give up":
@@ -108,7 +109,8 @@ class Client(Timed):
             self.end(ctx)
 
     def ask(self, ctx: Context) -> None:
-        self.asked_ms, self.grants = ctx.at_ms, frozenset()
+        self.asked_ms = ctx.at_ms
+        self.grants = frozenset()
         ctx.broadcast(self.quorum.nodes, Request(self.token, self.asked_ms))
 
     def on_grant(self, ctx: Context, src: NodeId, m: Grant) -> None:
@@ -118,7 +120,8 @@ class Client(Timed):
         until_ms = self.asked_ms + self.lease_ms  # the term cannot have started before the request
         if not self.quorum.won(self.grants) or ctx.at_ms >= until_ms:
             return
-        begins, self.until_ms = not self.until_ms, until_ms
+        begins = not self.until_ms
+        self.until_ms = until_ms
         if begins:
             self.renewed = 0
             ctx.output(Acquired(self.token))
@@ -138,7 +141,8 @@ class Client(Timed):
         ctx.set_timer("write" if timer == "work" else "work", WORK_MS)
 
     def end(self, ctx: Context) -> None:
-        self.until_ms, self.asked_ms = 0, -1
+        self.until_ms = 0
+        self.asked_ms = -1
         ctx.cancel_timer("renew")
         self.rest(ctx)
 

@@ -37,7 +37,8 @@ def phi(silence_ms: float, mean_ms: float, deviation_ms: float) -> float:
 @cache
 def reach(threshold: float) -> float:
     """The number of deviations beyond the mean at which φ reaches the threshold."""
-    least, most = -FAR, FAR
+    least = -FAR
+    most = FAR
     while (middle := (least + most) / 2) not in (least, most):
         least, most = (middle, most) if phi(middle, 0, 1) < threshold else (least, middle)
     return most

@@ -89,7 +89,8 @@ class Replica(Member[Done, State]):
 
     def installed(self, ctx: Context, view: View) -> None:
         """Drop results that the former primary did not deliver to the members of the view."""
-        self.ahead, self.outbox = self.kept, ()
+        self.ahead = self.kept
+        self.outbox = ()
 
     def state(self) -> State:
         return self.kept

@@ -92,16 +92,19 @@ class Client(Actor):
         self.number += 1
         written = f"{self.me}.{self.number}" if self.writes else None
         ctx.output(Called("write", written) if self.writes else Called("read"))
-        self.version, self.value = UNWRITTEN, None
+        self.version = UNWRITTEN
+        self.value = None
         self.begin(ctx, Phase.QUERY)
 
     def begin(self, ctx: Context, phase: Phase) -> None:
-        self.phase, self.heard = phase, frozenset()
+        self.phase = phase
+        self.heard = frozenset()
         self.ask(ctx)
 
     def ask(self, ctx: Context) -> None:
         """Send the current phase's message to all replicas that have not answered it."""
-        query, store = Query(self.number), Store(self.number, self.version, self.value)
+        query = Query(self.number)
+        store = Store(self.number, self.version, self.value)
         silent = [node for node in self.reading.nodes if node not in self.heard]
         ctx.broadcast(silent, query if self.phase is Phase.QUERY else store)
         ctx.set_timer("repeat", REPEAT_MS)
@@ -111,7 +114,8 @@ class Client(Actor):
             return ctx.ignore("not the current query")
         self.heard |= {src}
         if m.version > self.version:
-            self.version, self.value = m.version, m.value
+            self.version = m.version
+            self.value = m.value
         if self.reading.won(self.heard):
             if self.writes:
                 self.version = (self.version[0] + 1, self.me)
@@ -144,7 +148,8 @@ class Replica(Actor):
 
     def on_store(self, ctx: Context, src: NodeId, m: Store) -> None:
         if m.version > self.version:
-            self.version, self.value = m.version, m.value
+            self.version = m.version
+            self.value = m.value
         ctx.send(src, Stored(m.number))
 
 

@@ -67,7 +67,8 @@ class Node(Actor):
         if timer == "request":
             self.turns -= 1
             self.clock += 1
-            self.asked, self.given = self.clock, frozenset()
+            self.asked = self.clock
+            self.given = frozenset()
             ctx.output(Asked((self.clock, self.me)))
             self.request(ctx)
         elif timer == "repeat":
@@ -102,7 +103,9 @@ class Node(Actor):
         ctx.output(Left((self.asked, self.me)))
         for time, node in sorted(self.waiting):
             ctx.send(node, Reply(time))
-        self.asked, self.inside, self.waiting = None, False, frozenset()
+        self.asked = None
+        self.inside = False
+        self.waiting = frozenset()
         self.rest(ctx)
 
 

@@ -52,7 +52,13 @@ def test_a_shown_run_says_what_it_cost(quorate: Quorate) -> None:
 
 @pytest.mark.parametrize(
     ("name", "files"),
-    [("lease", ["lease.py"]), ("paxos", ["paxos/__init__.py", "paxos/roles.py"])],
+    [
+        ("lease", ["lease.py"]),
+        (
+            "multi_paxos",
+            ["multi_paxos/__init__.py", "multi_paxos/messages.py", "multi_paxos/replica.py"],
+        ),
+    ],
 )
 def test_the_source_of_a_protocol_is_printed_unchanged(
     quorate: Quorate, name: str, files: list[str]

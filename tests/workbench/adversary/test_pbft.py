@@ -13,7 +13,8 @@ import msgspec
 import pytest
 
 from quorate.kernel import Message, NodeId, World
-from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, Reply, named
+from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, Reply
+from quorate.protocols.pbft.state import batch_digest
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants.pbft import A, B, attacked
 from quorate.workbench.sim import Faults, Task, simulate
@@ -95,8 +96,8 @@ def split(*traitors: str) -> World:
     said: dict[str, list[tuple[NodeId, Message]]] = {name: [] for name in traitors}
     for to, batch in (("r3", (A,)), ("r4", (B,))):
         for name, messages in said.items():
-            first = PrePrepare(0, 1, named(batch), batch), Prepare(0, 1, named(batch))
-            messages += [(to, first[name != "r1"]), (to, Commit(0, 1, named(batch)))]
+            first = PrePrepare(0, 1, batch_digest(batch), batch), Prepare(0, 1, batch_digest(batch))
+            messages += [(to, first[name != "r1"]), (to, Commit(0, 1, batch_digest(batch)))]
     for messages in said.values():
         messages.append(("c2", Reply(0, 1, b"77")))
     byzantine = {**{name: tuple(messages) for name, messages in said.items()}, "c1": ()}

@@ -27,19 +27,16 @@ from quorate.properties.replication import Committed, Equivocation, Performed, e
 from quorate.protocols import build_world
 from quorate.protocols.pbft import Replica
 from quorate.protocols.pbft.messages import (
-    Batch,
     Checkpoint,
     Commit,
-    Operation,
     Prepare,
     PrePrepare,
     Request,
     State,
     Status,
     ViewChange,
-    digest,
-    named,
 )
+from quorate.protocols.pbft.state import Batch, Operation, batch_digest, digest
 from quorate.workbench.mutants.pbft import attacked
 from quorate.workbench.sim import Faults, Task, simulate
 
@@ -138,14 +135,14 @@ class Inventive(Replica):
     def pre_prepare(self, ctx: Context, seq: int, batch: Batch) -> None:
         if self.leads:
             mine = Authenticated(self.me, Operation("clock", seq, b"noon"), self.group.nodes)
-            ctx.broadcast(self.others, PrePrepare(self.view, seq, named((mine,)), (mine,)))
+            ctx.broadcast(self.others, PrePrepare(self.view, seq, batch_digest((mine,)), (mine,)))
         super().pre_prepare(ctx, seq, batch)
 
 
 def test_p7_a_primary_cannot_add_its_own_requests() -> None:
     mine = Authenticated("r1", Operation("clock", 1, b"noon"), NODES)
     refused = (Ignore("not from the clients that it names"),)
-    assert cast().say("r1", "r2", PrePrepare(0, 1, named((mine,)), (mine,))) == refused
+    assert cast().say("r1", "r2", PrePrepare(0, 1, batch_digest((mine,)), (mine,))) == refused
     assert broken(without(Inventive, build_world("pbft"), "r1"), range(4)) == set()
 
 
@@ -175,7 +172,7 @@ def test_a_correct_replica_cannot_be_framed(
     world = build_world("pbft", settings={"clients": 0, "signed": True})
     table = Cast(without(ForgetsLeaving, world, "r4") if forgets else world)
     for seq, each in ((1, Signed("c1", A.content)), (2, Signed("c2", B.content))):
-        table.say("r1", "r4", PrePrepare(0, seq, named((each,)), (each,)))
+        table.say("r1", "r4", PrePrepare(0, seq, batch_digest((each,)), (each,)))
         for node in ("r2", "r3"):
             table.say(node, "r4", leaving(node, signed=True))
         table.restart("r4")
@@ -215,8 +212,8 @@ def plot(nodes: int, traitors: tuple[NodeId, ...]) -> World:
     for place, to in enumerate(others):
         batch = (signed(b"a"),) if place % 2 else (signed(b"b"),)
         for name, messages in told.items():
-            first = PrePrepare(0, 1, named(batch), batch), Prepare(0, 1, named(batch))
-            messages += [(to, first[name != "r1"]), (to, Commit(0, 1, named(batch)))]
+            first = PrePrepare(0, 1, batch_digest(batch), batch), Prepare(0, 1, batch_digest(batch))
+            messages += [(to, first[name != "r1"]), (to, Commit(0, 1, batch_digest(batch)))]
     byzantine: Universe = {name: tuple(messages) for name, messages in told.items()}
     return msgspec.structs.replace(world, byzantine={**byzantine, "c1": ()})
 
@@ -263,7 +260,7 @@ def test_k5_a_peer_with_a_false_status_gets_only_existing_messages() -> None:
 
 
 @pytest.mark.parametrize(
-    ("wiped", "at_first"), [(("r3",), {PA}), (("r2", "r3"), {PA, named((B,))})]
+    ("wiped", "at_first"), [(("r3",), {PA}), (("r2", "r3"), {PA, batch_digest((B,))})]
 )
 def test_k7_f_replicas_may_lose_their_disks_but_not_f_plus_1(
     wiped: tuple[NodeId, ...], at_first: set[bytes]
@@ -289,7 +286,7 @@ def test_k7_f_replicas_may_lose_their_disks_but_not_f_plus_1(
 
 @pytest.mark.parametrize(
     ("other_side", "at_first"),
-    [({"r1", "r4"}, {PA}), ({"r1", "r2", "r4"}, {PA, named((B,))})],
+    [({"r1", "r4"}, {PA}), ({"r1", "r2", "r4"}, {PA, batch_digest((B,))})],
 )
 def test_v10_twins_of_f_replicas_are_harmless_but_not_of_f_plus_1(
     other_side: set[NodeId], at_first: set[bytes]

@@ -16,7 +16,8 @@ from quorate.kernel import Message, NodeId, Output, Property, View, World, somet
 from quorate.properties.replication import Committed, Prepared
 from quorate.protocols import build_world, worlds_of
 from quorate.protocols.pbft import Replica
-from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, ViewChange, Vote, named
+from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, ViewChange
+from quorate.protocols.pbft.state import Vote, batch_digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.pbft import IgnoresVotes, TakesAnyVote
@@ -58,7 +59,7 @@ def test_two_traitors_do_harm_during_a_view_change(traitors: str) -> None:
     assert result.violation.name == "prepared before it is committed"
 
 
-A, B = sorted(map(named, module.BATCHES))
+A, B = sorted(map(batch_digest, module.BATCHES))
 
 
 def is_plot(to: NodeId, m: Message) -> bool:

@@ -102,7 +102,8 @@ class Log(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     @staticmethod
     def replay(base: Base, writes: Sequence[Write]) -> Base:
         """The state after applying `writes`, in this order, to `base`."""
-        items, done = dict(base.items), dict(base.done)
+        items = dict(base.items)
+        done = dict(base.done)
         for write in writes:
             if write.request in done:
                 continue  # the same operation, accepted by another replica as well

@@ -75,7 +75,8 @@ class Replica(Actor):
     def on_get(self, ctx: Context, src: NodeId, m: Get) -> None:
         if not covers(self.log.vector, m.needs):
             return ctx.send(src, Refused(m.number))
-        log, now = self.log, self.log.outcome
+        log = self.log
+        now = self.log.outcome
         value = dict(now.items).get(m.key)
         ctx.send(src, Got(m.number, value, now.vector, now.count, log.csn))
 

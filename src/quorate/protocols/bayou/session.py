@@ -65,7 +65,8 @@ class Session(Actor):
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "call":
-            self.number, self.open = self.number + 1, True
+            self.number += 1
+            self.open = True
             task = self.tasks[self.number - 1]
             written = task.changes[0].value if task.changes else None
             ctx.output(Called("write" if task.changes else "read", written, task.key))
@@ -74,10 +75,13 @@ class Session(Actor):
         self.ask(ctx)
 
     def ask(self, ctx: Context) -> None:
-        task, of = self.tasks[self.number - 1], self.guarantees
-        reads, writes = of.monotonic_reads, of.read_your_writes
+        task = self.tasks[self.number - 1]
+        of = self.guarantees
+        reads = of.monotonic_reads
+        writes = of.read_your_writes
         if task.changes:
-            reads, writes = of.writes_follow_reads, of.monotonic_writes
+            reads = of.writes_follow_reads
+            writes = of.monotonic_writes
         needs = joined(self.read if reads else (), self.written if writes else ())
         ask = Put(self.number, needs, task.changes) if task.changes else None
         ctx.send(self.replicas[self.at], ask or Get(self.number, needs, task.key))

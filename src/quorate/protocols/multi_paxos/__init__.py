@@ -32,8 +32,6 @@ from quorate.properties.log import (
     log_validity,
 )
 from quorate.protocols import Protocol
-from quorate.protocols.multi_paxos.follower import ReplicaState
-from quorate.protocols.multi_paxos.leader import InFlight, Replica
 from quorate.protocols.multi_paxos.messages import (
     Accept,
     Accepted,
@@ -55,6 +53,7 @@ from quorate.protocols.multi_paxos.messages import (
     Truncate,
     Vote,
 )
+from quorate.protocols.multi_paxos.replica import InFlight, Replica, ReplicaState
 
 __all__ = [
     "Accept",
@@ -145,9 +144,9 @@ def world(
     """
     quorum = Majority(tuple(f"n{i}" for i in range(1, nodes + 1)))
     replicas = [Replica(node, Flexible(quorum, quorum), rounds) for node in quorum.nodes]
-    offers = [Client(f"c{i}", quorum.nodes, values, truncate) for i in range(1, clients + 1)]
+    proposers = [Client(f"c{i}", quorum.nodes, values, truncate) for i in range(1, clients + 1)]
     return World(
-        processes=(*replicas, *offers),
+        processes=(*replicas, *proposers),
         properties=PROPERTIES,
         crashes=crashes,
         crashable=frozenset(quorum.nodes),

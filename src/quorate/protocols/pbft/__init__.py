@@ -32,23 +32,11 @@ from quorate.properties.replication import (
 )
 from quorate.protocols import Protocol
 from quorate.protocols.pbft.client import Client
-from quorate.protocols.pbft.messages import (
-    Commit,
-    Operation,
-    Prepare,
-    PrePrepare,
-    group_of,
-    named,
-)
-from quorate.protocols.pbft.view_change import Replica
+from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, group_of
+from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.state import Operation, batch_digest
 
-__all__ = [
-    "PROPERTIES", "PROTOCOL", "Client", "Commit", "Cost", "History", "Message", "NodeId",
-    "Operation", "PrePrepare", "Prepare", "Protocol", "Replica", "Signed", "World", "cost",
-    "exactly_once", "group_of", "linearizable_counter", "named", "one_order", "prepared_first",
-    "replica_agreement", "replica_progress", "request_committed", "request_validity",
-    "result_accepted", "small", "true_results", "world",
-]  # fmt: skip
+__all__ = ["Client", "Replica", "group_of"]
 
 PROPERTIES = (
     replica_agreement,
@@ -89,10 +77,10 @@ def world(
         paced=paced,
     )
     replicas = [Replica(name, group) for name in group.nodes]
-    asking = [Client(f"c{i}", group, operations) for i in range(1, clients + 1)]
+    requesters = [Client(f"c{i}", group, operations) for i in range(1, clients + 1)]
     bounds = (f"views 0 to {views}",) if views else ()
     return World(
-        processes=(*replicas, *asking),
+        processes=(*replicas, *requesters),
         properties=(*PROPERTIES, linearizable_counter) if reads else PROPERTIES,
         observers=(History("history"),) if reads else (),
         crashable=frozenset(group.nodes),
@@ -105,19 +93,21 @@ def small(traitors: int = 1) -> World:
     replicas if `traitors` says so: they send any vote for two requests. There are no timeouts, so
     that the checker can explore all states."""
     group = group_of(4, True, 2, 2, 1, False)
-    replicas = [Replica(name, group, timing=True) for name in group.nodes]
-    told: dict[NodeId, list[tuple[NodeId, Message]]] = {n: [] for n in group.nodes[:traitors]}
+    replicas = [Replica(name, group, timer_running=True) for name in group.nodes]
+    lies: dict[NodeId, list[tuple[NodeId, Message]]] = {n: [] for n in group.nodes[:traitors]}
     for to in group.nodes[1:]:
         for op in (b"a", b"b"):
             batch = (Signed("c1", Operation("c1", 1, op)),)
-            for name, messages in told.items():
-                vote = Prepare(0, 1, named(batch))
-                first = PrePrepare(0, 1, named(batch), batch) if name == group.nodes[0] else vote
-                messages += [(to, first), (to, Commit(0, 1, named(batch)))]
+            for name, messages in lies.items():
+                vote = Prepare(0, 1, batch_digest(batch))
+                first = (
+                    PrePrepare(0, 1, batch_digest(batch), batch) if name == group.nodes[0] else vote
+                )
+                messages += [(to, first), (to, Commit(0, 1, batch_digest(batch)))]
     return World(
         processes=(*replicas, Client("c1", group, 1)),
         properties=(replica_agreement, exactly_once, one_order, prepared_first, request_committed),
-        byzantine={**{name: tuple(messages) for name, messages in told.items()}, "c1": ()},
+        byzantine={**{name: tuple(messages) for name, messages in lies.items()}, "c1": ()},
         bounds=("view 0 alone", "one sequence number"),
     )
 

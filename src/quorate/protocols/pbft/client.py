@@ -10,8 +10,8 @@ from __future__ import annotations
 from quorate.kernel import Actor, Context, Map, NodeId
 from quorate.properties.linearizable import Called, Returned
 from quorate.properties.replication import Accepted, Requested
-from quorate.protocols.pbft.messages import Group, Operation, Read, Reply, Request, Wish
-from quorate.protocols.pbft.state import LOOK
+from quorate.protocols.pbft.messages import Group, Invoke, Read, Reply, Request
+from quorate.protocols.pbft.state import READ_ONLY, Operation
 
 RETRY_MS = (300, 400)
 
@@ -22,48 +22,48 @@ class Client(Actor):
     group: Group
     count: int
     done: int = 0
-    wanted: Operation | None = None
+    operation: Operation | None = None
     view: int = 0
     replies: Map[NodeId, Reply] = Map()
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        self.go_on(ctx)
+        self.request_next(ctx)
 
-    def go_on(self, ctx: Context) -> None:
+    def request_next(self, ctx: Context) -> None:
         """Request the next of its own operations, if there is one."""
         if self.done < self.count:
             number = self.done + 1
-            looks = self.group.reads and number % 2 == 0
-            op = LOOK if looks else f"{self.me}.{number}".encode()
+            is_read = self.group.reads and number % 2 == 0
+            op = READ_ONLY if is_read else f"{self.me}.{number}".encode()
             if self.group.reads:
-                ctx.output(Called("read" if looks else "add"))
-            self.want(ctx, Operation(self.me, number, op))
+                ctx.output(Called("read" if is_read else "add"))
+            self.invoke(ctx, Operation(self.me, number, op))
 
-    def on_wish(self, ctx: Context, src: NodeId, m: Wish) -> None:
-        if src != self.me or self.wanted is not None or m.timestamp <= self.done:
+    def on_invoke(self, ctx: Context, src: NodeId, m: Invoke) -> None:
+        if src != self.me or self.operation is not None or m.timestamp <= self.done:
             return ctx.ignore("not the next request of its host")
-        self.want(ctx, Operation(self.me, m.timestamp, m.op))
+        self.invoke(ctx, Operation(self.me, m.timestamp, m.op))
 
-    def want(self, ctx: Context, wanted: Operation) -> None:
-        self.wanted = wanted
-        if self.group.reads and wanted.op == LOOK:
-            ctx.broadcast(self.group.nodes, Read(wanted.timestamp))
+    def invoke(self, ctx: Context, operation: Operation) -> None:
+        self.operation = operation
+        if self.group.reads and operation.op == READ_ONLY:
+            ctx.broadcast(self.group.nodes, Read(operation.timestamp))
             return ctx.set_timer("retry", RETRY_MS)
-        self.ask(ctx, wanted, (self.group.primary(self.view),))
+        self.send_request(ctx, operation, (self.group.primary(self.view),))
 
     def on_timer(self, ctx: Context, timer: str) -> None:
-        if self.wanted is not None:
-            self.ask(ctx, self.wanted, self.group.nodes)
+        if self.operation is not None:
+            self.send_request(ctx, self.operation, self.group.nodes)
 
-    def ask(self, ctx: Context, wanted: Operation, whom: tuple[NodeId, ...]) -> None:
-        ctx.output(Requested(wanted.client, wanted.timestamp, wanted.op))
-        ctx.broadcast(whom, Request(self.group.seal(ctx, wanted)))
+    def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
+        ctx.output(Requested(operation.client, operation.timestamp, operation.op))
+        ctx.broadcast(to, Request(self.group.seal(ctx, operation)))
         if self.group.resends:
             ctx.set_timer("retry", RETRY_MS)
 
     def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:
-        wanted = self.wanted
-        if wanted is None or m.timestamp != wanted.timestamp or src not in self.group.nodes:
+        operation = self.operation
+        if operation is None or m.timestamp != operation.timestamp or src not in self.group.nodes:
             return ctx.ignore("not a reply to the current request")
         self.replies = self.replies.put(src, m)
         same = {n: reply for n, reply in self.replies.items() if reply.result == m.result}
@@ -72,9 +72,11 @@ class Client(Actor):
             if self.group.reads:
                 ctx.output(Returned(int(m.result)))
             self.view = min(reply.view for reply in same.values())
-            self.done, self.wanted, self.replies = m.timestamp, None, Map()
+            self.done = m.timestamp
+            self.operation = None
+            self.replies = Map()
             ctx.cancel_timer("retry")
-            self.go_on(ctx)
+            self.request_next(ctx)
 
     def is_enough(self, same: dict[NodeId, Reply]) -> bool:
         """Return whether these equal replies are enough: a quorum; or f + 1 final ones, unless

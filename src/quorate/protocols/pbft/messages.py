@@ -20,25 +20,19 @@ from quorate.protocols.pbft.state import NULL, Batch, Operation, Sealed, Snapsho
 
 
 class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """The replicas and their common configuration.
+    """The replicas and their common configuration."""
 
-    `signed`: signatures in place of MACs; a checkpoint every `interval` requests, and at most
-    `window` requests above a stable one. `served`: the host executes the requests, not the built-in
-    counter. `tentative`, `reads`, `paced`: see `Prompt`. `views_max` and `resends` bound the state
-    space for the checker.
-    """
-
-    strong: Byzantine
-    weak: Threshold
-    signed: bool
-    interval: int
-    window: int
-    views_max: int
-    resends: bool
-    served: bool = False
-    tentative: bool = False
-    reads: bool = False
-    paced: bool = False
+    strong: Byzantine  # 2f + 1 of 3f + 1: any two such quorums share a correct replica
+    weak: Threshold  # f + 1: includes a correct replica
+    signed: bool  # signatures in place of MACs
+    interval: int  # sequence numbers between two checkpoints
+    window: int  # the most sequence numbers above the stable checkpoint
+    views_max: int  # bounds the state space for the checker; 0: unlimited
+    resends: bool  # False bounds it, too
+    served: bool = False  # the host executes the requests, not the built-in counter
+    tentative: bool = False  # replicas reply before a request is committed
+    reads: bool = False  # read-only operations are not ordered
+    paced: bool = False  # a primary that is slow is replaced
 
     @property
     def nodes(self) -> tuple[NodeId, ...]:
@@ -58,7 +52,10 @@ def group_of(
 ) -> Group:
     """Replicas r1… with the built-in counter."""
     names = tuple(f"r{i}" for i in range(1, nodes + 1))
-    return Group(*quorums(names), signed, *spaced(interval, window), views, resends)
+    strong, weak = quorums(names)
+    if not 0 < interval <= window:
+        raise UsageError(f"a window of {window} has no room for a checkpoint every {interval}")
+    return Group(strong, weak, signed, interval, window, views, resends)
 
 
 def quorums(names: tuple[NodeId, ...]) -> tuple[Byzantine, Threshold]:
@@ -69,19 +66,7 @@ def quorums(names: tuple[NodeId, ...]) -> tuple[Byzantine, Threshold]:
     return Byzantine(names, faults), Threshold(names, faults + 1)
 
 
-def spaced(interval: int, window: int) -> tuple[int, int]:
-    """Check that a checkpoint interval fits into a window."""
-    if not 0 < interval <= window:
-        raise UsageError(f"a window of {window} has no room for a checkpoint every {interval}")
-    return interval, window
-
-
-def named(batch: Batch) -> bytes:
-    """The digest of a batch, which does not depend on signatures or MACs."""
-    return digest(tuple(sealed.content for sealed in batch)) if batch else NULL
-
-
-class Past(Message, frozen=True):
+class ViewChangeBody(Message, frozen=True):
     """The content of a view change: checkpoints, prepared and pre-prepared votes (C, P, Q)."""
 
     view: int
@@ -92,11 +77,11 @@ class Past(Message, frozen=True):
 
     @property
     def place(self) -> int:
-        """The key under which a correct replica signs one past only."""
+        """The key under which a correct replica signs one view change only."""
         return self.view
 
 
-class Beginning(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
+class ViewStart(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     """The start of a view: a checkpoint at `seq`, and the requests after it."""
 
     seq: int = 0
@@ -118,7 +103,7 @@ class Ordered(Output, frozen=True):
     due: bool
 
 
-class Wish(Message, frozen=True):
+class Invoke(Message, frozen=True):
     """Host → client: an operation to request."""
 
     timestamp: int
@@ -189,7 +174,7 @@ class Checkpoint(Message, frozen=True):
 class ViewChange(Message, frozen=True):
     """Replica → replicas: leaves for a new view, with its checkpoints and votes."""
 
-    sealed: Signed[Past] | Authenticated[Past]
+    sealed: Signed[ViewChangeBody] | Authenticated[ViewChangeBody]
 
 
 class ViewChangeAck(Message, frozen=True):
@@ -205,7 +190,7 @@ class NewView(Message, frozen=True):
 
     view: int
     votes: tuple[ViewChange, ...]
-    beginning: Beginning
+    view_start: ViewStart
 
 
 class Status(Message, frozen=True):
@@ -218,7 +203,7 @@ class Status(Message, frozen=True):
     missing: tuple[bytes, ...]
 
 
-class Bodies(Message, frozen=True):
+class MissingBatch(Message, frozen=True):
     """Replica → replica: a batch of requests that it misses."""
 
     batch: Batch

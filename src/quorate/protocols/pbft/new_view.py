@@ -11,58 +11,59 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import NULL, Beginning, Group, Past, Vote
+from quorate.protocols.pbft.messages import Group, ViewChangeBody, ViewStart
+from quorate.protocols.pbft.state import NULL, Vote
 
-Pasts = Mapping[NodeId, Past]
+ViewChangeBodies = Mapping[NodeId, ViewChangeBody]
 """The set S of the paper: the content of each replica's view change."""
 
 
-def choose(group: Group, pasts: Pasts) -> Beginning | None:
+def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
     """The start of the new view, or None while more view changes are needed.
 
     The view changes of all correct replicas suffice.
     """
-    start = checkpoint(group, pasts)
+    start = checkpoint(group, bodies)
     if start is None:
         return None
-    seqs = [seq for past in pasts.values() for seq, _ in past.prepared]
+    seqs = [seq for body in bodies.values() for seq, _ in body.prepared]
     chosen = []
     for seq in range(start[0] + 1, max(seqs, default=0) + 1):
-        digest = request(group, pasts, seq)
+        digest = request(group, bodies, seq)
         if digest is None:
             return None
         chosen.append(digest)
     # Null requests at the end are left out, unless they were prepared: one may have executed them.
-    nulls = {seq for past in pasts.values() for seq, vote in past.prepared if vote.digest == NULL}
+    nulls = {seq for body in bodies.values() for seq, vote in body.prepared if vote.digest == NULL}
     while chosen and chosen[-1] == NULL and start[0] + len(chosen) not in nulls:
         chosen.pop()
-    return Beginning(*start, tuple(chosen))
+    return ViewStart(*start, tuple(chosen))
 
 
-def checkpoint(group: Group, pasts: Pasts) -> tuple[int, bytes] | None:
+def checkpoint(group: Group, bodies: ViewChangeBodies) -> tuple[int, bytes] | None:
     """The highest checkpoint that f + 1 replicas list, and above which 2f + 1 still have their
     log."""
-    fit = []
-    for listed in {each for past in pasts.values() for each in past.checkpoints}:
-        have = frozenset(node for node, past in pasts.items() if listed in past.checkpoints)
-        reach = frozenset(node for node, past in pasts.items() if past.stable <= listed[0])
-        if group.weak.won(have) and group.strong.won(reach):
-            fit.append(listed)
-    return max(fit, default=None)
+    candidates = []
+    for listed in {each for body in bodies.values() for each in body.checkpoints}:
+        have = frozenset(node for node, body in bodies.items() if listed in body.checkpoints)
+        with_log = frozenset(node for node, body in bodies.items() if body.stable <= listed[0])
+        if group.weak.won(have) and group.strong.won(with_log):
+            candidates.append(listed)
+    return max(candidates, default=None)
 
 
-def request(group: Group, pasts: Pasts, seq: int) -> bytes | None:
+def request(group: Group, bodies: ViewChangeBodies, seq: int) -> bytes | None:
     """The digest chosen for a sequence number, or None while more view changes are needed."""
-    reach = {node: past for node, past in pasts.items() if past.stable < seq}
-    votes = {node: dict(past.prepared).get(seq) for node, past in pasts.items()}
+    with_log = {node: body for node, body in bodies.items() if body.stable < seq}
+    votes = {node: dict(body.prepared).get(seq) for node, body in bodies.items()}
     for vote in sorted({vote for vote in votes.values() if vote is not None}, reverse=True):
         # A1: 2f + 1 have prepared nothing else later. A2: f + 1 have pre-prepared it.
-        free = frozenset(node for node in reach if _allows(votes[node], vote))
-        vouch = frozenset(node for node, past in pasts.items() if _vouches(past, seq, vote))
-        if group.strong.won(free) and group.weak.won(vouch):
+        unopposed = frozenset(node for node in with_log if _allows(votes[node], vote))
+        vouch = frozenset(node for node, body in bodies.items() if _vouches(body, seq, vote))
+        if group.strong.won(unopposed) and group.weak.won(vouch):
             return vote.digest
     # B: 2f + 1 have prepared nothing, so that nothing was committed.
-    nothing = frozenset(node for node in reach if votes[node] is None)
+    nothing = frozenset(node for node in with_log if votes[node] is None)
     return NULL if group.strong.won(nothing) else None
 
 
@@ -70,24 +71,24 @@ def _allows(mine: Vote | None, vote: Vote) -> bool:
     return mine is None or mine.view < vote.view or mine == vote
 
 
-def _vouches(past: Past, seq: int, vote: Vote) -> bool:
-    mine = (known for at, known in past.pre_prepared if at == seq)
+def _vouches(body: ViewChangeBody, seq: int, vote: Vote) -> bool:
+    mine = (known for at, known in body.pre_prepared if at == seq)
     return any(known.digest == vote.digest and known.view >= vote.view for known in mine)
 
 
-def is_well_formed(group: Group, past: Past) -> bool:
+def is_well_formed(group: Group, body: ViewChangeBody) -> bool:
     """Return whether a correct replica can have sent this: all votes are of earlier views and
     within the window, with at most one prepared for each number and one pre-prepared for each
     digest."""
-    top = past.stable + group.window
-    votes = (*past.prepared, *past.pre_prepared)
-    one_each: tuple[list[object], ...] = (
-        [seq for seq, _ in past.checkpoints],
-        [seq for seq, _ in past.prepared],
-        [(seq, vote.digest) for seq, vote in past.pre_prepared],
+    top = body.stable + group.window
+    votes = (*body.prepared, *body.pre_prepared)
+    unique_keys: tuple[list[object], ...] = (
+        [seq for seq, _ in body.checkpoints],
+        [seq for seq, _ in body.prepared],
+        [(seq, vote.digest) for seq, vote in body.pre_prepared],
     )
     return (
-        all(past.stable < seq <= top and 0 <= vote.view < past.view for seq, vote in votes)
-        and all(0 <= past.stable <= seq for seq, _ in past.checkpoints)
-        and all(len(set(keys)) == len(keys) for keys in one_each)
+        all(body.stable < seq <= top and 0 <= vote.view < body.view for seq, vote in votes)
+        and all(0 <= body.stable <= seq for seq, _ in body.checkpoints)
+        and all(len(set(keys)) == len(keys) for keys in unique_keys)
     )

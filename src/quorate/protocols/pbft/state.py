@@ -9,11 +9,16 @@ import msgspec
 from quorate.kernel import Authenticated, Message, NodeId, Signed
 from quorate.properties.replication import Performed
 
-BATCH_MAX, BATCH_BYTES_SOFT = 64, 1 << 20
-LATEST_BYTES_MAX, EACH_BYTES_MIN = 4 << 20, 16 << 10
+BATCH_MAX = 64
+BATCH_BYTES_SOFT = 1 << 20
+"""A batch ends with the request that takes it beyond this size."""
+LATEST_BYTES_MAX = 4 << 20
+"""The room for the last results of clients."""
+EACH_BYTES_MIN = 16 << 10
+"""The least that a result counts for, which limits the number of clients that are remembered."""
 NULL = b""
 """The digest of the null request, which fills a sequence number without effect."""
-LOOK = b""
+READ_ONLY = b""
 """The read-only operation of the built-in service, which returns the counter."""
 
 
@@ -46,9 +51,15 @@ Sealed = Signed[Operation] | Authenticated[Operation]
 Batch = tuple[Sealed, ...]
 
 
+def batch_digest(batch: Batch) -> bytes:
+    """The digest of a batch, which does not depend on signatures or MACs."""
+    return digest(tuple(sealed.content for sealed in batch)) if batch else NULL
+
+
 def batch_of(waiting: list[Sealed]) -> Batch:
     """The first requests waiting, as many as fit into a message."""
-    size, batch = 0, []
+    batch = []
+    size = 0
     for sealed in waiting[:BATCH_MAX]:
         batch.append(sealed)
         size += len(sealed.content.op)
@@ -79,11 +90,12 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     def fresh(self, batch: Batch) -> tuple[Operation, ...]:
         """The operations of a batch that have not been executed, in order."""
-        latest, new = {done.client: done.timestamp for done in self.latest}, []
-        for it in (sealed.content for sealed in batch):
-            if it.client not in latest or it.timestamp > latest[it.client]:
-                latest[it.client] = it.timestamp
-                new.append(it)
+        latest = {done.client: done.timestamp for done in self.latest}
+        new = []
+        for operation in (sealed.content for sealed in batch):
+            if operation.client not in latest or operation.timestamp > latest[operation.client]:
+                latest[operation.client] = operation.timestamp
+                new.append(operation)
         return tuple(new)
 
     def after(
@@ -91,23 +103,30 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     ) -> tuple[Snapshot, tuple[Performed, ...]]:
         """The next snapshot, and the results. `results`: those of the host's service, or none for
         the built-in one."""
-        count, history, new = self.count, self.history, []
+        count = self.count
+        history = self.history
+        new = []
         latest = {done.client: done for done in self.latest}
-        for number, it in enumerate(operations):
-            count, history = count + (it.op != LOOK), digest((history, it))
+        for number, operation in enumerate(operations):
+            if operation.op != READ_ONLY:
+                count += 1
+            history = digest((history, operation))
             if results:  # the host stores its operations; copies here would slow down each step
-                done = Performed(it.client, it.timestamp, b"", results[number])
+                done = Performed(operation.client, operation.timestamp, b"", results[number])
             else:
-                done = Performed(it.client, it.timestamp, it.op, str(count).encode())
-            latest.pop(it.client, None)
-            latest[it.client] = done
+                done = Performed(
+                    operation.client, operation.timestamp, operation.op, str(count).encode()
+                )
+            latest.pop(operation.client, None)
+            latest[operation.client] = done
             new.append(done)
         return Snapshot(self.seq + 1, count, history, _recent(latest), service), tuple(new)
 
 
 def _recent(latest: dict[NodeId, Performed]) -> tuple[Performed, ...]:
     """The most recent results that fit into the limit, each with a minimum size."""
-    room, kept = LATEST_BYTES_MAX, []
+    room = LATEST_BYTES_MAX
+    kept = []
     for done in reversed(latest.values()):
         room -= max(len(done.result), EACH_BYTES_MIN)
         if room < 0:

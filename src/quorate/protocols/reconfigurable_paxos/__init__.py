@@ -1,4 +1,4 @@
-"""Reconfigurable Multi-Paxos: a replicated log whose members change, and whose leaders stay.
+"""Reconfigurable Multi-Paxos: a replicated log whose members can change.
 
 Nodes join, leave and lose their disks, and no decided value is lost. Each change of members is a
 value of the log, and adds or removes one vote at most. A node votes only while the members name the
@@ -19,7 +19,7 @@ from quorate.kernel.cost import Cost
 from quorate.properties.log import log_agreement, log_growth, log_progress, log_validity
 from quorate.protocols import Protocol
 from quorate.protocols.multi_paxos import Accept, Accepted, Client, Snapshot, Vote
-from quorate.protocols.reconfigurable_paxos.members import (
+from quorate.protocols.reconfigurable_paxos.messages import (
     AddLearner,
     Begin,
     CheckProgress,
@@ -69,11 +69,11 @@ __all__ = [
 PROPERTIES = (log_agreement, log_validity, log_growth, log_progress)
 
 
-def replicas(names: tuple[NodeId, ...], seats: tuple[Member, ...] = ()) -> tuple[Replica, ...]:
-    """A replica for each of `names`. With `seats` they are members of a cluster; without, they have
-    yet to found one."""
+def replicas(names: tuple[NodeId, ...], members: tuple[Member, ...] = ()) -> tuple[Replica, ...]:
+    """A replica for each of `names`. With `members` they form a cluster; without, they have
+    yet to bootstrap one."""
     quorum = Majority(names)
-    state = value_of(Members(1, seats)) if seats else b""
+    state = value_of(Members(1, members)) if members else b""
     return tuple(
         Replica(
             name,
@@ -88,16 +88,17 @@ def replicas(names: tuple[NodeId, ...], seats: tuple[Member, ...] = ()) -> tuple
 def world(nodes: int = 3, clients: int = 2, values: int = 20, truncate: int = 8) -> World:
     """Members n1…, and clients c1…, each of which proposes `values`, one after the other."""
     names = tuple(f"n{i}" for i in range(1, nodes + 1))
-    offers = [Client(f"c{i}", names, values, truncate) for i in range(1, clients + 1)]
+    proposers = [Client(f"c{i}", names, values, truncate) for i in range(1, clients + 1)]
     return World(
-        processes=(*replicas(names, tuple(Member(n, f"disk of {n}") for n in names)), *offers),
+        processes=(*replicas(names, tuple(Member(n, f"disk of {n}") for n in names)), *proposers),
         properties=PROPERTIES,
         crashable=frozenset(names),
     )
 
 
 def bootstrap(nodes: int = 3) -> World:
-    """A new cluster, founded once all nodes have met: never, if one of them stops before that."""
+    """A new cluster, bootstrapped once all nodes have met: never, if one of them stops before
+    that."""
     base = world(nodes)
     names = tuple(process.me for process in base.processes if isinstance(process, Replica))
     processes = (*replicas(names), *base.processes[nodes:])
@@ -105,7 +106,7 @@ def bootstrap(nodes: int = 3) -> World:
 
 
 def replaced(nodes: int = 3) -> World:
-    """The disk of the last node was emptied: the node needs a new seat before it votes."""
+    """The disk of the last node was emptied: it must be admitted again before it votes."""
     base = world(nodes)
     last = base.processes[nodes - 1]
     blank = msgspec.structs.replace(last, snapshot=Snapshot(), fixed_incarnation="a new disk")
@@ -118,12 +119,12 @@ def small(copied: bool = False, moved: bool = False, rounds: int = 1, versions: 
     value, and may lead `rounds` rounds with one of its own.
 
     `copied`: n3 runs on a copy of its disk that is older than the value, and others know of a later
-    start; `moved`: n3 itself knows that its disk is a copy; `versions`: the most versions of the
-    members.
+    incarnation; `moved`: n3 itself knows that its disk is a copy; `versions`: the most versions of
+    the members.
     """
     names = ("n1", "n2", "n3")
-    members = replicas(names, tuple(Member(name, f"disk of {name}") for name in names))
-    peer_incarnations = Map({"n3": ("disk of n3", "a later start")})
+    nodes = replicas(names, tuple(Member(name, f"disk of {name}") for name in names))
+    peer_incarnations = Map({"n3": ("disk of n3", "a later incarnation")})
     first, second, third = (
         msgspec.structs.replace(
             each,
@@ -133,12 +134,16 @@ def small(copied: bool = False, moved: bool = False, rounds: int = 1, versions: 
             ready=each.me != "n3",
             peer_incarnations=peer_incarnations if copied else Map(),
         )
-        for each in members
+        for each in nodes
     )
     ballot = Ballot(1, "n1")
-    first.votes, first.decided, first.promised = Map({1: Vote(ballot, b"a")}), 1, ballot
+    first.promised = ballot
+    first.votes = Map({1: Vote(ballot, b"a")})
+    first.decided = 1
     if moved:
-        third.disk, third.storage, third.current_storage = "disk of n3", "a disk", "another"
+        third.disk = "disk of n3"
+        third.storage = "a disk"
+        third.current_storage = "another"
     elif not copied:
         third = msgspec.structs.replace(third, snapshot=Snapshot(), fixed_incarnation="a new disk")
     return World(

@@ -27,7 +27,7 @@ from quorate.properties.delivery import (
 )
 from quorate.properties.views import View, rising, self_inclusion, succeeded, view_agreement
 from quorate.protocols import Protocol
-from quorate.protocols.views.joining import Member
+from quorate.protocols.views.member import Member
 from quorate.protocols.views.messages import (
     Ack,
     Agree,
@@ -46,7 +46,7 @@ from quorate.protocols.views.messages import (
     Wedge,
     Welcome,
 )
-from quorate.protocols.views.speaking import Log, Payload, Speaker, outweighed, talking, worlds
+from quorate.protocols.views.ordered_base import Log, Payload, Speaker, outweighed, talking, worlds
 
 __all__ = [
     "Ack", "Agree", "Alive", "Change", "Data", "Group", "Held", "Install", "Join", "Log", "Member",

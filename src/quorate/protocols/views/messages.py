@@ -45,7 +45,8 @@ class Group(msgspec.Struct, frozen=True):
     def next(self, view: View, leader: NodeId, incarnations: dict[NodeId, int]) -> View:
         """The next view, with these members by rank. If each side of a partition goes on, its
         number is unique to `leader`."""
-        number, count = view.number + 1, len(self.nodes)
+        number = view.number + 1
+        count = len(self.nodes)
         if not self.primary:
             number = (view.number // count + 1) * count + self.nodes.index(leader)
         weights = dict(zip(self.nodes, self.quorum.weights, strict=True))

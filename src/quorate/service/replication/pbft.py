@@ -14,8 +14,9 @@ import msgspec
 
 from quorate.kernel import Actor, NodeId, Output
 from quorate.properties.log import Installed
-from quorate.protocols.pbft.messages import Executed, Operation, Ordered
-from quorate.protocols.pbft.view_change import Replica
+from quorate.protocols.pbft.messages import Executed, Ordered
+from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.state import Operation
 from quorate.runtime import Limits
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, InvalidArgument, Overloaded, RequestFailed, Unsupported

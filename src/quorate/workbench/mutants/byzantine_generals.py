@@ -33,7 +33,8 @@ class ListensTooLong(Lieutenant):
     """A lieutenant accepts orders too late to relay them."""
 
     def on_says(self, ctx: Context, src: NodeId, m: Says) -> None:
-        now, self.round = self.round, 1
+        now = self.round
+        self.round = 1
         Lieutenant.on_says(self, ctx, src, m)
         self.round = now
 

@@ -78,7 +78,8 @@ class LooksOnce(Member):
     """A delivery does not release messages that waited for it."""
 
     def handed(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
-        waiting, self.waiting = self.waiting, ()
+        waiting = self.waiting
+        self.waiting = ()
         Member.handed(self, ctx, src, payload)
         self.waiting += waiting
 

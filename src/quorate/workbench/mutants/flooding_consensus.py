@@ -40,7 +40,8 @@ class DoesNotRelay(Node):
     """Nodes send only their own value in each round."""
 
     def begin(self, ctx: Context, round: int) -> None:
-        known, self.known = self.known, frozenset({self.wish or ""})
+        known = self.known
+        self.known = frozenset({self.wish or ""})
         Node.begin(self, ctx, round)
         self.known |= known
 
@@ -50,7 +51,8 @@ class ListensToTheFailed(Node):
     """A node accepts messages from nodes that it takes to have failed."""
 
     def on_values(self, ctx: Context, src: NodeId, m: Values) -> None:
-        failed, self.failed = self.failed, self.failed - {src}
+        failed = self.failed
+        self.failed = self.failed - {src}
         Node.on_values(self, ctx, src, m)
         self.failed |= failed
 

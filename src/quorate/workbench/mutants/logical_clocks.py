@@ -82,5 +82,6 @@ class TellsNobody(Node):
     """Nodes send no messages."""
 
     def rest(self, ctx: Context) -> None:
-        self.acts, self.sends = self.acts + self.sends, 0
+        self.acts = self.acts + self.sends
+        self.sends = 0
         Node.rest(self, ctx)

@@ -56,7 +56,8 @@ def asking(asks: tuple[Asks, ...]) -> World:
     for lead, each in zip(leads, asks, strict=True):
         quorums = (Threshold(nodes, len(nodes)) for nodes in (each.phase1, each.phase2))
         lead.quorums = Flexible(*quorums)
-        lead.round, lead.rounds_max = each.first - 1, each.last
+        lead.round = each.first - 1
+        lead.rounds_max = each.last
     return _bounded(base)
 
 
@@ -168,7 +169,8 @@ class KeepsPromises(Proposer):
     """A proposer counts promises of its previous round."""
 
     def prepare(self, ctx: Context) -> None:
-        promises, round = self.promises, self.round
+        promises = self.promises
+        round = self.round
         Proposer.prepare(self, ctx)
         if self.round > round:
             self.promises = promises
@@ -200,7 +202,8 @@ class KeepsAcceptances(Proposer):
     """A proposer counts acceptances of its previous round."""
 
     def prepare(self, ctx: Context) -> None:
-        accepted, round = self.accepted, self.round
+        accepted = self.accepted
+        round = self.round
         Proposer.prepare(self, ctx)
         if self.round > round:
             self.accepted = accepted

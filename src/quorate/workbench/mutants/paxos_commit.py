@@ -60,7 +60,8 @@ class VotesLate(Acceptor):
     """An acceptor votes in ballot 0 although it has promised a higher one."""
 
     def on_vote(self, ctx: Context, src: NodeId, m: Vote) -> None:
-        promised, self.promised = self.promised, Ballot()
+        promised = self.promised
+        self.promised = Ballot()
         Acceptor.on_vote(self, ctx, src, m)
         self.promised = promised
 

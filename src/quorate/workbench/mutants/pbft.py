@@ -14,26 +14,20 @@ import msgspec
 from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, World
 from quorate.protocols import pbft
 from quorate.protocols.pbft import Client
-from quorate.protocols.pbft.checkpoints import Votes
 from quorate.protocols.pbft.messages import (
-    Beginning,
     Commit,
-    Operation,
-    Past,
     Prepare,
     PrePrepare,
     Read,
     Reply,
-    Sealed,
-    Snapshot,
     Status,
     ViewChange,
-    Vote,
-    digest,
-    named,
+    ViewChangeBody,
+    ViewStart,
 )
-from quorate.protocols.pbft.new_view import Pasts, checkpoint
-from quorate.protocols.pbft.view_change import Replica
+from quorate.protocols.pbft.new_view import ViewChangeBodies, checkpoint
+from quorate.protocols.pbft.replica import Replica, Votes
+from quorate.protocols.pbft.state import Operation, Sealed, Snapshot, Vote, batch_digest, digest
 from quorate.workbench import mutants
 
 GENESIS = (0, digest(Snapshot()))
@@ -45,20 +39,22 @@ Batch = tuple[bytes, tuple[Sealed, ...]]
 
 def batch(request: Sealed, name: bytes = b"") -> Batch:
     """A batch of one request, with its digest or a false one."""
-    return name or named((request,)), (request,)
+    return name or batch_digest((request,)), (request,)
 
 
 def lies(nodes: int, batches: tuple[Batch, ...]) -> tuple[tuple[NodeId, Message], ...]:
     """What r1 may say: as primary of view 0, as backup in view 1, about its past, and to
     clients."""
-    told: list[tuple[NodeId, Message]] = [("c2", Reply(0, 1, b"77"))]
+    said: list[tuple[NodeId, Message]] = [("c2", Reply(0, 1, b"77"))]
     for to in [f"r{i}" for i in range(2, nodes + 1)]:
         for name, requests in batches:
-            told += [(to, PrePrepare(0, 1, name, requests))]
-            told += [(to, kind(view, 1, name)) for kind in (Prepare, Commit) for view in (0, 1)]
+            said += [(to, PrePrepare(0, 1, name, requests))]
+            said += [(to, kind(view, 1, name)) for kind in (Prepare, Commit) for view in (0, 1)]
             votes = ((1, Vote(0, name)),)
-            told.append((to, ViewChange(Signed("r1", Past(1, 0, (GENESIS,), votes, votes)))))
-    return tuple(told)
+            said.append(
+                (to, ViewChange(Signed("r1", ViewChangeBody(1, 0, (GENESIS,), votes, votes))))
+            )
+    return tuple(said)
 
 
 def attacked(nodes: int = 4, batches: tuple[Batch, ...] = (batch(A), batch(B))) -> World:
@@ -67,7 +63,7 @@ def attacked(nodes: int = 4, batches: tuple[Batch, ...] = (batch(A), batch(B))) 
     return msgspec.structs.replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
 
 
-def hurried(
+def with_byzantine_backup(
     helps: bool = True,
     tentative: bool = False,
     reads: bool = False,
@@ -84,19 +80,19 @@ def hurried(
         interval=interval,
         window=window,
     )
-    told: list[tuple[NodeId, Message]] = []
+    said: list[tuple[NodeId, Message]] = []
     for client, number in product(("c1", "c2"), (1, 2)):
-        told += [(client, Reply(0, number, result)) for result in (b"0", b"1", b"2")]
+        said += [(client, Reply(0, number, result)) for result in (b"0", b"1", b"2")]
     for to, client, seq in product(("r1", "r2", "r3"), ("c1", "c2"), (1, 2)):
-        name = named((Signed(client, Operation(client, 1, f"{client}.1".encode())),))
-        told += [(to, Prepare(0, seq, name)), (to, Commit(0, seq, name))]
-        told.append((to, ViewChange(Signed("r4", Past(1, 0, (GENESIS,), (), ())))))
-    byzantine = {"r4": tuple(dict.fromkeys(told)) if helps else ()}
+        name = batch_digest((Signed(client, Operation(client, 1, f"{client}.1".encode())),))
+        said += [(to, Prepare(0, seq, name)), (to, Commit(0, seq, name))]
+        said.append((to, ViewChange(Signed("r4", ViewChangeBody(1, 0, (GENESIS,), (), ())))))
+    byzantine = {"r4": tuple(dict.fromkeys(said)) if helps else ()}
     return msgspec.structs.replace(base, byzantine=byzantine)
 
 
 mutant = partial(mutants.mutant, world=attacked, found_by="seeds")
-sound = partial(mutants.mutant, world=pbft.world, operations=2, found_by="seeds")
+without_traitors = partial(mutants.mutant, world=pbft.world, operations=2, found_by="seeds")
 
 
 @mutant(breaks="replica agreement")
@@ -132,7 +128,7 @@ class CountsFewer(Byzantine, frozen=True, tag=True):
         return len(voters) >= 2 * self.faults + 1
 
 
-@mutant(breaks="one order", batches=(batch(A), batch(B, named((A,)))))
+@mutant(breaks="one order", batches=(batch(A), batch(B, batch_digest((A,)))))
 class TrustsDigests(Replica):
     """A replica does not check that a batch matches its digest."""
 
@@ -164,27 +160,27 @@ class BelievesOneReply(Client):
             Client.on_reply(self, ctx, node, m)
 
 
-@sound(breaks="exactly once", clients=1)
+@without_traitors(breaks="exactly once", clients=1)
 class ForgetsAnswers(Replica):
     """The latest replies are not part of the replicated state."""
 
-    def run(self, ctx: Context, chosen: bytes) -> None:
+    def execute_batch(self, ctx: Context, chosen: bytes) -> None:
         self.state = msgspec.structs.replace(self.state, latest=())
-        Replica.run(self, ctx, chosen)
+        Replica.execute_batch(self, ctx, chosen)
 
 
 @mutant(breaks="replica agreement")
 class TakesAnyVote(Replica):
     """A new view adopts a request although another was prepared in the same view (condition A1)."""
 
-    def begin_with(self, pasts: Pasts) -> Beginning | None:
+    def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
         free = {
-            node: msgspec.structs.replace(past, prepared=())
-            if past.prepared and past.prepared != max(p.prepared for p in pasts.values())
-            else past
-            for node, past in pasts.items()
+            node: msgspec.structs.replace(body, prepared=())
+            if body.prepared and body.prepared != max(p.prepared for p in bodies.values())
+            else body
+            for node, body in bodies.items()
         }
-        return Replica.begin_with(self, free)
+        return Replica.choose_start(self, free)
 
 
 @mutant(
@@ -194,25 +190,25 @@ class TakesAnyVote(Replica):
 class TakesUnvouched(Replica):
     """A new view adopts a request that a single replica claims is pre-prepared (condition A2)."""
 
-    def begin_with(self, pasts: Pasts) -> Beginning | None:
-        claims = {claim for past in pasts.values() for claim in past.prepared}
+    def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
+        claims = {claim for body in bodies.values() for claim in body.prepared}
         vouched = tuple(sorted(claims))
-        return Replica.begin_with(
+        return Replica.choose_start(
             self,
-            {n: msgspec.structs.replace(p, pre_prepared=vouched) for n, p in pasts.items()},
+            {n: msgspec.structs.replace(p, pre_prepared=vouched) for n, p in bodies.items()},
         )
 
 
-@sound(breaks="replica agreement")
+@without_traitors(breaks="replica agreement")
 class IgnoresVotes(Replica):
     """A new view starts from a checkpoint alone, without the requests prepared since."""
 
-    def begin_with(self, pasts: Pasts) -> Beginning | None:
-        start = checkpoint(self.group, pasts)
-        return None if start is None else Beginning(*start)
+    def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
+        start = checkpoint(self.group, bodies)
+        return None if start is None else ViewStart(*start)
 
 
-@sound(breaks="replica agreement")
+@without_traitors(breaks="replica agreement")
 class ForgetsVotes(Replica):
     """A replica's votes (P and Q) do not survive a crash."""
 
@@ -220,14 +216,14 @@ class ForgetsVotes(Replica):
     prepared: Map[int, Vote] = Map()
 
 
-@sound(breaks="every request has its result", operations=4)
+@without_traitors(breaks="every request has its result", operations=4)
 class ForgetsCheckpoints(Replica):
     """A replica's checkpoints do not survive a crash."""
 
     checkpoints: Map[int, Snapshot] = Map({0: Snapshot()})
 
 
-@mutant(breaks="true results", world=hurried, tentative=True)
+@mutant(breaks="true results", world=with_byzantine_backup, tentative=True)
 class BelievesGuesses(Client):
     """A client accepts f + 1 tentative replies."""
 
@@ -235,12 +231,12 @@ class BelievesGuesses(Client):
         return self.group.weak.won(frozenset(same))
 
 
-@mutant(breaks="linearizable counter", world=hurried, reads=True)
+@mutant(breaks="linearizable counter", world=with_byzantine_backup, reads=True)
 class BelievesFew(BelievesGuesses):
     """A client accepts f + 1 replies although reads are not ordered."""
 
 
-@mutant(breaks="linearizable counter", world=hurried, reads=True, tentative=True)
+@mutant(breaks="linearizable counter", world=with_byzantine_backup, reads=True, tentative=True)
 class ReadsBehind(Replica):
     """A replica answers reads from a state older than its tentative replies."""
 
@@ -250,7 +246,7 @@ class ReadsBehind(Replica):
 
 @mutant(
     breaks="every request has its result",
-    world=hurried,
+    world=with_byzantine_backup,
     helps=False,
     reads=True,
     interval=8,

@@ -66,7 +66,8 @@ class CountsWhoWasAsked(Client):
     """A version vector includes replicas that never acknowledged the version."""
 
     def settle(self, ctx: Context) -> None:
-        heard, self.heard = self.heard, frozenset(self.quorum.nodes)
+        heard = self.heard
+        self.heard = frozenset(self.quorum.nodes)
         Client.settle(self, ctx)
         self.heard = heard
 

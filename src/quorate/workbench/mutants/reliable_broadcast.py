@@ -35,7 +35,8 @@ class EchoesAnyone(Node):
     """A node echoes Initial messages of nodes other than the sender."""
 
     def on_initial(self, ctx: Context, src: NodeId, m: Initial) -> None:
-        sender, self.sender = self.sender, src
+        sender = self.sender
+        self.sender = src
         Node.on_initial(self, ctx, src, m)
         self.sender = sender
 

@@ -47,7 +47,8 @@ class IsContentWithMost(Node):
     """A node enters after the reply of a single other node."""
 
     def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:
-        others, self.others = self.others, (src,)
+        others = self.others
+        self.others = (src,)
         Node.on_reply(self, ctx, src, m)
         self.others = others
 

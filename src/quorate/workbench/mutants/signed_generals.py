@@ -26,7 +26,8 @@ class ListensTooLong(Lieutenant):
     """A lieutenant accepts orders with fewer signatures than rounds have begun."""
 
     def on_endorsed(self, ctx: Context, src: NodeId, m: Endorsed) -> None:
-        now, self.round = self.round, 1
+        now = self.round
+        self.round = 1
         Lieutenant.on_endorsed(self, ctx, src, m)
         self.round = now
 
@@ -36,7 +37,8 @@ class KeepsItToItself(Lieutenant):
     """A lieutenant does not relay orders."""
 
     def on_endorsed(self, ctx: Context, src: NodeId, m: Endorsed) -> None:
-        faults, self.faults = self.faults, 0
+        faults = self.faults
+        self.faults = 0
         Lieutenant.on_endorsed(self, ctx, src, m)
         self.faults = faults
 

@@ -11,7 +11,7 @@ from quorate.protocols.three_phase_commit import (
     Coordinator,
     Participant,
     PreCommit,
-    Standing,
+    Status,
 )
 from quorate.workbench.mutants import mutant
 
@@ -31,7 +31,7 @@ class AbortsWhatIsPrecommitted(Participant):
     """A new leader aborts although a participant is pre-committed."""
 
     def conclude(self, ctx: Context) -> None:
-        if Standing.COMMITTED in {standing for _, standing in self.states.items()}:
+        if Status.COMMITTED in {status for _, status in self.states.items()}:
             return self.finish(ctx, Outcome.COMMITTED)
         self.finish(ctx, Outcome.ABORTED)
 
@@ -41,7 +41,7 @@ class CommitsOverUncertain(Participant):
     """A new leader commits before uncertain participants are pre-committed."""
 
     def conclude(self, ctx: Context) -> None:
-        if Standing.PRECOMMITTED in {standing for _, standing in self.states.items()}:
+        if Status.PRECOMMITTED in {status for _, status in self.states.items()}:
             return self.finish(ctx, Outcome.COMMITTED)
         Participant.conclude(self, ctx)
 
@@ -76,7 +76,8 @@ class TakesPrecommit(Participant):
     """A restarted participant accepts a late PreCommit."""
 
     def on_pre_commit(self, ctx: Context, src: NodeId, m: PreCommit) -> None:
-        returned, self.returned = self.returned, Map()
+        returned = self.returned
+        self.returned = Map()
         Participant.on_pre_commit(self, ctx, src, m)
         self.returned = returned
 
@@ -87,7 +88,7 @@ class WaitsForNobody(Participant):
 
     def conclude_together(self, ctx: Context) -> None:
         if self.returned:
-            precommitted = Standing.PRECOMMITTED in dict(self.returned.items()).values()
+            precommitted = Status.PRECOMMITTED in dict(self.returned.items()).values()
             self.finish(ctx, Outcome.COMMITTED if precommitted else Outcome.ABORTED)
 
 

@@ -67,7 +67,8 @@ class GoesOnSaying(Talker):
     """A member that has reported its messages for the next view sends more in the old one."""
 
     def pump(self, ctx: Context) -> None:
-        pledge, self.pledge = self.pledge, Pledge()
+        pledge = self.pledge
+        self.pledge = Pledge()
         Talker.pump(self, ctx)
         self.pledge = pledge
 
@@ -149,7 +150,8 @@ class BeginsTooLate(Talker):
     """A node joins a view although it has been in a later one."""
 
     def on_welcome(self, ctx: Context, src: NodeId, m: Welcome[Log]) -> None:
-        self.view, self.pledge = None, Pledge()
+        self.view = None
+        self.pledge = Pledge()
         Talker.on_welcome(self, ctx, src, m)
 
 

@@ -18,7 +18,7 @@ from quorate._util.fork import process
 from quorate.kernel import NodeId, Output
 from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Wish
+from quorate.protocols.pbft.messages import Invoke
 from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES, public_of
@@ -102,7 +102,7 @@ class _QuorumLink:
             size += len(taken[-1])
         self._busy, self._asked = True, time.monotonic()
         self._number += 1
-        self.node.submit(self.node.actor.me, Wish(self._number, messages.encode_body(taken)))
+        self.node.submit(self.node.actor.me, Invoke(self._number, messages.encode_body(taken)))
 
     def _on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Accepted:

@@ -14,7 +14,7 @@ from quorate.properties.delivery import (
     uniform_total_order,
 )
 from quorate.properties.views import View, succeeded
-from quorate.protocols.views.joining import Member
+from quorate.protocols.views.member import Member
 from quorate.protocols.views.messages import Group, P
 
 SAY_MS = (0, 2_000)
@@ -79,7 +79,8 @@ class Speaker(Member[P, Log]):
         return Log(self.log)
 
     def adopt(self, ctx: Context, state: Log) -> None:
-        self.log, self.joins = state.messages, True
+        self.log = state.messages
+        self.joins = True
 
 
 def outweighed(nodes: int, crashing: int) -> Weighted:

@@ -15,8 +15,8 @@ from quorate.kernel import Context, Emit, Event, Ignore, Map, NodeId, Send, Time
 from quorate.properties.replication import Accepted, Committed, Performed, Tried
 from quorate.protocols import find
 from quorate.protocols.pbft import Replica
-from quorate.protocols.pbft.checkpoints import Log
-from quorate.protocols.pbft.messages import Commit, Fetch, Prepare, Read, Reply, Request, named
+from quorate.protocols.pbft.messages import Commit, Fetch, Prepare, Read, Reply, Request
+from quorate.protocols.pbft.state import batch_digest
 from quorate.workbench.mutants import swapped
 from quorate.workbench.sim import Faults, Task, simulate
 from quorate.workbench.sim.engine import Simulation
@@ -63,7 +63,7 @@ def test_r2_a_new_view_rolls_back_tentative_executions() -> None:
     # r1 has B prepared by r2, and by r3, which crashed before it knew.
     table.say("c2", "r1", Request(B))
     table.run(lambda src, to, m: to in ("r3", "r4") or type(m) is Commit)
-    table.say("r3", "r1", Prepare(0, 1, named((B,))))
+    table.say("r3", "r1", Prepare(0, 1, batch_digest((B,))))
     assert table.outputs(Tried) == [("r1", Tried("c2", 1, b"1"))]
     changed(table)
     assert table.actors["r1"].state.seq == 0
@@ -123,7 +123,7 @@ class LeavesOut(Replica):
     """PBFT as published: a replica that is behind in another view waits for a checkpoint."""
 
     def on_fetch(self, ctx: Context, src: NodeId, m: Fetch) -> None:
-        Log.on_fetch(self, ctx, src, m)
+        Replica.on_fetch(self, ctx, src, m)
 
 
 # Slow primaries.
@@ -157,7 +157,7 @@ def owed(*done: int, waiting: bool = False) -> tuple[int, bool]:
         if waiting and period > len(done) - 2:
             replica.pending = Map({"c1": A})
         replica, _ = replica.step(Timeout("pace"))
-    return replica.due, replica.leaving is not None
+    return replica.required, replica.leaving is not None
 
 
 def test_a_primary_must_reach_half_of_the_best_rate_and_gradually_more() -> None:

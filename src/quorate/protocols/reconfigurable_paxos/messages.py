@@ -1,4 +1,4 @@
-"""The members of Reconfigurable Multi-Paxos, the disks that they vote on, and the messages."""
+"""The messages and outputs of Reconfigurable Multi-Paxos, and its list of members."""
 
 from __future__ import annotations
 
@@ -11,13 +11,12 @@ MARK = b"\0members"
 
 
 class Member(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
-    """The seat of a node. `disk` identifies the storage that holds its promises; if it is "", the
-    first new disk that asks gets the seat. `address` tells the hosts how to reach the node."""
+    """A node of the cluster: a voter, or a learner that only follows the log."""
 
     name: NodeId
-    disk: str = ""
+    disk: str = ""  # holds its promises; "" admits the first new disk that greets under this name
     votes: bool = True
-    address: str = ""
+    address: str = ""  # tells the hosts how to reach the node
 
 
 class Members(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -27,7 +26,7 @@ class Members(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     all: tuple[Member, ...] = ()
 
     def get(self, name: NodeId) -> Member | None:
-        """The seat of a node, if it has one."""
+        """The member with this name, if there is one."""
         return next((member for member in self.all if member.name == name), None)
 
     @property
@@ -42,11 +41,11 @@ class Members(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     def without(self, name: NodeId) -> Members:
         """The next version of the members, without `name`."""
-        seats = tuple([member for member in self.all if member.name != name])
-        return Members(self.version + 1, seats)
+        rest = tuple([member for member in self.all if member.name != name])
+        return Members(self.version + 1, rest)
 
     def with_member(self, member: Member) -> Members:
-        """The next version of the members, in which the node has `member` and no other."""
+        """The next version of the members, with `member` in place of any of the same name."""
         others = self.without(member.name)
         return Members(others.version, tuple(sorted((*others.all, member))))
 
@@ -55,24 +54,25 @@ _decoder = msgspec.msgpack.Decoder(Members)
 
 
 def value_of(members: Members) -> bytes:
-    """The value of the log that stands for these members."""
+    """The value of the log that encodes these members."""
     return MARK + msgspec.msgpack.encode(members)
 
 
 def members_in(value: bytes) -> Members | None:
-    """The members that a value of the log stands for, or None if it is a client's value."""
+    """The members that a value of the log encodes, or None if it is a client's value."""
     return _decoder.decode(value[len(MARK) :]) if value.startswith(MARK) else None
 
 
 class Begin(Message, frozen=True):
-    """Host → replica: a unique name for this start. `storage` tells the disk from its copies."""
+    """Host → replica: a unique name for this incarnation. `storage` tells the disk from its
+    copies."""
 
     incarnation: str
     storage: str = ""
 
 
 class Greet(Message, frozen=True):
-    """Replica → replicas: introduces itself by its disk, the latest start and earlier ones, and
+    """Replica → replicas: introduces itself by its disk and its incarnations, and says
     whether the disk was `copied`."""
 
     disk: str
@@ -100,14 +100,14 @@ class Outdated(Message, frozen=True):
 
 
 class PreVote(Message, frozen=True):
-    """Replica → replicas: asks who else misses the leader."""
+    """Replica → replicas: asks whether they would vote for it, since it misses the leader."""
 
     ballot: Ballot
     decided: int
 
 
 class PreVoteGranted(Message, frozen=True):
-    """Replica → replica: it hears no leader either."""
+    """Replica → replica: it hears no leader either, so an election may start."""
 
     ballot: Ballot
 
@@ -125,7 +125,7 @@ class ProgressAck(Message, frozen=True):
 
 
 class TimeoutNow(Message, frozen=True):
-    """Leader → replica: asks it to take over."""
+    """Leader → replica: asks it to start an election at once."""
 
     ballot: Ballot
 
@@ -150,7 +150,7 @@ class TransferLeadership(Message, frozen=True):
 
 
 class SnapshotRestored(Message, frozen=True):
-    """Host → replica: the state that it lacked is restored, up to `slot`."""
+    """Host → replica: the snapshot that it needed is restored, up to `slot`."""
 
     slot: int
     members: bytes
@@ -164,7 +164,7 @@ class MembersChanged(Output, frozen=True):
 
 
 class SnapshotNeeded(Output, frozen=True):
-    """The part of the log that this replica lacks is truncated. Its host must fetch a state from
+    """The part of the log that this replica lacks is truncated. Its host must fetch a snapshot from
     `source`, up to `slot` or later, and then send `SnapshotRestored`."""
 
     slot: int

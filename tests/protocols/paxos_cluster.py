@@ -13,14 +13,15 @@ def world(name: str = "main", **settings: object) -> World:
     return build_world("reconfigurable_paxos", name, given)
 
 
-def led(nodes: int = 3) -> Cast:
+def with_leader(nodes: int = 3) -> Cast:
     """n1 leads, and the others follow it."""
     cast = Cast(world(nodes=nodes))
     cast.run()
     cast.ring("n1", "election")
     for follower in [name for name in cast.actors if name != "n1"]:
         cast.actors[follower].leader = ""
-    cast.ring("n1", "election") if cast.actors["n1"].state is ReplicaState.FOLLOWER else None
+    if cast.actors["n1"].state is ReplicaState.FOLLOWER:
+        cast.ring("n1", "election")
     cast.run()
     assert cast.actors["n1"].state is ReplicaState.LEADER
     return cast

@@ -1,0 +1,783 @@
+"""The replica of PBFT: ordering, execution, checkpoints, state transfer and view changes.
+
+Source: Castro and Liskov, TOCS 20(4) 2002. The comments name its sections.
+
+Three optimizations are off by default. `tentative` and `reads` are those of section 5.1, with the
+corrections that make reads safe and live (Berger, Reiser and Bessani, SRDS 2021). Both require the
+built-in service, whose state is a value: tentative results are computed without changing it.
+`paced` is from Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzantine Faults,
+NSDI 2009, section 4.2.
+"""
+
+from __future__ import annotations
+
+from quorate.kernel import Actor, Context, Map, NodeId, Signed, Stable
+from quorate.properties.log import Installed
+from quorate.properties.replication import (
+    Committed,
+    Performed,
+    Prepared,
+    Proof,
+    Tried,
+    equivocation,
+)
+from quorate.protocols.pbft.messages import (
+    Checkpoint,
+    Commit,
+    Executed,
+    Fetch,
+    Group,
+    MissingBatch,
+    NewView,
+    Ordered,
+    Prepare,
+    PrePrepare,
+    Read,
+    Reply,
+    Request,
+    State,
+    Status,
+    ViewChange,
+    ViewChangeAck,
+    ViewChangeBody,
+    ViewStart,
+)
+from quorate.protocols.pbft.new_view import ViewChangeBodies, choose, is_well_formed
+from quorate.protocols.pbft.state import (
+    NULL,
+    Batch,
+    Operation,
+    Sealed,
+    Snapshot,
+    Vote,
+    batch_digest,
+    batch_of,
+    digest,
+)
+
+VIEW_MS = (500, 500)
+STATUS_MS = (150, 250)
+PACE_MS = (1_000, 1_000)
+DOUBLINGS_MAX = 6
+"""How often the timeout of the primary doubles, at most."""
+PIPELINE = 4
+"""The most batches that a primary has ordered and not yet executed."""
+
+Claims = tuple[tuple[int, bytes], ...]
+"""The sequence numbers and digests of the checkpoints that a replica has announced."""
+Votes = Map[tuple[int, NodeId], Vote]
+"""The latest vote of each replica for each sequence number."""
+
+
+class Replica(Actor):
+    """Executes requests in the order that the primary assigns, and replaces faulty primaries."""
+
+    group: Group
+
+    # The log, for the window above the stable checkpoint.
+    view: Stable[int] = 0  # otherwise it could vote again in a view that it has left
+    leaving: Stable[ViewChange | None] = None  # its view change, until the new view starts
+    view_start: Stable[ViewStart] = ViewStart()  # the start of its view
+    pre_prepared: Stable[Map[int, tuple[Vote, ...]]] = Map()  # otherwise it could vote twice
+    prepared: Stable[Map[int, Vote]] = Map()  # otherwise a new view could miss a committed request
+    batches: Stable[Map[bytes, Batch]] = Map()  # otherwise the requests of a new view could be lost
+    checkpoints: Stable[Map[int, Snapshot]] = Map({0: Snapshot()})  # the stable one and later ones
+    bodies: Stable[Map[int, bytes]] = Map()  # the host's part of these checkpoints
+
+    # Execution.
+    state: Snapshot = Snapshot()
+    running: tuple[Operation, ...] | None = None  # being executed by the host
+    turn: int = 0  # numbers the batches given to the host, so that a late answer is recognized
+
+    # What other nodes have sent.
+    claims: Map[NodeId, Claims] = Map()  # the latest checkpoints of each replica
+    prepares: Votes = Map()
+    commits: Votes = Map()
+    pending: Map[NodeId, Sealed] = Map()  # the open request of each client
+
+    # The timeout of the primary.
+    timer_running: bool = False
+    attempts: int = 0  # view changes since a request was last executed
+
+    # Pre-prepares whose requests this replica cannot authenticate, with their senders.
+    unverified: Map[int, tuple[NodeId, PrePrepare]] = Map()
+
+    # Optimizations.
+    tentative: tuple[int, Vote] | None = None  # the latest batch answered before it was committed
+    count_before_period: int = 0  # operations executed before the current period
+    required: int = 1  # operations that a primary has to execute in a period
+    was_pending: bool = False  # whether requests were pending as the period began, in this view
+
+    # View changes.
+    view_changes: Map[NodeId, ViewChange] = Map()  # the latest one of each replica
+    acks: Map[tuple[NodeId, NodeId], Vote] = Map()  # by author and replica
+    new_view: Stable[NewView | None] = None  # of this view, or of one that has yet to start
+
+    @property
+    def others(self) -> tuple[NodeId, ...]:
+        return tuple([node for node in self.group.nodes if node != self.me])
+
+    @property
+    def stable_seq(self) -> int:
+        """The sequence number of the stable checkpoint: the low water mark."""
+        return min(self.checkpoints)
+
+    @property
+    def last(self) -> int:
+        """The highest sequence number used in this view."""
+        descending = sorted(self.pre_prepared, reverse=True)
+        highest = next((seq for seq in descending if self.accepted(seq) is not None), 0)
+        return max(self.stable_seq, self.view_start.last, highest)
+
+    @property
+    def leads(self) -> bool:
+        """Whether this replica is the primary of a view that has started."""
+        return self.group.primary(self.view) == self.me and self.leaving is None
+
+    def accepted(self, seq: int) -> bytes | None:
+        """The digest pre-prepared at `seq` in this view."""
+        votes = self.pre_prepared.get(seq) or ()
+        return next((vote.digest for vote in votes if vote.view == self.view), None)
+
+    def voters(self, votes: Votes, seq: int, vote: Vote) -> frozenset[NodeId]:
+        """The replicas that sent this vote."""
+        return frozenset(node for node in self.group.nodes if votes.get((seq, node)) == vote)
+
+    def missing(self) -> tuple[bytes, ...]:
+        """The digests of requests that must be executed but are not known here."""
+        after = range(self.state.seq + 1, self.last + 1)
+        wanted = (self.accepted(seq) for seq in after)
+        return tuple(d for d in wanted if d and d not in self.batches)
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        last, snapshot = max(self.checkpoints.items())
+        self.restore(ctx, snapshot, self.bodies.get(last) or b"")
+        # A vote on disk may not have been announced before the crash.
+        for seq, vote in self.prepared.sorted():
+            ctx.output(Prepared(vote.view, seq, vote.digest))
+        for done in self.state.latest:
+            ctx.output(done)
+        if self.group.resends:
+            self.send_status(ctx)
+        if self.leaving:
+            self.view_changes = self.view_changes.put(self.me, self.leaving)
+        if self.group.paced:
+            ctx.set_timer("pace", PACE_MS)
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer == "status":
+            if self.leaving:
+                ctx.broadcast(self.others, self.leaving)
+            return self.send_status(ctx)
+        if timer == "pace":
+            return self.check_pace(ctx)
+        self.timer_running = False
+        self.start_view_change(ctx, self.view + 1)
+
+    def restart_timer(self, ctx: Context) -> None:
+        ctx.cancel_timer("view")
+        self.timer_running = False
+        self.start_timer(ctx)
+
+    def start_timer(self, ctx: Context) -> None:
+        """Start the timeout of the primary, which doubles with each view that made no progress."""
+        if not self.timer_running and (self.leaving or self.pending):
+            self.timer_running = True
+            longer = 2 ** min(self.attempts, DOUBLINGS_MAX)
+            ctx.set_timer("view", (VIEW_MS[0] * longer, VIEW_MS[1] * longer))
+
+    # Requests and pre-prepares (sections 4.1 and 4.2; batches: section 5.1.4).
+
+    def is_authentic(self, sealed: Sealed) -> bool:
+        return sealed.author == sealed.content.client and sealed.convinces(self.me)
+
+    def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
+        if not self.is_authentic(m.sealed):
+            return ctx.ignore("not from the client that it names")
+        operation = m.sealed.content
+        answer = self.state.answer(operation.client)
+        if operation.timestamp <= answer.timestamp:
+            if operation.timestamp < answer.timestamp:
+                return ctx.ignore("the client has moved on")
+            return ctx.send(operation.client, Reply(self.view, answer.timestamp, answer.result))
+        if not self.add_pending(ctx, m.sealed):
+            return ctx.ignore("already pending")
+        if self.leads:
+            self.propose(ctx)
+        elif src == operation.client:
+            ctx.send(self.group.primary(self.view), m)
+
+    def add_pending(self, ctx: Context, sealed: Sealed) -> bool:
+        """Keep a request pending until it is executed; return False if it is not new."""
+        operation = sealed.content
+        known = self.pending.get(operation.client)
+        if known is not None and known.content.timestamp >= operation.timestamp:
+            self.accuse(ctx, known, sealed)
+            return False
+        if operation.timestamp > self.state.answer(operation.client).timestamp:
+            self.pending = self.pending.put(operation.client, sealed)
+            if self.leaving is None:
+                self.start_timer(ctx)
+        return True
+
+    def accuse(self, ctx: Context, one: Proof, other: Proof) -> None:
+        """Emit evidence if these show that a node has sent contradictory content."""
+        found = equivocation(one, other)
+        if found is not None:
+            ctx.output(found)
+
+    def propose(self, ctx: Context) -> None:
+        """Assign the next sequence number to the pending requests."""
+        seq = self.last + 1
+        if seq > min(self.stable_seq + self.group.window, self.state.seq + PIPELINE):
+            return
+        open_seqs = range(self.state.seq + 1, seq)
+        ordered = {
+            sealed.content
+            for digest in map(self.accepted, open_seqs)
+            for sealed in self.batches.get(digest or b"") or ()
+        }
+        waiting = [sealed for _, sealed in self.pending.sorted() if sealed.content not in ordered]
+        if waiting:
+            batch = batch_of(waiting)
+            ctx.broadcast(self.others, PrePrepare(self.view, seq, batch_digest(batch), batch))
+            self.pre_prepare(ctx, seq, batch)
+
+    def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        if m.view != self.view or self.leaving or src != self.group.primary(m.view):
+            return ctx.ignore("not from the primary of this view")
+        low = max(self.stable_seq, self.view_start.last)
+        if not low < m.seq <= self.stable_seq + self.group.window:
+            return ctx.ignore("outside the window")
+        if not m.batch or batch_digest(m.batch) != m.digest:
+            return ctx.ignore("does not match its digest")
+        if self.accepted(m.seq) is not None:
+            return ctx.ignore("already pre-prepared")
+        if any(sealed.author != sealed.content.client for sealed in m.batch):
+            return ctx.ignore("not from the clients that it names")
+        self.unverified = self.unverified.put(m.seq, (src, m))
+        self.pre_prepare_if_verified(ctx, m.seq)
+
+    def pre_prepare_if_verified(self, ctx: Context, seq: int) -> None:
+        """Pre-prepare a batch that is authentic, or that f + 1 replicas vouch for by their
+        votes."""
+        if seq not in self.unverified:
+            return
+        src, m = self.unverified[seq]
+        vouching = self.voters(self.prepares, seq, Vote(m.view, m.digest)) | {src}
+        if all(map(self.is_authentic, m.batch)) or self.group.weak.won(vouching):
+            self.unverified = self.unverified.drop([seq])
+            for sealed in m.batch:
+                self.add_pending(ctx, sealed)
+            self.pre_prepare(ctx, seq, m.batch)
+
+    def pre_prepare(self, ctx: Context, seq: int, batch: Batch) -> None:
+        self.batches = self.batches.put(batch_digest(batch), batch)
+        self.vote(ctx, seq, batch_digest(batch))
+
+    def vote(self, ctx: Context, seq: int, digest: bytes) -> None:
+        """Accept a digest for a sequence number in this view, and send a prepare as a backup."""
+        vote = Vote(self.view, digest)
+        earlier = [v for v in self.pre_prepared.get(seq) or () if v.digest != digest]
+        self.pre_prepared = self.pre_prepared.put(seq, tuple(sorted((*earlier, vote))))
+        if not self.leads:
+            ctx.broadcast(self.others, Prepare(self.view, seq, digest))
+        self.advance(ctx, seq)
+
+    # Prepares and commits.
+
+    def on_prepare(self, ctx: Context, src: NodeId, m: Prepare) -> None:
+        if self.is_new_vote(ctx, self.prepares, src, m):
+            self.prepares = self.prepares.put((m.seq, src), Vote(m.view, m.digest))
+            self.pre_prepare_if_verified(ctx, m.seq)
+            self.advance(ctx, m.seq)
+
+    def on_commit(self, ctx: Context, src: NodeId, m: Commit) -> None:
+        if self.is_new_vote(ctx, self.commits, src, m):
+            self.commits = self.commits.put((m.seq, src), Vote(m.view, m.digest))
+            self.advance(ctx, m.seq)
+
+    def is_new_vote(self, ctx: Context, votes: Votes, src: NodeId, m: Prepare | Commit) -> bool:
+        """Return whether a vote is new: only the latest vote of each replica is kept."""
+        known = votes.get((m.seq, src))
+        if src not in self.group.nodes:
+            ctx.ignore("not a replica")
+        elif not self.stable_seq < m.seq <= self.stable_seq + self.group.window:
+            ctx.ignore("outside the window")
+        elif known is not None and m.view <= known.view:
+            ctx.ignore("already voted")
+        else:
+            return True
+        return False
+
+    def advance(self, ctx: Context, seq: int) -> None:
+        """Send a commit for what is prepared, and execute what is committed."""
+        accepted = self.accepted(seq)
+        if accepted is None or self.leaving:
+            return
+        vote = Vote(self.view, accepted)
+        if self.prepared.get(seq) != vote:
+            both = {self.me, self.group.primary(self.view)}
+            if not self.group.strong.won(self.voters(self.prepares, seq, vote) | both):
+                return
+            self.prepared = self.prepared.put(seq, vote)
+            ctx.output(Prepared(self.view, seq, accepted))
+            ctx.broadcast(self.others, Commit(self.view, seq, accepted))
+        self.execute(ctx)
+        self.reply_tentatively(ctx)
+        if self.leads:
+            self.propose(ctx)
+
+    # Execution.
+
+    def execute(self, ctx: Context) -> None:
+        """Execute the committed requests that are next."""
+        while not self.leaving and self.running is None:
+            seq = self.state.seq + 1
+            vote = self.prepared.get(seq)
+            if vote is None or vote.view != self.view:
+                return
+            if vote.digest != NULL and vote.digest not in self.batches:
+                return  # its status asks for the batch
+            if not self.group.strong.won(self.voters(self.commits, seq, vote) | {self.me}):
+                return
+            self.execute_batch(ctx, vote.digest)
+
+    def execute_batch(self, ctx: Context, chosen: bytes) -> None:
+        """Execute the next batch, or have the host execute it."""
+        seq = self.state.seq + 1
+        operations = self.state.fresh(self.batches.get(chosen) or ())
+        ctx.output(Committed(self.view, seq, chosen, self.group.strong.faults))
+        due = seq % self.group.interval == 0
+        if self.group.served and (operations or due):
+            self.running = operations
+            self.turn += 1
+            return ctx.output(Ordered(self.turn, seq, operations, due))
+        self.finish_batch(ctx, operations, (), b"")
+
+    def on_executed(self, ctx: Context, src: NodeId, m: Executed) -> None:
+        if src != self.me or self.running is None or m.turn != self.turn:
+            return ctx.ignore("not the answer that the host owes")
+        operations = self.running
+        self.running = None
+        self.finish_batch(ctx, operations, m.results, m.body)
+        self.execute(ctx)
+        if self.leads:
+            self.propose(ctx)
+
+    def finish_batch(
+        self,
+        ctx: Context,
+        operations: tuple[Operation, ...],
+        results: tuple[bytes, ...],
+        body: bytes,
+    ) -> None:
+        """Record the results of the next batch, and reply to its clients. `body`: the host's state
+        after it."""
+        service = digest(body) if body else self.state.service
+        answered = self.replied_tentatively(self.state.seq + 1)
+        self.state, done = self.state.after(operations, results, service)
+        for each in done:
+            ctx.output(each)
+            if not answered:
+                ctx.send(each.client, Reply(self.view, each.timestamp, each.result))
+        self.drop_answered(ctx, done)
+        self.take_checkpoint(ctx, body)
+
+    def drop_answered(self, ctx: Context, done: tuple[Performed, ...]) -> None:
+        """Drop answered requests from the pending ones, and restart the timer if there was
+        progress. `done`: the latest ones, of which the state may not have room for all."""
+        last = {each.client: each.timestamp for each in (*self.state.latest, *done)}
+        answered = [
+            client
+            for client, sealed in self.pending.items()
+            if sealed.content.timestamp <= last.get(client, 0)
+        ]
+        self.pending = self.pending.drop(answered)
+        if done:
+            self.attempts = 0
+            self.restart_timer(ctx)
+
+    # Checkpoints (section 4.3): the log is truncated once a quorum has the state.
+
+    def take_checkpoint(self, ctx: Context, body: bytes) -> None:
+        if self.state.seq % self.group.interval:
+            return
+        self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
+        if body:
+            self.bodies = self.bodies.put(self.state.seq, body)
+        ctx.broadcast(self.others, Checkpoint(self.state.seq, digest(self.state)))
+        self.stabilize(ctx)
+
+    def on_checkpoint(self, ctx: Context, src: NodeId, m: Checkpoint) -> None:
+        if src not in self.group.nodes:
+            return ctx.ignore("not a replica")
+        known = dict(((m.seq, m.digest), *(self.claims.get(src) or ())))  # the first one counts
+        most = self.group.window // self.group.interval + 1
+        # Between two regular checkpoints, only the latest claim is kept.
+        kept = [
+            c for c in sorted(known.items()) if c[0] % self.group.interval == 0 or c[0] == m.seq
+        ]
+        self.claims = self.claims.put(src, tuple(kept)[-most:])
+        self.stabilize(ctx)
+        if m.seq > self.stable_seq + self.group.window:
+            self.fetch(ctx)
+
+    def claimants(self, claim: tuple[int, bytes]) -> frozenset[NodeId]:
+        """The replicas that have this checkpoint."""
+        others = frozenset(node for node, claims in self.claims.items() if claim in claims)
+        mine = self.checkpoints.get(claim[0])
+        return others | {self.me} if mine is not None and digest(mine) == claim[1] else others
+
+    def stabilize(self, ctx: Context) -> None:
+        """Truncate the log at the highest checkpoint that a quorum shares with this replica."""
+        own = [(seq, digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()]
+        shared = [claim[0] for claim in own[1:] if self.group.strong.won(self.claimants(claim))]
+        seq = max(shared, default=0)
+        if seq > self.stable_seq:
+            self.collect_garbage(seq)
+            self.window_moved(ctx)
+
+    def collect_garbage(self, stable: int) -> None:
+        """Drop everything that the stable checkpoint at `stable` makes unnecessary."""
+        self.checkpoints = self.checkpoints.drop([s for s in self.checkpoints if s < stable])
+        self.bodies = self.bodies.drop([s for s in self.bodies if s < stable])
+        self.pre_prepared = self.pre_prepared.drop([s for s in self.pre_prepared if s <= stable])
+        self.prepared = self.prepared.drop([s for s in self.prepared if s <= stable])
+        self.prepares = self.prepares.drop([key for key in self.prepares if key[0] <= stable])
+        self.commits = self.commits.drop([key for key in self.commits if key[0] <= stable])
+        used = {vote.digest for _, votes in self.pre_prepared.items() for vote in votes}
+        self.batches = self.batches.drop([d for d in self.batches if d not in used])
+
+    # State transfer (section 4.6): any replica can send a state, since f + 1 vouch for its digest.
+
+    def lacks(self, claim: tuple[int, bytes]) -> bool:
+        """Return whether this replica lacks a checkpoint that f + 1 replicas, or the new view,
+        vouch for."""
+        mine = self.checkpoints.get(claim[0])
+        is_new = self.state.seq < claim[0] if mine is None else digest(mine) != claim[1]
+        starts_view = claim == (self.view_start.seq, self.view_start.checkpoint)
+        return is_new and (starts_view or self.group.weak.won(self.claimants(claim)))
+
+    def fetch(self, ctx: Context) -> None:
+        """Request the highest state that this replica lacks."""
+        claims = {claim for _, claims in self.claims.items() for claim in claims}
+        lacking = filter(self.lacks, claims | {(self.view_start.seq, self.view_start.checkpoint)})
+        seq, _ = max(lacking, default=(0, NULL))
+        if seq:
+            ctx.broadcast(self.others, Fetch(seq))
+
+    def on_fetch(self, ctx: Context, src: NodeId, m: Fetch) -> None:
+        if self.group.reads and m.seq == self.state.seq:  # announced by `on_status`
+            return ctx.send(src, State(self.state))
+        if src not in self.group.nodes:
+            return ctx.ignore("not a replica")
+        snapshot = self.checkpoints.get(m.seq)
+        if snapshot is None:
+            return ctx.ignore("no such checkpoint")
+        ctx.send(src, State(snapshot, self.bodies.get(m.seq) or b""))
+
+    def on_state(self, ctx: Context, src: NodeId, m: State) -> None:
+        if not self.lacks(m.claim):
+            return ctx.ignore("not a confirmed state, or not a new one")
+        self.restore(ctx, m.snapshot, m.body)
+        self.drop_answered(ctx, self.state.latest)
+        self.take_checkpoint(ctx, m.body)
+        self.execute(ctx)
+
+    def restore(self, ctx: Context, snapshot: Snapshot, body: bytes) -> None:
+        """Continue from a checkpoint, and drop what the host is executing."""
+        self.state = snapshot
+        self.running = None
+        if body:
+            ctx.output(Installed(snapshot.seq, body))
+
+    def on_missing_batch(self, ctx: Context, src: NodeId, m: MissingBatch) -> None:
+        if batch_digest(m.batch) not in self.missing():
+            return ctx.ignore("not a missing batch")
+        self.batches = self.batches.put(batch_digest(m.batch), m.batch)
+        self.execute(ctx)
+
+    # View changes (section 4.5; their liveness: section 4.5.1).
+
+    def start_view_change(self, ctx: Context, view: int) -> None:
+        """Leave for a view: stop voting in earlier ones, and send a view change."""
+        if self.group.views_max and view > self.group.views_max:
+            return ctx.ignore("no views left")
+        self.view = view
+        self.new_view = None
+        self.unverified = Map()
+        self.attempts += 1
+        self.leaving = ViewChange(self.group.seal(ctx, self.view_change_body()))
+        self.view_changes = self.view_changes.put(self.me, self.leaving)
+        ctx.cancel_timer("view")
+        self.timer_running = False
+        ctx.broadcast(self.others, self.leaving)
+        self.try_new_view(ctx)
+
+    def view_change_body(self) -> ViewChangeBody:
+        """The content of this replica's view change."""
+        return ViewChangeBody(
+            self.view,
+            self.stable_seq,
+            tuple((seq, digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()),
+            tuple(self.prepared.sorted()),
+            tuple((seq, vote) for seq, votes in self.pre_prepared.sorted() for vote in votes),
+        )
+
+    def on_view_change(self, ctx: Context, src: NodeId, m: ViewChange) -> None:
+        body = m.sealed.content
+        if src not in self.group.nodes or m.sealed.author != src or not m.sealed.convinces(self.me):
+            return ctx.ignore("not from a replica")
+        if not is_well_formed(self.group, body):
+            return ctx.ignore("no correct replica would send this")
+        known = self.view_changes.get(src)
+        if known is not None and known.sealed.content.view >= body.view:
+            self.accuse(ctx, known.sealed, m.sealed)
+            return ctx.ignore("already has a view change to this view or a later one")
+        self.view_changes = self.view_changes.put(src, m)
+        self.acknowledge(ctx, self.group.primary(body.view), m)
+        higher = {
+            node: change.sealed.content.view
+            for node, change in self.view_changes.sorted()
+            if change.sealed.content.view > self.view
+        }
+        # One of f + 1 replicas is correct, so that there is no need to wait for the own timeout.
+        if self.group.weak.won(frozenset(higher)):
+            return self.start_view_change(ctx, min(higher.values()))
+        self.try_new_view(ctx)
+
+    def acknowledge(self, ctx: Context, to: NodeId, m: ViewChange) -> None:
+        """Vouch for the author of a view change, if it has a MAC, which others may be unable to
+        verify."""
+        if isinstance(m.sealed, Signed) or to in (self.me, m.sealed.author):
+            return
+        body = m.sealed.content
+        ctx.send(to, ViewChangeAck(body.view, m.sealed.author, digest(body)))
+
+    def on_view_change_ack(self, ctx: Context, src: NodeId, m: ViewChangeAck) -> None:
+        known = self.acks.get((m.origin, src))
+        if not {src, m.origin} <= {*self.group.nodes}:
+            return ctx.ignore("not a replica")
+        if known is not None and known.view >= m.view:
+            return ctx.ignore("already acknowledged")
+        self.acks = self.acks.put((m.origin, src), Vote(m.view, m.digest))
+        self.try_new_view(ctx)
+
+    def vouchers(self, m: ViewChange) -> frozenset[NodeId]:
+        """The replicas that vouch for the author of a view change."""
+        body = m.sealed.content
+        origin = m.sealed.author
+        vote = Vote(body.view, digest(body))
+        return frozenset(node for node in self.group.nodes if self.acks.get((origin, node)) == vote)
+
+    # The new primary starts the view, and the backups verify its choice.
+
+    def try_new_view(self, ctx: Context) -> None:
+        """Start the new view if enough view changes have arrived."""
+        self.enter_if_verified(ctx)
+        if self.leaving is None:
+            return
+        views = {node: m.sealed.content.view for node, m in self.view_changes.items()}
+        # The primary of this view has itself left for a later one.
+        if views.get(self.group.primary(self.view), 0) > self.view:
+            return self.start_view_change(ctx, self.view + 1)
+        # Replicas in later views count too: their view changes for this one may have been lost.
+        if self.group.strong.won(frozenset(n for n, view in views.items() if view >= self.view)):
+            self.start_timer(ctx)
+        if self.group.primary(self.view) != self.me:
+            return
+        left = {n: m for n, m in self.view_changes.items() if views[n] == self.view}
+        verifiable = {n: m for n, m in left.items() if self.is_verifiable(m)}
+        view_start = self.choose_start({n: m.sealed.content for n, m in verifiable.items()})
+        if view_start is not None:
+            votes = tuple(m for _, m in sorted(verifiable.items()))
+            self.new_view = NewView(self.view, votes, view_start)
+            ctx.broadcast(self.others, self.new_view)
+            self.enter_view(ctx, view_start)
+
+    def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
+        """Apply the primary's decision procedure. Mutants override this."""
+        return choose(self.group, bodies)
+
+    def is_verifiable(self, m: ViewChange) -> bool:
+        """Return whether the other replicas can verify the author of a view change: a quorum
+        could."""
+        if isinstance(m.sealed, Signed) or m.sealed.author == self.me:
+            return True
+        return self.group.strong.won(self.vouchers(m) | {m.sealed.author, self.me})
+
+    def on_new_view(self, ctx: Context, src: NodeId, m: NewView) -> None:
+        lowest = self.view if self.leaving else self.view + 1
+        if src != self.group.primary(m.view) or m.view < lowest:
+            return ctx.ignore("not a later view, or not from its primary")
+        if self.group.views_max and m.view > self.group.views_max:
+            return ctx.ignore("no views left")
+        bodies = {vote.sealed.author: vote.sealed.content for vote in m.votes}
+        if not (
+            bodies.keys() <= {*self.group.nodes}
+            and all(body.view == m.view for body in bodies.values())
+            and all(is_well_formed(self.group, body) for body in bodies.values())
+            and self.choose_start(bodies) == m.view_start
+        ):
+            return ctx.ignore("not the state that the view must begin with")
+        for vote in m.votes:
+            known = self.view_changes.get(vote.sealed.author)
+            if known is not None:
+                self.accuse(ctx, known.sealed, vote.sealed)
+        self.new_view = m
+        self.enter_if_verified(ctx)
+
+    def enter_if_verified(self, ctx: Context) -> None:
+        """Enter the new view once the author of each of its view changes is verified."""
+        m = self.new_view
+        if m is None or (m.view == self.view and not self.leaving):
+            return
+        primary = self.group.primary(m.view)
+        for vote in m.votes:
+            vouching = self.vouchers(vote) | {primary}
+            if not (vote.sealed.convinces(self.me) or self.group.weak.won(vouching)):
+                return
+        self.view = m.view
+        self.enter_view(ctx, m.view_start)
+
+    def enter_view(self, ctx: Context, view_start: ViewStart) -> None:
+        """Start the view that this replica has been waiting for."""
+        self.leaving = None
+        self.view_start = view_start
+        self.was_pending = False
+        self.unverified = Map()
+        self.restart_timer(ctx)
+        self.vote_for_view_start(ctx)
+        self.fetch(ctx)
+        if self.leads:
+            self.propose(ctx)
+
+    def vote_for_view_start(self, ctx: Context) -> None:
+        """Vote for the requests that the view started with, as far as the window permits."""
+        for seq, chosen in enumerate(self.view_start.digests, self.view_start.seq + 1):
+            inside = self.stable_seq < seq <= self.stable_seq + self.group.window
+            if inside and self.accepted(seq) is None:
+                self.vote(ctx, seq, chosen)
+
+    def window_moved(self, ctx: Context) -> None:
+        """Use the sequence numbers that a new stable checkpoint has brought into the window."""
+        if not self.leaving:
+            self.vote_for_view_start(ctx)
+            if self.leads:
+                self.propose(ctx)
+
+    # Retransmission: a waiting replica reports its status, and others resend what it may have
+    # missed. With a host it always reports: after an absence, it cannot know that others went on.
+
+    def is_waiting(self) -> bool:
+        """Return whether a view change, a request or a checkpoint is incomplete."""
+        unexecuted = self.last > self.state.seq
+        unstable = max(self.checkpoints) > self.stable_seq
+        return bool(self.leaving or self.pending or unexecuted or unstable)
+
+    def send_status(self, ctx: Context) -> None:
+        """Report this replica's status if it may be missing something."""
+        if self.group.served or self.is_waiting():
+            waits = self.leaving is not None
+            status = Status(self.view, waits, self.stable_seq, self.state.seq, self.missing())
+            ctx.broadcast(self.others, status)
+            self.fetch(ctx)
+        ctx.set_timer("status", STATUS_MS)
+
+    def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
+        self.resend_view_change(ctx, src, m)
+        if src not in self.group.nodes:
+            return ctx.ignore("not a replica")
+        # With read-only operations every request needs a quorum of replies, even if f correct
+        # replicas left the view alone because the primary ignored them. These need the state.
+        if self.group.reads and m.executed < self.state.seq:
+            ctx.send(src, Checkpoint(self.state.seq, digest(self.state)))
+        for seq, snapshot in self.checkpoints.sorted():
+            if seq > m.stable:
+                ctx.send(src, Checkpoint(seq, digest(snapshot)))
+        for each in m.missing:
+            if each in self.batches:
+                ctx.send(src, MissingBatch(self.batches[each]))
+        if m.view == self.view and not (m.waits or self.leaving):
+            for seq in range(max(m.executed, self.stable_seq) + 1, self.last + 1):
+                self.resend_votes(ctx, src, seq)
+
+    def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
+        """Help a replica through a view change, unless both have started the same view."""
+        is_behind = (status.view, not status.waits) < (self.view, not self.leaving)
+        if to in self.group.nodes and is_behind:
+            if self.leaving:
+                ctx.send(to, self.leaving)
+            elif self.leads and self.new_view is not None:
+                ctx.send(to, self.new_view)
+        if status.view != self.view or status.waits or self.leaving:
+            for _, change in self.view_changes.sorted():
+                if change.sealed.content.view in (status.view, self.view):
+                    self.acknowledge(ctx, to, change)
+
+    def resend_votes(self, ctx: Context, to: NodeId, seq: int) -> None:
+        """Repeat the votes of this replica for a sequence number."""
+        accepted = self.accepted(seq)
+        if accepted is None:
+            return
+        if not self.leads:
+            ctx.send(to, Prepare(self.view, seq, accepted))
+        elif seq > self.view_start.last:
+            ctx.send(to, PrePrepare(self.view, seq, accepted, self.batches[accepted]))
+        if self.prepared.get(seq) == Vote(self.view, accepted):
+            ctx.send(to, Commit(self.view, seq, accepted))
+
+    # Tentative execution saves one message delay. A client waits for a quorum of tentative replies,
+    # so that every later view includes the request.
+
+    def reply_tentatively(self, ctx: Context) -> None:
+        """Reply to a prepared batch if all earlier ones are committed."""
+        seq = self.state.seq + 1
+        vote = self.prepared.get(seq)
+        if not self.group.tentative or self.group.served or self.tentative == (seq, vote):
+            return
+        if vote is None or vote.view != self.view or vote.digest not in self.batches:
+            return
+        self.tentative = seq, vote
+        fresh = self.state.fresh(self.batches[vote.digest])
+        for done in self.state.after(fresh, (), b"")[1]:
+            ctx.output(Tried(done.client, done.timestamp, done.result))
+            ctx.send(done.client, Reply(self.view, done.timestamp, done.result, True))
+
+    def replied_tentatively(self, seq: int) -> bool:
+        """Return whether clients have received replies to the batch that is now committed."""
+        return self.tentative == (seq, self.prepared.get(seq))
+
+    # Read-only operations save three message delays. They are refused until every prepared batch is
+    # executed, since a client may already have its result.
+
+    def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
+        if not self.group.reads or self.group.served:
+            return ctx.ignore("reads are ordered here")
+        if self.state.seq + 1 in self.prepared:
+            return ctx.ignore("an operation before it is not executed yet")
+        result = str(self.state.count).encode()
+        ctx.output(Tried(src, m.timestamp, result))
+        ctx.send(src, Reply(self.view, m.timestamp, result))
+
+    # A primary that delays each request until just before the timeout is never suspected. So it
+    # has to reach half of the best throughput of earlier periods, and more from period to period
+    # until it is replaced. Periods without pending requests do not raise the requirement much above
+    # the actual throughput. Where nothing at all is executed, the timeout of the primary decides,
+    # which grows until it exceeds the delays that there are.
+
+    def check_pace(self, ctx: Context) -> None:
+        """End a period, and leave the view if the primary was too slow."""
+        done = self.state.count - self.count_before_period
+        busy = self.was_pending and bool(self.pending)
+        self.count_before_period = self.state.count
+        self.was_pending = bool(self.pending)
+        ctx.set_timer("pace", PACE_MS)
+        if self.leaving:
+            return
+        if busy and 0 < done < self.required:
+            self.required = max(self.required // 2, 1)
+            self.start_view_change(ctx, self.view + 1)
+        else:
+            self.required = min(max(self.required, done // 2), done) + 1
