@@ -64,7 +64,7 @@ def run_zensical(folder: Path) -> None:
     """Build the staged pages. Strict mode ignores the warnings of plugins, so check stderr."""
     command = [sys.executable, "-m", "zensical", "build", "--clean", "--strict"]
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-    if done.returncode or done.stderr.strip():
+    if done.returncode or done.stderr.replace("No issues found", "").strip():
         raise SystemExit(done.stdout + done.stderr)
 
 

@@ -26,6 +26,7 @@ CREATED = {
     "n2.toml",
     "n4.toml",
     "run.json",
+    "run.py",
     "worker.py",
 }
 """Files that pages mention, but that exist only after a command has run."""
