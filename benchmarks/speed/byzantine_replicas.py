@@ -34,7 +34,8 @@ from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history
 
 PORT = 17_301
-TRAITOR, VICTIM = "n1", "n2"  # the first primary, and the one after it
+TRAITOR = "n1"  # the first primary
+VICTIM = "n2"  # the next one
 CONNECTIONS = 2
 TIMEOUT_S = 60.0
 ORDERING = ("PrePrepare", "Prepare", "Commit", "Reply")
@@ -170,7 +171,8 @@ async def _use(
     cluster: LocalCluster, victim: str, clients: int, seconds: float
 ) -> tuple[list[User], tuple[Operation, ...]]:
     """Run users for some time; after a quarter of it, kill and restart one replica."""
-    recorder, ended = Recorder(), asyncio.Event()
+    recorder = Recorder()
+    ended = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         links = [
             await stack.enter_async_context(AsyncClient(str(cluster.members), TIMEOUT_S))

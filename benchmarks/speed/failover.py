@@ -34,13 +34,15 @@ class _Writer:
     """A client that writes again and again, and notes the longest gap since `reset`."""
 
     def __init__(self, client: AsyncClient, number: int) -> None:
-        self._client, self._key = client, f"writer {number}"
+        self._client = client
+        self._key = f"writer {number}"
         self.reset()
 
     def reset(self) -> None:
         """Forget earlier gaps."""
         self.latest = time.monotonic()
-        self.begun = self.gap_s = 0.0
+        self.begun = 0.0
+        self.gap_s = 0.0
 
     async def work(self) -> None:
         """Write until cancelled."""
@@ -50,13 +52,15 @@ class _Writer:
                 await self._client.put(self._key, b"x" * 64)
                 now = time.monotonic()
                 self.gap_s = max(self.gap_s, now - self.latest)
-                self.latest, self.begun = now, began
+                self.latest = now
+                self.begun = began
             await asyncio.sleep(PAUSE_S)
 
 
 async def _gaps(directory: Path, fault: str, times: int) -> list[float]:
     """The longest gap of any client, for each time that the leader fails. In seconds."""
-    cluster, gaps = FailingCluster(directory), list[float]()
+    cluster = FailingCluster(directory)
+    gaps = list[float]()
     async with contextlib.AsyncExitStack() as stack:
         stack.callback(cluster.stop)
         await asyncio.to_thread(cluster.start)

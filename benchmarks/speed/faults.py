@@ -23,7 +23,8 @@ SLOW = ".slow"
 def serve() -> None:
     """`quorate serve`, with a disk that takes SLOW_S to force while DIRECTORY.slow exists."""
     path = Path(sys.argv[sys.argv.index("--config") + 1])
-    mark, force = path.with_suffix(SLOW), Disk.sync
+    mark = path.with_suffix(SLOW)
+    force = Disk.sync
 
     def sync(disk: Disk, fd: int) -> None:
         end = time.monotonic() + SLOW_S

@@ -43,7 +43,8 @@ class _Callers:
     async def run(self, number: int, began: float, end: float) -> None:
         """Send one request after the other until `time.perf_counter` reaches `end`."""
         link = self.links[number % len(self.links)]
-        now, put = time.perf_counter, self.operation == "put"
+        now = time.perf_counter
+        put = self.operation == "put"
         count = 0
         while (before := now()) < end:
             key = f"key-{number}-{count % KEYS}".encode()

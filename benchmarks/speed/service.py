@@ -82,9 +82,11 @@ def _processor_time(
     row: dict[str, Any], replicas: Iterable[subprocess.Popen[bytes]]
 ) -> Iterator[None]:
     """Add the processor time of an operation, of all replicas and callers, to the row measured."""
-    before, began = _used_s(replicas), time.perf_counter()
+    before = _used_s(replicas)
+    began = time.perf_counter()
     yield
-    used_s, lasted_s = _used_s(replicas) - before, time.perf_counter() - began
+    used_s = _used_s(replicas) - before
+    lasted_s = time.perf_counter() - began
     row["cpu_us"] = round(1e6 * used_s / lasted_s / row["per_second"], 1)
 
 
@@ -177,6 +179,8 @@ def _etcd_load(
             [program, "-endpoints", endpoint, *words], capture_output=True, text=True, check=True
         )
         figures = dict(re.findall(r"(\S+?)=([\d.]+)", ran.stdout))
-        row["failed"], row["per_second"] = int(figures["errs"]), float(figures["ops/s"])
-        row["p50_ms"], row["p99_ms"] = float(figures["p50"]), float(figures["p99"])
+        row["failed"] = int(figures["errs"])
+        row["per_second"] = float(figures["ops/s"])
+        row["p50_ms"] = float(figures["p50"])
+        row["p99_ms"] = float(figures["p99"])
     return row

@@ -51,7 +51,9 @@ SIMPY_PROCESSES = 60  # about the number of messages in transit in a busy run
 
 def _fastest(work: Callable[[], int], seconds: float) -> tuple[int, float]:
     """The count that each round of `work` returns, and the seconds of the fastest round."""
-    count, least, began = 0, float("inf"), time.process_time()
+    count = 0
+    least = float("inf")
+    began = time.process_time()
     while time.process_time() - began < seconds:
         start = time.process_time()
         count = work()
@@ -96,7 +98,8 @@ def _together(seconds: float, processes: int) -> float:
 
 def _count(seconds: float) -> float:
     world = build_world("multi_paxos", "main", {"nodes": NODES, "values": 1_000})
-    seed, began = 0, time.perf_counter()
+    seed = 0
+    began = time.perf_counter()
     while time.perf_counter() - began < seconds:
         simulate(world, seed=seed, faults=NO_FAULTS, steps_max=SEED_EVENTS)
         seed += 1
@@ -109,7 +112,8 @@ def _simpy(seconds: float) -> float:
         import simpy
     except ImportError as error:
         raise UsageError("SimPy is not installed: pip install simpy") from error
-    env, draw = simpy.Environment(), random.Random(0)
+    env = simpy.Environment()
+    draw = random.Random(0)
 
     def wait() -> Generator[Any, Any, None]:
         while True:

@@ -88,7 +88,8 @@ class _Store:
 
     async def restart_s(self, node: str) -> float:
         """Start a replica, and return how long it takes until it votes and has caught up."""
-        leader, began = await self.leader(), time.perf_counter()
+        leader = await self.leader()
+        began = time.perf_counter()
         await asyncio.to_thread(self._cluster.spawn)
         while True:
             await asyncio.sleep(0.05)

@@ -19,8 +19,11 @@ class User:
     calls answered."""
 
     def __init__(self, number: int, client: AsyncClient, recorder: Recorder) -> None:
-        self._number, self._lives, self._draw = number, 0, random.Random(number)
-        self._client, self._recorder = client, recorder
+        self._number = number
+        self._lives = 0
+        self._draw = random.Random(number)
+        self._client = client
+        self._recorder = recorder
         self.done = 0
 
     async def work(self, ended: asyncio.Event) -> None:

@@ -140,7 +140,7 @@ def throughput(**settings: bool) -> float:
     )
     simulation = Simulation(task.build(), 0, task.faults(0))
     simulation.start()
-    while simulation.monitor.settled() is not None:
+    while simulation.monitor.unmet_eventually() is not None:
         simulation.run(simulation.now_us + 100_000, 1_000_000)
     assert simulation.monitor.violated is None
     return 200_000_000 / simulation.now_us
@@ -199,8 +199,8 @@ class Growing(Links):
     longest_us = 0
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
-        now_us = self._simulation.now_us
-        self._simulation.deliver(target, event, 1_000 + min(now_us // 2, self.longest_us))
+        now_us = self._simulation.queue.now_us
+        self._simulation.queue.deliver(target, event, 1_000 + min(now_us // 2, self.longest_us))
 
 
 def is_answered(longest_ms: int, *new: type[Replica], paced: bool = False) -> bool:
@@ -214,7 +214,7 @@ def is_answered(longest_ms: int, *new: type[Replica], paced: bool = False) -> bo
     simulation.links.longest_us, simulation.links.open = longest_ms * 1_000, False
     simulation.start()
     simulation.run(600_000_000, 1_000_000)
-    simulation.monitor.look()
+    simulation.monitor.check_sometimes()
     return "a result is accepted" in simulation.monitor.reached
 
 

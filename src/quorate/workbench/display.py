@@ -101,7 +101,8 @@ def lines_of(trace: Trace) -> tuple[str, ...]:
 def world_of(header: Header) -> World:
     """The world of a trace, including its traitors."""
     from quorate.kernel import decode_hook, messages_of
-    from quorate.workbench.adversary import with_adversaries, with_traitors
+    from quorate.workbench.adversary import with_adversaries
+    from quorate.workbench.adversary.traitor import with_traitors
     from quorate.workbench.mutants import build_world
 
     world = build_world(header.protocol, header.world, header.settings, header.mutant)

@@ -17,7 +17,7 @@ from quorate.cli import run
 from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel import Header, Trace
 from quorate.workbench.sim import Task
-from quorate.workbench.sim.determinism import compared
+from quorate.workbench.sim.determinism import comparing_processes
 
 PROTOCOL = """
 import random
@@ -113,7 +113,7 @@ def test_a_protocol_that_flips_its_own_coins_is_refused_even_if_they_agree(tmp_p
     random.seed(3)  # the next two coins agree with the first two
     with (
         pytest.raises(ProtocolBug, match="the same run differs the second time"),
-        compared(Task(protocol=str(path))),
+        comparing_processes(Task(protocol=str(path))),
     ):
         pass
 
@@ -123,7 +123,10 @@ def test_comparing_processes_end_with_the_command(tmp_path: Path) -> None:
     endless = f"(n for n in iter(int, 1 if {others} else 0) if n)"
     text = PROTOCOL.replace("PEERS", endless).replace("import random", "import os")
     (tmp_path / "endless.py").write_text(text)
-    with pytest.raises(KeyboardInterrupt), compared(Task(protocol=str(tmp_path / "endless.py"))):
+    with (
+        pytest.raises(KeyboardInterrupt),
+        comparing_processes(Task(protocol=str(tmp_path / "endless.py"))),
+    ):
         raise KeyboardInterrupt
 
 
@@ -141,7 +144,7 @@ def test_a_list_in_a_message_is_also_refused_by_the_simulator(tmp_path: Path) ->
     path.write_text(text.replace("Tell()", "Tell([1, 2])"))
     with (
         pytest.raises(UsageError, match=r"root Tell.*\[1, 2\].*use tuple, frozenset or Map"),
-        compared(Task(protocol=str(path))),
+        comparing_processes(Task(protocol=str(path))),
     ):
         pass
 

@@ -107,7 +107,7 @@ def test_sparing_replicas_behave_like_real_ones() -> None:
     everything = product(nodes, outputs, (A, B), nodes)
     reach = tuple(stand(*each) for each in everything if each[0] != each[3])
     small = msgspec.structs.replace(build_world("pbft", "small"), properties=reach)
-    real, sparing = check(small), check(swapped(small, module.Sparing))
-    assert [v.verdict for v in real.verdicts] == [v.verdict for v in sparing.verdicts]
+    real, omitting = check(small), check(swapped(small, module.Sparing))
+    assert [v.verdict for v in real.verdicts] == [v.verdict for v in omitting.verdicts]
     assert {v.verdict for v in real.verdicts} == {"holds"}
-    assert sparing.distinct < real.distinct / 4
+    assert omitting.distinct < real.distinct / 4

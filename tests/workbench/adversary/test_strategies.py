@@ -41,11 +41,11 @@ from quorate.workbench.adversary import (
     Silent,
     Strategy,
     reciprocal,
-    sparing,
     with_adversaries,
     with_strategy,
 )
 from quorate.workbench.adversary.reciprocal import CREDIT
+from quorate.workbench.adversary.selfish import omitting
 from quorate.workbench.sim import Faults, Task, campaign, simulate
 
 NAMES = ("a", "b", "c", "d")
@@ -210,7 +210,7 @@ def test_a_selfish_leader_tells_only_those_who_helped() -> None:
 
 
 def test_a_selfish_node_may_skip_unneeded_work() -> None:
-    node = with_strategy(Crier("a", ("b", "c", "d")), sparing(frozenset({"Order"})), NAMES)
+    node = with_strategy(Crier("a", ("b", "c", "d")), omitting(frozenset({"Order"})), NAMES)
     node, effects = node.step(Receive("b", Order("end")))
     assert sends(effects) == []
     assert Emit(Decided("b")) in effects

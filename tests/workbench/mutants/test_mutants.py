@@ -12,7 +12,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import Mutant, find_mutants, swapped
 from quorate.workbench.mutants.paxos import FreshValue, rivals
 from quorate.workbench.sim import replay
-from quorate.workbench.sim.faults import Scheduler
+from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.studies.mutant_search import Search, search
 from samples import gated, kind_broken, one_of_each
 

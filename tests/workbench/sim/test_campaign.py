@@ -18,9 +18,9 @@ from quorate.workbench.sim import (
     executor_for,
     replay,
     simulate,
-    spread,
 )
 from quorate.workbench.sim.campaigns import run_seeds
+from quorate.workbench.sim.parallel import spread
 
 MUTANT = Task(
     protocol="multi_paxos",

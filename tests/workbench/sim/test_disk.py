@@ -189,7 +189,7 @@ def test_a_failed_force_stops_the_node_before_anyone_hears_of_the_step() -> None
         simulation = Simulation(COUNTED, seed, faults, tracing=True)
         simulation.start()
         simulation.run(55_000, 1_000)
-        simulation.nodes[1].failing = True
+        simulation.nodes[1].disk_error = True
         simulation.run(62_000, 1_000)
         (crash,) = crashes(simulation.recorder.records)
         assert (crash.unheard, simulation.nodes[1].up) == (1, False)
@@ -204,11 +204,11 @@ def test_a_full_disk_stops_the_node_until_there_is_room() -> None:
     simulation = _simulation(disk_full_rate=1e-9)
     simulation.run(55_000, 1_000)
     counter = simulation.nodes[1]
-    counter.full = True
+    counter.disk_full = True
     simulation.run(500_000, 10_000)
     assert len(crashes(simulation.recorder.records)) > 1
     assert counter.actor.kept == 5
-    counter.full = False
+    counter.disk_full = False
     simulation.run(3_000_000, 10_000)
     assert counter.up
     assert counter.actor.kept > 40

@@ -10,7 +10,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, Task
-from quorate.workbench.sim.faults import written
+from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.sim.partitions import Shape
 
 
@@ -76,4 +76,4 @@ def test_drawn_settings_never_contradict_fixed_ones(
     task, of = Task(protocol=protocol, fault_settings=settings), build_world(protocol)
     ((name, value),) = settings.items()
     for seed in range(100):
-        assert written(getattr(task.faults(seed, of), name)) == value
+        assert format_setting(getattr(task.faults(seed, of), name)) == value

@@ -185,7 +185,7 @@ def test_a_crash_within_a_broadcast_lets_some_of_the_sends_leave() -> None:
     counts = set()
     for seed in range(40):
         simulation = _simulation(of, seed=seed, crash_rate=1e-9)
-        simulation.nodes[0].doomed = True
+        simulation.nodes[0].crash_pending = True
         simulation.run(110_000, 100)
         crash = crashes(simulation.recorder.records)[0]
         assert crash.during == Timeout("next")
@@ -200,7 +200,7 @@ def test_a_crash_within_a_step_comes_before_its_write_is_done_or_within_its_broa
     seen = set()
     for seed in range(40):
         simulation = _simulation(of, seed=seed, crash_rate=1e-9, disk_us=10_000)
-        simulation.nodes[1].doomed = True
+        simulation.nodes[1].crash_pending = True
         simulation.run(10_999, 100)
         sooner = len(crashes(simulation.recorder.records))
         simulation.run(11_000, 100)
@@ -254,7 +254,7 @@ def test_a_crash_after_a_pause_keeps_messages_in_order() -> None:
         simulation = _simulation(of, seed=seed, crash_rate=1e-9, disk_us=5_000)
         simulation.nodes[1].awake = False
         simulation.run(50_000, 100)
-        simulation.nodes[1].doomed = True
+        simulation.nodes[1].crash_pending = True
         simulation.resume(simulation.nodes[1])
         simulation.run(60_000, 100)
         emitted = [output for _, output in simulation.monitor.view().emitted]

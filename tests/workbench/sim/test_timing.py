@@ -9,7 +9,7 @@ import pytest
 from quorate.kernel import Actor, Context, NodeId, Output, Receive, Timed, Timeout
 from quorate.workbench.sim import Faults, Run, Task, campaign, simulate
 from quorate.workbench.sim.engine import Simulation
-from quorate.workbench.sim.faults import Timing
+from quorate.workbench.sim.fault_options import Timing
 from workbench.sim.toys import HEADER, Counter, Ping, Pong, Sender, records, run, world
 
 BOUND_US = 2_000

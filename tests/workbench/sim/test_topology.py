@@ -11,7 +11,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Receive, World
 from quorate.workbench.sim import Faults, Sandbox
 from quorate.workbench.sim.engine import Simulation
-from quorate.workbench.sim.faults import WhenFull
+from quorate.workbench.sim.fault_options import WhenFull
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.topology import GRAPHS, is_topology, neighbours, routes
 from workbench.sim.toys import Counter, Got, Sender, pings, records, run, world

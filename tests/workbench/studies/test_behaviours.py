@@ -10,7 +10,7 @@ import pytest
 
 from quorate.kernel import Map, NodeId
 from quorate.protocols.byzantine_generals import ATTACK, RETREAT, Lieutenant, Path, names
-from quorate.workbench.studies.lecture.behaviours import Orders, outcomes, withstands
+from quorate.workbench.studies.lecture.traitor_outcomes import Orders, outcomes, withstands
 
 Lie = tuple[Path, NodeId]
 """The path and the receiver of a lie."""

@@ -17,9 +17,9 @@ from quorate.workbench.studies.cap.experiment import (
     BEFORE,
     DURING,
     Call,
-    Cut,
     Guarantees,
-    Mended,
+    Healed,
+    Partitioned,
     Plan,
     Transcript,
     calls_of,
@@ -33,8 +33,8 @@ READ, WRITE, DONE = Called("read", None, "x"), Called("write", "new", "x"), Retu
 
 def test_a_call_is_assigned_to_a_phase_of_the_partition() -> None:
     transcript: Transcript = (
-        *(("c1", READ), ("c1", DONE), ("c1", READ), ("network", Cut()), ("c1", DONE)),
-        *(("c2", READ), ("c1", READ), ("c1", READ), ("network", Mended())),
+        *(("c1", READ), ("c1", DONE), ("c1", READ), ("network", Partitioned()), ("c1", DONE)),
+        *(("c2", READ), ("c1", READ), ("c1", READ), ("network", Healed())),
         *(("c1", DONE), ("c2", READ)),
     )
     assert sorted(calls_of(transcript), key=lambda call: (call.client, call.number)) == [

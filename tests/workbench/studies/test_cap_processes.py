@@ -13,7 +13,7 @@ from quorate.properties.linearizable import History, Returned
 from quorate.properties.register import atomic, finished
 from quorate.protocols import build_world
 from quorate.runtime import run
-from quorate.workbench.studies.cap.processes import Ensemble
+from quorate.workbench.studies.cap.process_group import ProcessGroup
 
 
 class Stranger(Actor):
@@ -32,10 +32,10 @@ def test_a_world_runs_on_processes_and_its_outputs_satisfy_its_properties(tmp_pa
         if answers == 3 + 4:
             enough.set()
 
-    async def main() -> Ensemble:
-        async with asyncio.timeout(60), Ensemble(world.processes, tmp_path, on_output) as ensemble:
+    async def main() -> ProcessGroup:
+        async with asyncio.timeout(60), ProcessGroup(world.processes, tmp_path, on_output) as group:
             await enough.wait()
-        return ensemble
+        return group
 
     history = History("history")
     for _, role, output in run(main()).emitted:
@@ -49,7 +49,7 @@ def test_a_process_that_ends_is_named(tmp_path: Path, monkeypatch: pytest.Monkey
     monkeypatch.chdir(tmp_path)
 
     async def main() -> None:
-        async with asyncio.timeout(60), Ensemble([Stranger("n1")], tmp_path, print):
+        async with asyncio.timeout(60), ProcessGroup([Stranger("n1")], tmp_path, print):
             await asyncio.Event().wait()
 
     with pytest.raises(StorageError, match="the process of n1 ended"):
@@ -64,10 +64,10 @@ def test_a_process_that_is_killed_later_is_named(tmp_path: Path) -> None:
 
         async with (
             asyncio.timeout(60),
-            Ensemble(world.processes, tmp_path, lambda *_: started.set()) as ensemble,
+            ProcessGroup(world.processes, tmp_path, lambda *_: started.set()) as group,
         ):
             await started.wait()
-            ensemble._processes[1].kill()
+            group._processes[1].kill()
             await asyncio.Event().wait()
 
     with pytest.raises(StorageError, match="the process of s1 ended"):

@@ -15,7 +15,13 @@ from quorate.protocols import build_world, names
 from quorate.workbench.sim import Faults, Run, replay, simulate
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.scenario import Act, Action, read_scenario
-from quorate.workbench.studies.scenarios import BUILTINS, DUELS, LEADER, find_scenario, scenarios_of
+from quorate.workbench.studies.scenarios.builtin import (
+    BUILTINS,
+    DUELS,
+    LEADER,
+    find_scenario,
+    scenarios_of,
+)
 from quorate.workbench.studies.two_generals import GENERALS, chain, groups, patterns, views
 from workbench.sim.toys import HEADER, Counter, Sender, pings, records, world
 

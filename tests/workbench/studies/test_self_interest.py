@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from quorate.protocols import build_world
-from quorate.workbench.studies.lecture.self_interest import spared
+from quorate.workbench.studies.lecture.rational_nodes import spared
 
 UNTIL_MS = 2_000
 

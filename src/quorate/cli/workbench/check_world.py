@@ -9,7 +9,7 @@ from typing import Any
 
 from quorate._util import terminal
 from quorate.cli.workbench.check_output import print_warnings, progress_on
-from quorate.cli.workbench.determinism import repeated
+from quorate.cli.workbench.determinism import checking_determinism
 from quorate.kernel import Header, Kind, Trace
 from quorate.protocols import worlds_of
 from quorate.workbench import display
@@ -36,7 +36,7 @@ def header_of(
 def check_world(header: Header, how: Mapping[str, Any], path: Path | None, json: bool) -> int:
     """Check a world, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
-    with repeated(Task.of(header)), terminal.ticker() as tick:
+    with checking_determinism(Task.of(header)), terminal.ticker() as tick:
         result = check(world, header=header, progress=progress_on(tick) if tick else None, **how)
     broken = result.violation
     if path is not None and broken is not None and broken.trace is not None:

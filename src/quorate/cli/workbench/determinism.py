@@ -8,29 +8,29 @@ from contextlib import contextmanager
 
 from quorate._util import terminal
 from quorate.workbench.sim import Task
-from quorate.workbench.sim.determinism import Leak, compared
+from quorate.workbench.sim.determinism import Divergence, comparing_processes
 
 
 @contextmanager
-def repeated(task: Task, seed: int = 0) -> Iterator[None]:
+def checking_determinism(task: Task, seed: int = 0) -> Iterator[None]:
     """Compare a run with other processes while a command works, and warn afterwards. Raises
     ProtocolBug for a protocol that behaves differently even within this process."""
     if not task.protocol.endswith(".py") or sys.flags.hash_randomization:
         yield  # the catalogue has its own tests; with random hashes, every process differs
         return
-    with compared(task, seed) as leak_of:
+    with comparing_processes(task, seed) as find_divergence:
         yield
-        leak = leak_of()
-    if leak is not None:
-        _warn(leak)
+        divergence = find_divergence()
+    if divergence is not None:
+        _warn(divergence)
 
 
-def _warn(leak: Leak) -> None:
+def _warn(divergence: Divergence) -> None:
     terminal.warn(
         "\nWarning: what a node does depends on the order of a set, which differs in each process. "
         "The same step, here and in another process:"
     )
-    for line in (leak.here, leak.elsewhere):
+    for line in (divergence.here, divergence.elsewhere):
         print(terminal.wrapped(f"  {line}", "      "), file=sys.stderr)
-    sets = f" This node has {' and '.join(leak.sets)}." if leak.sets else ""
+    sets = f" This node has {' and '.join(divergence.sets)}." if divergence.sets else ""
     terminal.warn(f"Sort a set before going through it, and do not use hash().{sets}")

@@ -8,8 +8,8 @@ from typing import Annotated
 import typer
 
 from quorate._util import terminal
-from quorate.cli.workbench.determinism import repeated
-from quorate.cli.workbench.logs import follow_log
+from quorate.cli.workbench.determinism import checking_determinism
+from quorate.cli.workbench.log_validation import follow_log
 from quorate.errors import UsageError
 from quorate.kernel import Header, messages_of
 from quorate.workbench import display
@@ -65,13 +65,15 @@ def replay_command(
         raise UsageError("--set and --unlogged require --model")
     headers = [read_header(path) for path in traces]
     if all(header.executor == "runtime" for header in headers):
-        return _live(traces, everything, written, json)
+        return _replay_recordings(traces, everything, written, json)
     if len(traces) > 1:
         raise UsageError("several files can be merged only if each is from a live node")
-    return _one(traces[0], headers[0], everything, written, json)
+    return _replay_trace(traces[0], headers[0], everything, written, json)
 
 
-def _one(trace: Path, header: Header, everything: bool, written: Path | None, json: bool) -> int:
+def _replay_trace(
+    trace: Path, header: Header, everything: bool, written: Path | None, json: bool
+) -> int:
     if not header.protocol:
         raise UsageError(
             f"{trace} does not say which file it is from: in Python, give check or simulate "
@@ -81,7 +83,7 @@ def _one(trace: Path, header: Header, everything: bool, written: Path | None, js
     recorded = read_trace(trace, messages_of(world.processes))
     outcome = replay(world, recorded)
     if outcome.difference:
-        with repeated(Task.of(header)):
+        with checking_determinism(Task.of(header)):
             pass  # this may be the cause
     # Properties that show only at the end of a run (progress, a state at rest) were checked when it
     # was recorded; equal steps lead to an equal end.
@@ -114,20 +116,23 @@ def _one(trace: Path, header: Header, everything: bool, written: Path | None, js
     return 1 if violated else 0
 
 
-def _live(paths: list[Path], everything: bool, written: Path | None, json: bool) -> int:
+def _replay_recordings(
+    paths: list[Path], everything: bool, written: Path | None, json: bool
+) -> int:
     """Replay recordings of live nodes as one run, and draw it as far as possible."""
-    lives = [load_recording(path) for path in paths]
-    nodes = [actor for actor, _ in lives]
-    merged, departure = merge(lives)
+    recordings = [load_recording(path) for path in paths]
+    nodes = [actor for actor, _ in recordings]
+    merged, departure = merge(recordings)
     where = None
     if departure is not None:
-        event = lives[departure.recording][1].records[departure.step].event
+        event = recordings[departure.recording][1].records[departure.step].event
         what = headline(event, nodes[departure.recording].me)
         where = f"{paths[departure.recording]}, step {departure.step + 1}: {departure.why} ({what})"
     if written is not None:
         write_trace(merged, nodes, written)
     if json:
-        protocol, steps = merged.header.protocol, len(merged.records)
+        protocol = merged.header.protocol
+        steps = len(merged.records)
         terminal.print_json({"protocol": protocol, "steps": steps, "difference": where})
         return 1 if where else 0
     lines = 0 if everything else LINES_DRAWN

@@ -12,9 +12,9 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.hang_detector import watch
-from quorate.cli.workbench.campaigns import run_and_report, run_as_data, warnings_in
-from quorate.cli.workbench.determinism import repeated
-from quorate.cli.workbench.shrinking import as_data, show, shrunken
+from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, warnings_in
+from quorate.cli.workbench.determinism import checking_determinism
+from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.errors import UsageError
 from quorate.kernel import noted
 from quorate.protocols import find, names, settings_of, unknown
@@ -22,9 +22,9 @@ from quorate.workbench import display
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.mutants import world_maker
 from quorate.workbench.sim import Faults, Scheduler, Task, executor_for
-from quorate.workbench.sim.faults import written
+from quorate.workbench.sim.fault_options import format_setting
 from quorate.workbench.studies.mutant_search import find_all, searches
-from quorate.workbench.studies.scenarios import LIST, list_scenarios, play
+from quorate.workbench.studies.scenarios.command import LIST, list_scenarios, play
 
 SEEDS = 100
 STEPS_SHOWN = 20
@@ -42,14 +42,14 @@ Jobs = Annotated[int, typer.Option(min=1, help="The number of processes for the 
 Dask = Annotated[
     str | None, typer.Option(metavar="ADDRESS", help="Run the seeds on a Dask cluster.")
 ]
-HowOrdered = Annotated[
+SchedulerName = Annotated[
     Scheduler | None,
     typer.Option(help="How the order of messages is chosen. [default: random]"),
 ]
 Mutants = Annotated[
     bool, typer.Option("--mutants", help=f"Of {MUTANT_SEEDS:,} seeds, how many find each mutant.")
 ]
-Covering = Annotated[
+Coverage = Annotated[
     bool,
     typer.Option("--coverage", help="Report which states of the protocol met which faults."),
 ]
@@ -81,12 +81,12 @@ def simulate_command(
     seeds: Seeds = None,
     settings: display.Settings = [],  # noqa: B006 - Typer copies it
     calm: Calm = False,
-    scheduler: HowOrdered = None,
+    scheduler: SchedulerName = None,
     jobs: Jobs = 1,
     dask: Dask = None,
     mutant: display.MutantName = None,
     mutants: Mutants = False,
-    covering: Covering = False,
+    covering: Coverage = False,
     adversaries: Adversaries = [],  # noqa: B006
     scenario: ScenarioName = None,
     shrinking: Shrinking = None,
@@ -116,16 +116,19 @@ def simulate_command(
         return list_scenarios(protocol, json)
     given |= {"scheduler": scheduler.value} if scheduler else {}
     some = names() if protocol is None else (protocol,)
-    tasks = [_task(name, world, mutant, _armed(adversaries), given, calm) for name in some]
+    tasks = [
+        _task(name, world, mutant, _parse_adversaries(adversaries), given, calm) for name in some
+    ]
     if scenario is not None:
         return play(tasks[0], scenario, seed, trace, json)
     if seed is not None:
-        return _one(tasks[0], seed, bool(shrinking), trace, json)
-    executor, number = executor_for(jobs, dask, watch), seeds or SEEDS
-    return _many(tasks, covering, number, executor, shrinking, trace, json)
+        return _run_one_seed(tasks[0], seed, bool(shrinking), trace, json)
+    executor = executor_for(jobs, dask, watch)
+    number = seeds or SEEDS
+    return _run_many_seeds(tasks, covering, number, executor, shrinking, trace, json)
 
 
-def _many(
+def _run_many_seeds(
     tasks: list[Task],
     covering: bool,
     number: int,
@@ -134,7 +137,7 @@ def _many(
     trace: Path | None,
     json: bool,
 ) -> int:
-    with executor as running, repeated(tasks[0]):
+    with executor as running, checking_determinism(tasks[0]):
         if covering:
             from quorate.workbench.studies.coverage import coverage  # explores states, with numpy
 
@@ -163,7 +166,7 @@ def _task(
     given: dict[str, str],
     calm: bool,
 ) -> Task:
-    of_world, of_faults = _split(protocol, world, mutant, given)
+    of_world, of_faults = _split_settings(protocol, world, mutant, given)
     return Task(
         protocol=protocol,
         world=world,
@@ -175,7 +178,7 @@ def _task(
     )
 
 
-def _split(
+def _split_settings(
     protocol: str, world: str, mutant: str | None, settings: dict[str, str]
 ) -> tuple[dict[str, Any], dict[str, Any]]:
     """Settings of the world, and settings of the faults."""
@@ -183,7 +186,9 @@ def _split(
     of_faults = msgspec.structs.asdict(Faults())
     for name in settings:
         if name not in of_world | of_faults:
-            known = [f"{key}={written(value)}" for key, value in (of_world | of_faults).items()]
+            known = [
+                f"{key}={format_setting(value)}" for key, value in (of_world | of_faults).items()
+            ]
             raise unknown("setting", name, known)
     return (
         {name: value for name, value in settings.items() if name in of_world},
@@ -191,7 +196,7 @@ def _split(
     )
 
 
-def _armed(pairs: list[str]) -> tuple[tuple[str, str], ...]:
+def _parse_adversaries(pairs: list[str]) -> tuple[tuple[str, str], ...]:
     """Nodes, and the strategy of each."""
     found = []
     for pair in pairs:
@@ -202,17 +207,17 @@ def _armed(pairs: list[str]) -> tuple[tuple[str, str], ...]:
     return tuple(found)
 
 
-def _one(task: Task, seed: int, shrinking: bool, path: Path | None, json: bool) -> int:
-    with repeated(task, seed):
+def _run_one_seed(task: Task, seed: int, shrinking: bool, path: Path | None, json: bool) -> int:
+    with checking_determinism(task, seed):
         run, trace = task.traced(seed)
-    shrunk = shrunken(trace) if shrinking and run.violated else None
+    shrunk = try_to_shrink(trace) if shrinking and run.violated else None
     if path is not None:
         display.write_trace(shrunk.trace if shrunk else trace, path)
     if json:
-        terminal.print_json({**run_as_data(task, run), "shrunk": shrunk and as_data(shrunk)})
+        terminal.print_json({**run_as_data(task, run), "shrunk": shrunk and shrunk_as_data(shrunk)})
     else:
         if shrunk is not None:
-            show(shrunk, path)
+            print_shrunk(shrunk, path)
         elif run.violated or path is not None:
             display.print_diagram(trace, LINES_DRAWN)
             print()

@@ -8,11 +8,13 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, World, roles_of
+from quorate.workbench.adversary.delayer import Delayer
 from quorate.workbench.adversary.equivocator import Equivocator
-from quorate.workbench.adversary.links import Delayer, Replayer, Selective
 from quorate.workbench.adversary.mutator import Corruptor, Mutator
 from quorate.workbench.adversary.reciprocal import Reciprocal
-from quorate.workbench.adversary.selfish import Selfish, sparing
+from quorate.workbench.adversary.replayer import Replayer
+from quorate.workbench.adversary.selective import Selective
+from quorate.workbench.adversary.selfish import Selfish, omitting
 from quorate.workbench.adversary.silent import Silent
 from quorate.workbench.adversary.strategy import Anonymous, Strategy, is_faithful, with_strategy
 from quorate.workbench.adversary.traitor import Traitor, with_traitors
@@ -20,13 +22,11 @@ from quorate.workbench.adversary.twins import Twins
 
 __all__ = [
     "STRATEGIES",
-    "Actor",
     "Anonymous",
     "Corruptor",
     "Delayer",
     "Equivocator",
     "Mutator",
-    "NodeId",
     "Reciprocal",
     "Replayer",
     "Selective",
@@ -35,16 +35,10 @@ __all__ = [
     "Strategy",
     "Traitor",
     "Twins",
-    "UsageError",
-    "World",
-    "is_faithful",
-    "roles_of",
-    "sparing",
     "strategy_of",
     "with_adversaries",
     "with_strategy",
-    "with_traitors",
-]  # fmt: skip
+]
 
 STRATEGIES: dict[str, type[Strategy]] = {
     "silent": Silent,
@@ -62,18 +56,44 @@ STRATEGIES: dict[str, type[Strategy]] = {
 
 
 def strategy_of(name: str) -> type[Strategy]:
-    """The strategy with this name; "selfish:Vote+Reply" is a selfish node that does not send these
-    two types of message. Raises UsageError if there is none."""
+    """Look up a strategy by name.
+
+    Args:
+        name: A key of `STRATEGIES`. "selfish:Vote+Reply" is a selfish node that omits messages of
+            these two classes.
+
+    Returns:
+        The class of the strategy.
+
+    Raises:
+        UsageError: If there is no such strategy.
+    """
     kind, _, kinds = name.partition(":")
     if kind not in STRATEGIES or (kinds and kind != "selfish"):
         raise UsageError(f"there is no adversary {name!r}. There is: {', '.join(STRATEGIES)}")
-    return sparing(frozenset(kinds.split("+"))) if kinds else STRATEGIES[kind]
+    return omitting(frozenset(kinds.split("+"))) if kinds else STRATEGIES[kind]
 
 
 def with_adversaries(world: World, strategies: Iterable[tuple[NodeId, str]]) -> World:
-    """The world with strategies, by name, on some of its nodes.
+    """Give strategies to some nodes of a world.
 
-    Raises UsageError for an unknown node or strategy.
+    Args:
+        world: A world of correct nodes.
+        strategies: Pairs of the name of a node and the name of its strategy.
+
+    Returns:
+        A copy of the world in which these nodes follow their strategies.
+
+    Raises:
+        UsageError: If a node or a strategy is unknown.
+
+    Example:
+        >>> from quorate.protocols import build_world
+        >>> from quorate.workbench import Faults, simulate
+        >>> from quorate.workbench.adversary import with_adversaries
+        >>> world = with_adversaries(build_world("paxos"), [("a1", "silent")])
+        >>> simulate(world, seed=0, faults=Faults()).verdict
+        'holds'
     """
     processes = {process.me: process for process in world.processes}
     names = tuple(sorted(world.hosts()))

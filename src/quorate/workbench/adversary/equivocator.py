@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Authenticated, By, Effect, Event, NodeId, Send, Signed, unwrapped
-from quorate.workbench.adversary.strategy import Strategy, following
+from quorate.workbench.adversary.strategy import Strategy, next_member
 
 
 class Equivocator(Strategy, gc=False):
@@ -33,7 +33,7 @@ class Equivocator(Strategy, gc=False):
         """`value` with every string, and every yes or no, in it changed, except names of nodes."""
         match value:
             case enum.Enum():  # even if it is a string
-                return following(value)
+                return next_member(value)
             case bool():
                 return not value
             case Signed(signer, content) if signer == me:

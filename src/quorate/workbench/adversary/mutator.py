@@ -11,11 +11,11 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Authenticated, Effect, Event, Message, Signed
-from quorate.workbench.adversary.strategy import Letter, Strategy, following, letter_of
+from quorate.workbench.adversary.strategy import Envelope, Strategy, envelope_of, next_member
 
 Change = Callable[[Any], Any]
 FAR = 1_000
-LETTERS_MAX = 50
+MAIL_MAX = 50
 
 
 class Corruptor(Strategy, gc=False):
@@ -31,9 +31,10 @@ class Corruptor(Strategy, gc=False):
                 return msgspec.structs.replace(value, receivers=value.receivers[::2])
             return _rebuilt(value, corrupted)
 
-        letters = ((effect, letter_of(self.me, effect)) for effect in effects)
+        envelopes = ((effect, envelope_of(self.me, effect)) for effect in effects)
         return tuple(
-            e if it is None else self.posted((it[0], it[1], corrupted(it[2]))) for e, it in letters
+            e if it is None else self.send_effect((it[0], it[1], corrupted(it[2])))
+            for e, it in envelopes
         )
 
 
@@ -45,28 +46,30 @@ class Mutator(Strategy, gc=False):
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         acted: list[Effect] = []
         for effect in effects:
-            letter = letter_of(self.me, effect)
-            if letter is None:
+            envelope = envelope_of(self.me, effect)
+            if envelope is None:
                 acted.append(effect)
                 continue
             self.tally += 1
             draw = random.Random(f"{self.me}/{self.tally}")
             lie = draw.random()
             if lie > 0.1:
-                acted.append(self.posted(letter if lie > 0.5 else self._changed(letter, draw)))
+                acted.append(
+                    self.send_effect(envelope if lie > 0.5 else self._changed(envelope, draw))
+                )
             if lie > 0.9:
-                acted.append(self.posted(self._changed(letter, draw)))
-            self.mail = (*self.mail, letter)[-LETTERS_MAX:]
+                acted.append(self.send_effect(self._changed(envelope, draw)))
+            self.mail = (*self.mail, envelope)[-MAIL_MAX:]
         return tuple(acted)
 
-    def _changed(self, letter: Letter, draw: random.Random) -> Letter:
-        """The letter with one value changed, at any depth, or replaced by one of an earlier
-        letter."""
-        role, to, msg = letter
+    def _changed(self, envelope: Envelope, draw: random.Random) -> Envelope:
+        """The message with one value changed, at any depth, or replaced by one of an earlier
+        message."""
+        role, to, msg = envelope
         mine = (role, self.me)
         places = len(_values(msg, mine))
         if not places:
-            return letter
+            return envelope
         at = draw.randrange(places)
         seen = [v for other in self.mail for v in _values(other[2], mine)]
 
@@ -82,7 +85,7 @@ class Mutator(Strategy, gc=False):
 def _other(value: Any, draw: random.Random, names: tuple[str, ...]) -> Any:
     match value:
         case enum.Enum():
-            return following(value)
+            return next_member(value)
         case bool():
             return not value
         case int():

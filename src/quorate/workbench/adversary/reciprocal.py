@@ -11,7 +11,7 @@ costs, predictable communication).
 from __future__ import annotations
 
 from quorate.kernel import Effect, Event, Map, NodeId, Receive, Timeout, core
-from quorate.workbench.adversary.strategy import Letter, Strategy, letter_of
+from quorate.workbench.adversary.strategy import Envelope, Strategy, envelope_of
 
 CREDIT = 3
 HELD_MAX = 200
@@ -30,22 +30,29 @@ class Reciprocal(Strategy, gc=False):
             self.accounts = self.accounts.put(inner.src, self.debt(inner.src) - 1)
         elif type(inner) is Timeout:
             self.accounts = forgiven(self.accounts)
-        letters = [letter_of(self.me, effect) for effect in effects]
-        mine = [letter is None or letter[1] not in self.alike for letter in letters]
-        waiting = [x for x, free in zip(letters, mine, strict=True) if x is not None and not free]
-        held: list[Letter] = []
+        envelopes = [envelope_of(self.me, effect) for effect in effects]
+        mine = [envelope is None or envelope[1] not in self.alike for envelope in envelopes]
+        waiting = [x for x, free in zip(envelopes, mine, strict=True) if x is not None and not free]
+        held: list[Envelope] = []
         left = [effect for effect, free in zip(effects, mine, strict=True) if free]
-        for letter in (*self.mail, *waiting):
-            if self.debt(letter[1]) < CREDIT:
-                self.accounts = self.accounts.put(letter[1], self.debt(letter[1]) + 1)
-                left.append(self.posted(letter))
+        for envelope in (*self.mail, *waiting):
+            if self.debt(envelope[1]) < CREDIT:
+                self.accounts = self.accounts.put(envelope[1], self.debt(envelope[1]) + 1)
+                left.append(self.send_effect(envelope))
             else:
-                held.append(letter)
+                held.append(envelope)
         self.mail = tuple(held[-HELD_MAX:])
         return tuple(left)
 
     def debt(self, node: NodeId) -> int:
-        """The number of messages sent to a node minus those received from it."""
+        """Count what another node owes this one.
+
+        Args:
+            node: The other node.
+
+        Returns:
+            The number of messages sent to it, minus those received from it.
+        """
         return self.accounts.get(node) or 0
 
 

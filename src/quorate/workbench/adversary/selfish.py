@@ -9,37 +9,42 @@ import types
 from typing import ClassVar
 
 from quorate.kernel import Effect, Emit, Event, unwrapped
-from quorate.workbench.adversary.strategy import Strategy, letter_of
+from quorate.workbench.adversary.strategy import Strategy, envelope_of
 
 
 class Selfish(Strategy, gc=False):
-    """Follows the protocol, but omits messages that do not change its own outcome. It sends nothing
-    false, so that its outputs count.
+    """Follows the protocol, but omits messages that do not change its own outcome.
 
-    `spares`: the message types that it does not send, found by trial. If there are none, it stops
-    sending once it has its outcome.
+    It sends nothing false, so its outputs count for properties.
+
+    Attributes:
+        faithful: Always true.
+        omits: The names of the classes of message that it does not send. If there are none, it
+            stops sending once it has its outcome.
     """
 
     faithful = True
-    spares: ClassVar[frozenset[str]] = frozenset()
+    omits: ClassVar[frozenset[str]] = frozenset()
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         outputs = {
             type(e.output).__name__ for each in effects if type(e := unwrapped(each)) is Emit
         }
-        if outputs & OUTCOMES and not self.spares:
+        if outputs & OUTCOMES and not self.omits:
             self.notes |= {"has its outcome"}
         return tuple(effect for effect in effects if not self._saves(effect))
 
     def _saves(self, effect: Effect) -> bool:
-        letter = letter_of(self.me, effect)
-        return letter is not None and (bool(self.notes) or type(letter[2]).__name__ in self.spares)
+        envelope = envelope_of(self.me, effect)
+        return envelope is not None and (
+            bool(self.notes) or type(envelope[2]).__name__ in self.omits
+        )
 
 
 OUTCOMES = frozenset({"Decided", "Committed", "Aborted", "Chosen", "Delivered"})
 """Outputs that are an outcome of the protocol, unlike proposals or elections."""
 
 
-def sparing(kinds: frozenset[str]) -> type[Selfish]:
+def omitting(kinds: frozenset[str]) -> type[Selfish]:
     """A selfish node that never sends these types of message."""
-    return types.new_class("Selfish", (Selfish,), {"gc": False}, lambda it: it.update(spares=kinds))
+    return types.new_class("Selfish", (Selfish,), {"gc": False}, lambda it: it.update(omits=kinds))

@@ -39,11 +39,11 @@ from quorate.kernel import (
 Proof = Signed[Any] | Authenticated[Any]
 
 
-Letter = tuple[NodeId, NodeId, Message]
+Envelope = tuple[NodeId, NodeId, Message]
 """A message with the role that sends it and its receiver."""
 MEMORY = {
     "notes": frozenset[str],
-    "mail": tuple[Letter, ...],
+    "mail": tuple[Envelope, ...],
     "tally": int,
     "accounts": Map[NodeId, int],
     "twin": Actor | None,
@@ -58,36 +58,81 @@ START: dict[str, Any] = {
 
 
 class Strategy(Actor, gc=False):
-    """The base class: subclasses override `act`. `faithful`: its outputs and state count for
-    properties."""
+    """The base class of strategies, which change the effects of a correct node. Override `act`.
+
+    Attributes:
+        faithful: Whether the node's outputs and state count for properties.
+        hosted: Whether it runs as a real process, which needs its outputs and checks no property.
+        doubled: Whether it has a twin: another node with the same name.
+        outsiders: The names of all roles but its own, sorted.
+        alike: Those of the outsiders whose nodes have the same roles as its own.
+
+    Example:
+        >>> from quorate.kernel import Actor, Message, Start
+        >>> from quorate.workbench.adversary import Strategy, with_strategy
+        >>> class Stutterer(Strategy, gc=False):
+        ...     def act(self, event, effects):
+        ...         return effects + effects
+        >>> class Hello(Message, frozen=True):
+        ...     pass
+        >>> class Greeter(Actor):
+        ...     def on_start(self, ctx, recovered):
+        ...         ctx.send("b", Hello())
+        >>> node = with_strategy(Greeter("a"), Stutterer, ("a", "b"))
+        >>> node, effects = node.step(Start())
+        >>> [effect.to for effect in effects]
+        ['b', 'b']
+    """
 
     faithful: ClassVar[bool] = False
-    hosted: ClassVar[bool] = False  # its host needs its outputs, and no property is checked
-    doubled: ClassVar[bool] = False  # it has a twin: another node with the same name
-    outsiders: ClassVar[tuple[NodeId, ...]] = ()  # the names of all roles but its own, sorted
-    alike: ClassVar[tuple[NodeId, ...]] = ()  # those of them whose nodes have the same roles
+    hosted: ClassVar[bool] = False
+    doubled: ClassVar[bool] = False
+    outsiders: ClassVar[tuple[NodeId, ...]] = ()
+    alike: ClassVar[tuple[NodeId, ...]] = ()
 
     if TYPE_CHECKING:  # a field of the mixed class; a field here would be one of every base
         # Its memory, which is lost in a crash.
         notes: frozenset[str]
-        mail: tuple[Letter, ...]
+        mail: tuple[Envelope, ...]
         tally: int
         accounts: Map[NodeId, int]
         twin: Actor | None
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
-        """The effects in place of a correct node's `effects`; may change its memory."""
+        """Choose the effects of a step.
+
+        Args:
+            event: The event that the node has just handled.
+            effects: The effects of a correct node.
+
+        Returns:
+            The effects that take their place.
+        """
         raise NotImplementedError
 
-    def posted(self, letter: Letter) -> Effect:
-        """The effect that sends a letter."""
-        role, to, msg = letter
+    def send_effect(self, envelope: Envelope) -> Effect:
+        """Make the effect that sends a message from this node.
+
+        Args:
+            envelope: The sending role, the receiver and the message.
+
+        Returns:
+            An effect for `act` to return.
+        """
+        role, to, msg = envelope
         return By(role, Send(to, msg)) if isinstance(self, Process) else Send(to, msg)
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
-        """Perform a step with the effects that the strategy chooses.
+        """Handle an event as a correct node does, then let `act` change the effects.
 
-        Raises UsageError if the strategy uses a name or a key of another node.
+        Args:
+            event: The event.
+
+        Returns:
+            The new state, and the chosen effects.
+
+        Raises:
+            UsageError: If the strategy uses the name or the key of another node.
         """
         new, effects = super().step(event)
         acted = new.act(event, effects)
@@ -105,7 +150,7 @@ class Anonymous(Strategy, gc=False):
     faithful = True
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
-        return super().step(_unsigned(event))
+        return super().step(_without_sender(event))
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
         return effects
@@ -118,8 +163,21 @@ def with_strategy(
     hosted: bool = False,
     alike: tuple[NodeId, ...] = (),
 ) -> Actor:
-    """`process` with a strategy. `names`: all roles of its world, sorted; `alike`: those of nodes
-    with the same roles as this one."""
+    """Give a strategy to one node.
+
+    Args:
+        process: The correct node.
+        strategy: A subclass of `Strategy`.
+        names: The names of all roles of its world, sorted.
+        hosted: Whether it will run as a real process.
+        alike: The names of the roles on nodes that have the same roles as this one.
+
+    Returns:
+        A node with the same fields, whose class mixes in the strategy.
+
+    Raises:
+        UsageError: If the node has a field with the name of one that strategies use.
+    """
     mine = {role.me for role in roles_of(process)}
     others, same = (tuple(n for n in each if n not in mine) for each in (names, alike))
     cls = _mixed(strategy, type(process), others, hosted, same)
@@ -157,11 +215,11 @@ def _mixed(
     return mixed
 
 
-def _unsigned(event: Event) -> Event:
+def _without_sender(event: Event) -> Event:
     if type(event) is At:
-        return At(event.at_ms, _unsigned(event.event))
+        return At(event.at_ms, _without_sender(event.event))
     if type(event) is For:
-        return For(event.role, _unsigned(event.event))
+        return For(event.role, _without_sender(event.event))
     return Receive("", event.msg) if type(event) is Receive else event
 
 
@@ -178,7 +236,7 @@ def _refuse_forgery(actor: Actor, event: Event, effects: tuple[Effect, ...]) -> 
         raise UsageError(f"the strategy of {actor.me} uses the key of {whose}")
 
 
-def letter_of(me: NodeId, effect: Effect) -> Letter | None:
+def envelope_of(me: NodeId, effect: Effect) -> Envelope | None:
     """The message sent by an effect of node `me`, or None."""
     inner = unwrapped(effect)
     if type(inner) is not Send:
@@ -186,7 +244,7 @@ def letter_of(me: NodeId, effect: Effect) -> Letter | None:
     return effect.role if type(effect) is By else me, inner.to, inner.msg
 
 
-def following(value: enum.Enum) -> enum.Enum:
+def next_member(value: enum.Enum) -> enum.Enum:
     """Another member of an enum, if there is one: nodes would reject anything else."""
     members: list[enum.Enum] = [*type(value)]
     return members[(members.index(value) + 1) % len(members)]

@@ -16,11 +16,17 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, Process, World, roles_of
 from quorate.workbench.adversary.strategy import proofs_in
 
-SPEAKS_MS, REPEATS_MS = (0, 500), (0, 5_000)
+SPEAKS_MS = (0, 500)
+REPEATS_MS = (0, 5_000)
 
 
 class Traitor(Actor):
-    """Sends each message of its universe repeatedly, with a timer for each."""
+    """A Byzantine node that sends each of a given set of messages, again and again.
+
+    Attributes:
+        faithful: Always false: its outputs and state do not count for properties.
+        universe: Pairs of a receiver and a message that it may send at any time.
+    """
 
     faithful: ClassVar[bool] = False
     universe: tuple[tuple[NodeId, Message], ...] = ()

@@ -43,11 +43,12 @@ class Twins(Strategy, gc=False):
     doubled = True
 
     def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
-        return tuple(effect for effect in effects if self._may(effect, second=False))
+        return tuple(effect for effect in effects if self._is_allowed(effect, second=False))
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
         inner: Any = core(event)
-        first = second = True
+        first = True
+        second = True
         if type(inner) is Receive:
             second = inner.src in self.outsiders[1::2]
             first = not second
@@ -61,10 +62,10 @@ class Twins(Strategy, gc=False):
         new, effects = super().step(event) if first else (self.__copy__(), ())  # type: ignore[attr-defined]
         if second and self.twin is not None:
             new.twin, more = self.twin.step(event)
-            effects += tuple(map(_marked, (e for e in more if self._may(e, second=True))))
+            effects += tuple(map(_marked, (e for e in more if self._is_allowed(e, second=True))))
         return new, effects
 
-    def _may(self, effect: Effect, second: bool) -> bool:
+    def _is_allowed(self, effect: Effect, second: bool) -> bool:
         inner = unwrapped(effect)
         if type(inner) is Send:
             return inner.to not in self.outsiders or (inner.to in self.outsiders[1::2]) == second

@@ -55,7 +55,7 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.adversary import with_traitors
+from quorate.workbench.adversary.traitor import with_traitors
 from quorate.workbench.lint.rules import add_output
 from quorate.workbench.modelcheck.local_state import (
     Clock,

@@ -16,7 +16,8 @@ from quorate.kernel import Header, NodeId, Noted, Trace, World, forget, noted
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.lint.shared_state import watch_shared_state
 from quorate.workbench.mutants import build_world
-from quorate.workbench.sim.faults import Faults, giving_way, written
+from quorate.workbench.sim.fault_options import compatible_with, format_setting
+from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.single_run import STEPS_MAX, Run, simulate
 
@@ -26,7 +27,20 @@ UNDECIDED_MAX = 3
 
 
 class Task(msgspec.Struct, frozen=True, kw_only=True):
-    """What to run for each seed. With `swarm`, each seed draws its own faults."""
+    """What a campaign runs for each seed.
+
+    It names its world, because a world cannot be sent to another process.
+
+    Attributes:
+        protocol: The name of a protocol of the catalogue, or the path of a Python file.
+        world: The name of one of its worlds.
+        settings: The arguments of that world.
+        mutant: The name of a mutant, to run in place of the protocol.
+        adversaries: Pairs of a node and the name of its strategy.
+        fault_settings: Settings of `Faults` that are the same for every seed.
+        swarm: Whether each seed draws the other settings; otherwise they keep their defaults.
+        steps_max: The number of steps after which a run is cut off.
+    """
 
     protocol: str
     world: str = "main"
@@ -38,7 +52,14 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     steps_max: int = STEPS_MAX
 
     def command(self, seed: int) -> str:
-        """The command line that runs one seed again."""
+        """Spell out the command that runs one seed again.
+
+        Args:
+            seed: The seed.
+
+        Returns:
+            A command line, quoted for a shell.
+        """
         words = ["quorate", "simulate", self.protocol, "--seed", str(seed)]
         if self.world != "main":
             words += ["--world", self.world]
@@ -47,17 +68,31 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         for node, strategy in self.adversaries:
             words += ["--adversary", f"{strategy}={node}"]
         for name, value in (self.settings | self.fault_settings).items():
-            words += ["--set", f"{name}={written(value)}"]
+            words += ["--set", f"{name}={format_setting(value)}"]
         return shlex.join(words if self.swarm else [*words, "--calm"])
 
     def build(self) -> World:
-        """The world to run. Raises UsageError if the task names something that does not exist."""
+        """Build the world.
+
+        Returns:
+            The world, with its mutant and adversaries.
+
+        Raises:
+            UsageError: If the task names something that does not exist.
+        """
         world = build_world(self.protocol, self.world, self.settings, self.mutant)
         return with_adversaries(world, self.adversaries)
 
     @classmethod
     def of(cls, header: Header) -> Task:
-        """A task with the world that a trace names."""
+        """Make a task for the world of a trace.
+
+        Args:
+            header: The header of the trace.
+
+        Returns:
+            A task with that world, and with the default faults.
+        """
         return cls(
             protocol=header.protocol,
             world=header.world,
@@ -67,7 +102,11 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def header(self) -> Header:
-        """The header of its traces."""
+        """Describe the world for a trace.
+
+        Returns:
+            The header to pass to `simulate`.
+        """
         return Header(
             protocol=self.protocol,
             world=self.world,
@@ -78,11 +117,19 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def faults(self, seed: int, world: World | None = None) -> Faults:
-        """The faults for one seed; `world`: the result of `build`, if the caller has it."""
+        """Choose the faults of one seed.
+
+        Args:
+            seed: The seed.
+            world: The result of `build`, which saves building it again.
+
+        Returns:
+            The faults, with `fault_settings` applied.
+        """
         world = world or self.build()
         drawn = Faults.swarm(seed, world, self.is_own) if self.swarm else Faults()
-        way = giving_way(self.fault_settings, world.synchronous)
-        return drawn.with_settings(way | self.fault_settings)
+        compatible = compatible_with(self.fault_settings, world.synchronous)
+        return drawn.with_settings(compatible | self.fault_settings)
 
     @property
     def is_own(self) -> bool:
@@ -94,7 +141,14 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         return self.protocol.endswith(".py")
 
     def traced(self, seed: int) -> tuple[Run, Trace]:
-        """Run one seed again, and return its trace too."""
+        """Run one seed, and record it.
+
+        Args:
+            seed: The seed.
+
+        Returns:
+            The run and its trace.
+        """
         world = self.build()
         faults = self.faults(seed, world)
         with watch_shared_state(world):
@@ -106,7 +160,21 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Campaign(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of many seeds: fewer than `asked` if the campaign was interrupted."""
+    """The result of many seeds.
+
+    Attributes:
+        asked: How many seeds were to be run.
+        seeds: How many were run: fewer than `asked` if the campaign was interrupted.
+        failures: The runs that violate a property.
+        bounded: How many runs were cut off without a verdict.
+        reached: The names of the Sometimes properties that held in some run.
+        steps: The steps of all runs.
+        deliveries: The messages that arrived in all runs.
+        seconds: The real time that it took.
+        cpu_seconds: The processor time of all processes.
+        noted: What the runs exercised, from which warnings about unused handlers are derived.
+        killed: Whether it was interrupted because the executor lost a process.
+    """
 
     asked: int
     seeds: int
@@ -118,7 +186,7 @@ class Campaign(msgspec.Struct, frozen=True, kw_only=True):
     seconds: float
     cpu_seconds: float
     noted: frozenset[Noted] = frozenset()
-    killed: bool = False  # interrupted because the executor lost a process
+    killed: bool = False
 
     @property
     def interrupted(self) -> bool:
@@ -167,10 +235,27 @@ def campaign(
     progress: Callable[[int], None] | None = None,
     stop_at_failure: bool = False,
 ) -> Campaign:
-    """Run seeds `first` to `first + count - 1`, on an executor or in this process.
+    """Run a task with many consecutive seeds.
 
-    An interruption (Ctrl-C, or the loss of one of the executor's processes) ends it early; the
-    result then covers the seeds run so far.
+    An interruption (Ctrl-C, or the loss of one of the executor's processes) ends it early, and so
+    do runs that are mostly cut off. The result then covers the seeds run so far.
+
+    Args:
+        task: What to run.
+        first: The first seed.
+        count: The number of seeds.
+        executor: Where to run them, as from `executor_for`. None runs them in this process.
+        progress: Called now and then with the number of seeds that are done.
+        stop_at_failure: End soon after the first violation.
+
+    Returns:
+        The failures and the totals, which do not depend on the executor.
+
+    Example:
+        >>> from quorate.workbench.sim import Task, campaign
+        >>> result = campaign(Task(protocol="two_phase_commit"), first=0, count=5)
+        >>> result.seeds, result.failures
+        (5, ())
     """
     began = time.perf_counter()
     runs: list[Run] = []
@@ -186,8 +271,8 @@ def campaign(
             if progress is not None:
                 progress(len(runs))
             cut = sum(run.bounded for run in runs)
-            hopeless = cut >= UNDECIDED_MAX and 2 * cut > len(runs)
-            if hopeless or (stop_at_failure and any(run.violated for run in batch.runs)):
+            mostly_cut_off = cut >= UNDECIDED_MAX and 2 * cut > len(runs)
+            if mostly_cut_off or (stop_at_failure and any(run.violated for run in batch.runs)):
                 count = len(runs)
                 break
     except (KeyboardInterrupt, BrokenExecutor) as error:

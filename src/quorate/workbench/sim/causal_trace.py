@@ -1,6 +1,6 @@
-"""Scripts: traces that can be changed, because each arrival names the send that caused it.
+"""Causal traces, which can be edited because each arrival names the send that caused it.
 
-When a step is dropped, the steps that depend on it change or become impossible. The script can
+When a step is dropped, the steps that depend on it change or become impossible. The trace can
 still be performed: an arrival brings what its cause sends now, and impossible entries are skipped.
 """
 
@@ -45,8 +45,8 @@ Ref = tuple[int, NodeId, NodeId, str, int]
 """A message by its origin: number of the entry, sender, receiver, class, and index among those."""
 
 
-class ScriptEntry(NamedTuple):
-    """One event of a script.
+class CausalEntry(NamedTuple):
+    """One event of a causal trace.
 
     `cause`: the origin of the message that arrives. `heard`: whether its sends and outputs left the
     node. `final`: whether the node never returns from this crash.
@@ -61,27 +61,28 @@ class ScriptEntry(NamedTuple):
     final: bool = False
 
 
-Script = tuple[ScriptEntry, ...]
+CausalTrace = tuple[CausalEntry, ...]
 
 
-class ScriptRun:
-    """Performs a script as far as possible.
+class CausalRun:
+    """Performs a causal trace as far as possible.
 
-    `script`: the entries that were possible. `steps`: their results. `refs`: all messages sent.
+    `entries`: the entries that were possible. `steps`: their results. `refs`: all messages sent.
     """
 
     def __init__(self, world: World) -> None:
         self.execution = Execution(world)
-        self.script: list[ScriptEntry] = []
+        self.entries: list[CausalEntry] = []
         self.steps: list[ExecutedStep] = []
         self.refs: dict[Ref, Envelope] = {}
         self._latest: dict[tuple[NodeId, NodeId, str], Envelope] = {}
         self._silent: Counter[NodeId] = Counter()  # a node's latest steps without visible effects
         self._forced: Counter[NodeId] = Counter()  # how many of them had forced writes
 
-    def take(self, entry: ScriptEntry) -> None:
+    def take(self, entry: CausalEntry) -> None:
         """Perform an entry, adapted to the current state, if that is possible."""
-        node, process = entry.node, self.execution.processes.get(entry.node)
+        node = entry.node
+        process = self.execution.processes.get(entry.node)
         event = None if process is None else self._fit(entry, process)
         if event is None:
             return
@@ -91,17 +92,19 @@ class ScriptRun:
             step = self.execution.happen(node, event, entry.heard)
         except Impossible:
             return
-        self.script.append(entry)
+        self.entries.append(entry)
         self.steps.append(step)
         if isinstance(event, Crash) or entry.heard:
-            self._silent[node] = self._forced[node] = 0
+            self._silent[node] = 0
+            self._forced[node] = 0
         else:
             self._silent[node] += 1
             self._forced[node] += forces(step.effects)
         for ref, envelope in refs_of(entry.number, node, step.left).items():
-            self.refs[ref] = self._latest[ref[1:4]] = envelope
+            self.refs[ref] = envelope
+            self._latest[ref[1:4]] = envelope
 
-    def _fit(self, entry: ScriptEntry, process: ExecutedNode) -> TraceEvent | None:
+    def _fit(self, entry: CausalEntry, process: ExecutedNode) -> TraceEvent | None:
         """The event of an entry, adapted to the current state; None if it is impossible."""
         event = entry.event
         if isinstance(event, Crash):
@@ -115,7 +118,7 @@ class ScriptRun:
             return event if inner.value in options else None
         return self._message(entry, event)
 
-    def _crash(self, entry: ScriptEntry, crash: Crash, process: ExecutedNode) -> Crash | None:
+    def _crash(self, entry: CausalEntry, crash: Crash, process: ExecutedNode) -> Crash | None:
         during = None if crash.during is None else self._message(entry, crash.during)
         if during is None and crash.during is not None:
             return None
@@ -124,10 +127,11 @@ class ScriptRun:
             losable = _losable(process, undone, during)
         except Exception:  # the step that the crash cuts short is no longer possible
             return None
-        forgets, unheard = min(crash.forgets, losable), self._silent[entry.node]
+        forgets = min(crash.forgets, losable)
+        unheard = self._silent[entry.node]
         return Crash(during, crash.sent, forgets, undone, unheard)
 
-    def _message(self, entry: ScriptEntry, event: Event) -> Event | None:
+    def _message(self, entry: CausalEntry, event: Event) -> Event | None:
         """An arrival with what its cause sent; otherwise an equal or similar message, if any."""
         asked = arrival_of(event, entry.node)
         if asked is None or entry.cause is None:
@@ -150,20 +154,21 @@ def refs_of(number: int, me: NodeId, left: Sequence[Effect]) -> dict[Ref, Envelo
     return found
 
 
-def script_of(world: World, trace: Trace) -> Script:
-    """The script of a trace. Raises Impossible if the trace could not have happened."""
+def causal_trace_of(world: World, trace: Trace) -> CausalTrace:
+    """The causal form of a trace. Raises Impossible if the trace could not have happened."""
     execution = Execution(world)
-    silent, stops = unheard_steps(trace.records), final_crashes(trace.records)
+    silent = unheard_steps(trace.records)
+    stops = final_crashes(trace.records)
     waiting: dict[Envelope, list[Ref]] = {}  # the origins of equal messages
     latest: dict[Envelope, Ref] = {}
-    entries: list[ScriptEntry] = []
+    entries: list[CausalEntry] = []
     for number, record in enumerate(trace.records):
         heard = number not in silent
         envelope = arrival_of(handled(record.event), record.node)
         cause: Ref | None = None
         if envelope is not None:
             cause = _origin(record, waiting.get(envelope, []), latest.get(envelope))
-        entry = ScriptEntry(number, record.at_us, record.node, record.event, cause, heard)
+        entry = CausalEntry(number, record.at_us, record.node, record.event, cause, heard)
         entries.append(entry._replace(final=number in stops))
         step = execution.happen(record.node, record.event, heard)
         for ref, message in refs_of(number, record.node, step.left).items():
@@ -186,21 +191,21 @@ def _origin(record: Record, waiting: list[Ref], latest: Ref | None) -> Ref:
     return found
 
 
-def perform(world: World, script: Sequence[ScriptEntry], violates: str) -> ScriptRun:
-    """Perform a script as far as possible, up to the step that violates a property."""
-    run = ScriptRun(world)
-    for entry in _audible(script):
+def perform(world: World, entries: Sequence[CausalEntry], violates: str) -> CausalRun:
+    """Perform a causal trace as far as possible, up to the step that violates a property."""
+    run = CausalRun(world)
+    for entry in _audible(entries):
         run.take(entry)
-        if violates in map(common, run.execution.monitor.broken):
+        if violates in map(violation_kind, run.execution.monitor.broken):
             break
     return run
 
 
-def _audible(script: Sequence[ScriptEntry]) -> list[ScriptEntry]:
-    """A script in which a step is unheard only if its node crashes before it is heard again."""
+def _audible(entries: Sequence[CausalEntry]) -> list[CausalEntry]:
+    """The entries, with a step unheard only if its node crashes before it is heard again."""
     crashing: set[NodeId] = set()
     found = []
-    for entry in reversed(script):
+    for entry in reversed(entries):
         if isinstance(entry.event, Crash):
             crashing.add(entry.node)
         elif entry.heard or entry.node not in crashing:
@@ -210,16 +215,16 @@ def _audible(script: Sequence[ScriptEntry]) -> list[ScriptEntry]:
     return found[::-1]
 
 
-def common(name: str) -> str:
+def violation_kind(name: str) -> str:
     """A violation's name without its details, which is the same for all violations of a kind."""
     return name.partition(" (")[0]
 
 
-def recorded(performed: ScriptRun, timed: bool) -> tuple[Record, ...]:
-    """The records of a performed script; unless `timed`, step numbers stand for times."""
-    index = {entry.number: number for number, entry in enumerate(performed.script)}
+def recorded(performed: CausalRun, timed: bool) -> tuple[Record, ...]:
+    """The records of a performed causal trace; unless `timed`, step numbers stand for times."""
+    index = {entry.number: number for number, entry in enumerate(performed.entries)}
     records: list[Record] = []
-    for entry, step in zip(performed.script, performed.steps, strict=True):
+    for entry, step in zip(performed.entries, performed.steps, strict=True):
         cause = index.get(entry.cause[0]) if entry.cause else None
         records.append(step.record(entry.at_us if timed else len(records), cause))
     return tuple(records)
@@ -235,7 +240,8 @@ def _losable(node: NodeState, undone: int, during: Event | None) -> int:
     if undone or during is None:
         return node.losable(undone)
     trial = NodeState(node.initial)
-    trial.actor, trial.unforced = node.actor, node.unforced
+    trial.actor = node.actor
+    trial.unforced = node.unforced
     trial.step(during)
     return trial.losable()
 

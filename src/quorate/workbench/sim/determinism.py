@@ -23,16 +23,17 @@ from quorate.workbench.lint.shared_state import shared_state_warnings
 from quorate.workbench.sim.campaigns import Task
 
 HASH_SEEDS = ("1", "2")
-SEEDS, STEPS_MAX = 2, 300
+SEEDS = 2
+STEPS_MAX = 300
 AGAIN_MAX = 20
 LIMIT_S = 5.0  # of processor time
-_CODE = "from quorate.workbench.sim.determinism import answer; answer()"
+_CODE = "from quorate.workbench.sim.determinism import main; main()"
 
 Steps = list[tuple[str, str, str]]
 """The node of each step, a digest of its effects, and the step in words."""
 
 
-class Leak(msgspec.Struct, frozen=True):
+class Divergence(msgspec.Struct, frozen=True):
     """A step that depends on how text is hashed.
 
     `here` and `elsewhere` describe it in both processes; `sets`: fields of the node that may hold
@@ -45,7 +46,7 @@ class Leak(msgspec.Struct, frozen=True):
 
 
 @contextmanager
-def compared(task: Task, seed: int = 0) -> Iterator[Callable[[], Leak | None]]:
+def comparing_processes(task: Task, seed: int = 0) -> Iterator[Callable[[], Divergence | None]]:
     """Run the protocol in other processes meanwhile, and compare.
 
     Yields a function that returns the first step that differs there, if any. Raises ProtocolBug if
@@ -61,26 +62,28 @@ def compared(task: Task, seed: int = 0) -> Iterator[Callable[[], Leak | None]]:
         except UsageError:  # the command itself will run into it, if it matters
             yield lambda: None
             return
-        steps = _told(records)
+        steps = _summaries(records)
         for _ in range(AGAIN_MAX):
             drawn = random.getstate()
-            if unlike := _first(steps, _steps(task, seed)):
+            if different := _first_difference(steps, _steps(task, seed)):
                 usual = "time and chance must come to an actor as events (set_timer, choose)"
                 raise ProtocolBug(
-                    f"the same run differs the second time: {unlike[0][2]}, and then "
-                    f"{unlike[1][2]}; {next(shared_state_warnings(task.build()), usual)}"
+                    f"the same run differs the second time: {different[0][2]}, and then "
+                    f"{different[1][2]}; {next(shared_state_warnings(task.build()), usual)}"
                 )
             if random.getstate() == drawn:  # otherwise the runs may be equal by chance
                 break
-        yield lambda: next(filter(None, (_leak(task, steps, other) for other in started)), None)
+        yield lambda: next(
+            filter(None, (_divergence(task, steps, other) for other in started)), None
+        )
 
 
-def _leak(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Leak | None:
-    said = other.communicate()[0].splitlines()
-    if other.returncode or not said:
+def _divergence(task: Task, steps: Steps, other: subprocess.Popen[bytes]) -> Divergence | None:
+    lines = other.communicate()[0].splitlines()
+    if other.returncode or not lines:
         return None
-    unlike = _first(steps, msgspec.json.decode(said[-1], type=Steps))
-    return unlike and Leak(unlike[0][2], unlike[1][2], _sets(task, unlike[0][0]))
+    different = _first_difference(steps, msgspec.json.decode(lines[-1], type=Steps))
+    return different and Divergence(different[0][2], different[1][2], _sets(task, different[0][0]))
 
 
 def _sets(task: Task, node: str) -> tuple[str, ...]:
@@ -95,7 +98,7 @@ def _sets(task: Task, node: str) -> tuple[str, ...]:
     )
 
 
-def answer() -> None:
+def main() -> None:
     """In another process: do the runs that stdin names, and write their steps to stdout."""
     signal.setitimer(signal.ITIMER_VIRTUAL, LIMIT_S)  # kills the process if a handler never ends
     task, seed = pickle.load(sys.stdin.buffer)
@@ -118,7 +121,7 @@ def _started(task: Task, seed: int, hash_seed: str) -> subprocess.Popen[bytes]:
 
 
 def _steps(task: Task, seed: int) -> Steps:
-    return _told(_records(task, seed))
+    return _summaries(_records(task, seed))
 
 
 def _records(task: Task, seed: int) -> list[Record]:
@@ -127,7 +130,7 @@ def _records(task: Task, seed: int) -> list[Record]:
     return [each for trace in traces for each in trace.records]
 
 
-def _told(records: list[Record]) -> Steps:
+def _summaries(records: list[Record]) -> Steps:
     for each in records:
         try:
             hash(each.event)
@@ -136,5 +139,7 @@ def _told(records: list[Record]) -> Steps:
     return [(each.node, each.digest, each.line) for each in records]
 
 
-def _first(some: Steps, others: Steps) -> tuple[tuple[str, str, str], tuple[str, str, str]] | None:
+def _first_difference(
+    some: Steps, others: Steps
+) -> tuple[tuple[str, str, str], tuple[str, str, str]] | None:
     return next((pair for pair in zip(some, others, strict=False) if pair[0] != pair[1]), None)

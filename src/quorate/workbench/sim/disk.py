@@ -27,7 +27,9 @@ class SimDisk:
     """One node's disk: the image that its log starts from, and every write since."""
 
     def __init__(self, initial: Actor, faults: Faults, draw: random.Random) -> None:
-        self._boot, self._faults, self._draw = initial, faults, draw
+        self._boot = initial
+        self._faults = faults
+        self._draw = draw
         self._image: Actor | None = None
         self._steps: list[tuple[bool, bytes]] = []
 
@@ -49,7 +51,8 @@ class SimDisk:
         ends = [index + 1 for index, (forced, _) in enumerate(self._steps) if forced]
         cut = ends[-undone] - 1 if undone else len(self._steps)
         last = max((end for end in ends if end <= cut), default=0)
-        kept, rest = self._steps[: last + unforced], self._steps[last + unforced : cut + 1]
+        kept = self._steps[: last + unforced]
+        rest = self._steps[last + unforced : cut + 1]
         log = _Log(self._boot, self._draw, self._image)
         for steps in _by_force(kept):
             log.append(steps)
@@ -60,7 +63,8 @@ class SimDisk:
         if may_be_lost and self._draw.random() < self._faults.bit_rot:
             log.rot()
         actor = log.read(self._faults.checksums)
-        self._image, self._steps = actor, []
+        self._image = actor
+        self._steps = []
         return actor
 
 
@@ -80,7 +84,8 @@ class _Log:
     """One segment, in memory."""
 
     def __init__(self, initial: Actor, draw: random.Random, image: Actor | None) -> None:
-        self._boot, self._draw = initial, draw
+        self._boot = initial
+        self._draw = draw
         self._salt = draw.randbytes(16)
         header = wal_segment.Header(wal_segment.FORMAT, "simulated", initial.me, 1, self._salt)
         self._data = bytearray(wal_segment.pack_header(header))
@@ -101,12 +106,15 @@ class _Log:
             stop = self._draw.randrange(len(record))
             record[stop:] = bytes(len(record) - stop)
         else:
-            at, size = len(self._data), wal_segment.SECTOR_BYTES
-            first, end = at - at % size, at + len(record)
+            at = len(self._data)
+            size = wal_segment.SECTOR_BYTES
+            first = at - at % size
+            end = at + len(record)
             lost = self._draw.choice(range(first, end, size))
             for sector in range(first, end, size):
                 if sector == lost or self._draw.random() < 0.5:
-                    start, stop = max(sector - at, 0), min(sector + size, end) - at
+                    start = max(sector - at, 0)
+                    stop = min(sector + size, end) - at
                     record[start:stop] = bytes(stop - start)
         # If only zeros or the end mark are missing, the record is still complete.
         self._torn = b"" if record[:-1] == whole[:-1] else bytes(record)
@@ -117,7 +125,8 @@ class _Log:
             earlier, own = sorted(self._draw.sample(range(len(self._starts)), 2))
             start = self._starts[own]
             stop = (*self._starts, len(self._data))[own + 1]
-            record, there = self._data[start:stop], self._starts[earlier]
+            record = self._data[start:stop]
+            there = self._starts[earlier]
             self._data[start:stop] = bytes(stop - start)
             self._data[there : there + len(record)] = record
 

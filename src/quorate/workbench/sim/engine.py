@@ -7,7 +7,8 @@ Events are totally ordered by time, then by sequence number, so a seed gives the
 from __future__ import annotations
 
 import random
-from collections.abc import Iterable
+import sys
+from collections.abc import Iterable, Mapping
 from heapq import heappop, heappush
 from typing import Any
 
@@ -34,52 +35,77 @@ from quorate.kernel import (
     World,
     address,
     forces,
+    roles_of,
     until_send,
     unwrapped,
 )
 from quorate.kernel.events import At, For
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
+from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.sim.disk import SimDisk
 from quorate.workbench.sim.event_queue import (
     CALL,
     DELIVER,
-    FAULT,
     FIRE,
     RELEASE,
     Entry,
-    Environment,
+    EventQueue,
 )
 from quorate.workbench.sim.fast_path import calm_steps
+from quorate.workbench.sim.fault_budget import FaultBudget
+from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.nemesis import Nemesis
+from quorate.workbench.sim.network import Links
 from quorate.workbench.sim.node import ENDLESS, SimNode
-from quorate.workbench.sim.pct import links_for
+from quorate.workbench.sim.pct import PctLinks
+from quorate.workbench.sim.quiescence import changes_nothing
 from quorate.workbench.sim.recorder import TraceRecorder
+from quorate.workbench.sim.routing import ForwardingLinks
+from quorate.workbench.sim.topology import FULL
 from quorate.workbench.traces.step_descriptions import describe
 
-JUDGE_EVERY = 64
+CHECK_EVERY = 64  # steps between two checks of the state that no output has asked for
 
 
-class Simulation(Environment):
-    """One run of a world for one seed."""
+class Simulation:
+    """One run of a world for one seed.
+
+    `hosts` has the node of each role. `cut` has the links that a partition has cut, as pairs of
+    node indices. `draw` is the random stream of the network.
+    """
 
     def __init__(self, world: World, seed: int, faults: Faults, tracing: bool = False) -> None:
-        super().__init__(world, faults)
+        self.faults = faults
+        self.queue = EventQueue()
+        self.deliveries = 0
+        self.steps = 0
+        self.steps_max = sys.maxsize
+        self.lost = 0  # messages that were dropped, or lost in a crash
+        self._lost_to_stopped = 0  # of these, those from or to a node that stopped
+        self.monitor = Monitor(world, self._roles)
+        self.nodes = [SimNode(i, p, world.may_crash(p)) for i, p in enumerate(world.processes)]
+        self.hosts = {name: self.nodes[i] for name, i in world.hosts().items()}
+        self.fault_budget = FaultBudget(world, faults)
+        self.cut: frozenset[tuple[int, int]] = frozenset()
         self.recorder = TraceRecorder(tracing)
         self._receive = self.recorder.receive if tracing else Receive
-        self.disk = random.Random(f"{seed}/disk")
-        self._schedule = random.Random(f"{seed}/schedule")
+        self._disk_draw = random.Random(f"{seed}/disk")
+        self._schedule_draw = random.Random(f"{seed}/schedule")
         self.draw = random.Random(f"{seed}/network").random
-        self.links = links_for(faults)(self, self.draw)
+        self.links = _links_for(faults)(self, self.draw)
         self._set_network(faults)
         self._crashes = faults.crashes or faults.damages or tracing  # a scenario may crash nodes
+        # Without crashes or slow disks, a step needs no record of what it wrote.
         self._plain = not (faults.disk_us or self._crashes)
         self._simple = self._plain and all(n.simple for n in self.nodes)
-        for node in self.nodes if self._plain else ():
-            node.log_nothing()
-        for node in self.nodes if faults.damages else ():
-            node.disk = SimDisk(node.initial, faults, self.disk)
+        for node in self.nodes:
+            if self._plain:
+                node.log_nothing()
+            if faults.damages:
+                node.disk = SimDisk(node.initial, faults, self._disk_draw)
         self.nemesis = Nemesis(self, random.Random(f"{seed}/faults"))
 
     def _set_network(self, faults: Faults) -> None:
@@ -88,37 +114,64 @@ class Simulation(Environment):
         self.delay_span = most - self.delay_min + 1
         self._strobe_us = faults.strobe_ms * 1000
 
+    @property
+    def now_us(self) -> int:
+        """The virtual time."""
+        return self.queue.now_us
+
+    def _roles(self) -> Mapping[NodeId, Actor]:
+        return {
+            role.me: role
+            for node in self.nodes
+            if (node.up or not node.gone) and is_faithful(node.actor)
+            for role in roles_of(node.actor if node.up and not node.unheard else node.visible)
+        }
+
+    def at_rest(self) -> bool:
+        """Whether nothing more can change, and no lost message could have changed anything.
+
+        Traitors never rest, so they do not count.
+        """
+        if self.lost > self._lost_to_stopped or any(
+            entry[2] not in (DELIVER, FIRE) for entry in self.queue.heap
+        ):
+            return False
+        ahead = [(node, event) for _, _, kind, node, event in self.queue.heap if kind == DELIVER]
+        faithful = [node for node in self.nodes if is_faithful(node.actor)]
+        return changes_nothing(ahead, faithful, self.hosts, self.monitor.view().emitted)
+
     # Running.
 
     def start(self) -> None:
         """Start every node, and schedule the faults."""
-        self.nemesis.arm()
+        self.nemesis.plan_stops()
         for node in self.nodes:
             self._step(node, Start())
-        self.monitor.everything()
+        self.monitor.check_all()
         for node in self.nodes:
             self.drain(node)
         self.nemesis.start()
 
     def run(self, until_us: int, steps_max: int) -> None:
         """Run until a virtual time, a number of steps, or a violation."""
-        going = True
-        while going and self.monitor.violated is None and self.steps < steps_max:
-            go = calm_steps if self.calm else Simulation._some
-            going = go(self, until_us, min(steps_max, self.steps + JUDGE_EVERY))
-            self.monitor.states()
+        more = True
+        while more and self.monitor.violated is None and self.steps < steps_max:
+            run_steps = calm_steps if self.calm else Simulation._general_steps
+            more = run_steps(self, until_us, min(steps_max, self.steps + CHECK_EVERY))
+            self.monitor.check_state()
 
-    def _some(self, until_us: int, steps_max: int) -> bool:
+    def _general_steps(self, until_us: int, steps_max: int) -> bool:
         """Run some steps. Returns False if nothing is left to do until `until_us`."""
-        while self.heap and self.steps < steps_max and self.monitor.violated is None:
-            entry = heappop(self.heap)
-            if entry[0] > until_us:
-                heappush(self.heap, entry)
-                self.now_us = until_us
+        queue = self.queue
+        heap = queue.heap
+        while heap and self.steps < steps_max and self.monitor.violated is None:
+            if heap[0][0] > until_us:
+                queue.now_us = until_us
                 return False
-            self.now_us = entry[0]
-            self.happen(entry)
-        return bool(self.heap)
+            entry = heappop(heap)
+            queue.now_us = entry[0]
+            self.dispatch(entry)
+        return bool(heap)
 
     @property
     def calm(self) -> bool:
@@ -126,33 +179,33 @@ class Simulation(Environment):
         free = self._simple and not self.monitor.reads_states
         return free and not self.cut and self.links.open
 
-    def happen(self, entry: Entry) -> None:
+    def dispatch(self, entry: Entry) -> None:
         """Handle one entry of the heap. While a node is paused, its entries wait."""
         _, number, kind, node, what = entry
         if kind >= CALL:
             node()
-        elif kind == FIRE and (later := node.rang(what, number)) is not None:
-            heappush(self.heap, (*later, FIRE, node, what))
+        elif kind == FIRE and (later := node.postponed(what, number)) is not None:
+            heappush(self.queue.heap, (*later, FIRE, node, what))
         elif node.up and not node.awake:
-            node.missed.append(entry)
+            node.backlog.append(entry)
         elif kind == DELIVER:
             if node.up:
                 self.deliveries += 1
                 self.take(node, what)
             else:
                 self.lost += 1
-                self.moot += node.gone
+                self._lost_to_stopped += node.gone
         elif kind == RELEASE:
             incarnation, effects, sender, after = what
             if node.incarnation == incarnation:
                 self.recorder.sender = sender
-                node.settle(self.now_us)
+                node.settle(self.queue.now_us)
                 node.unheard -= 1
-                node.shown = after
-                self.monitor.between.discard(node.me)
+                node.visible = after
+                self.monitor.unsettled.discard(node.me)
                 self._emit(node, effects)
                 if self.monitor.due or self.monitor.reads_states:
-                    self.monitor.states()
+                    self.monitor.check_state()
                 self.drain(node)
         elif node.timers.get(what, (0, 0))[1] == number:
             del node.timers[what]
@@ -161,20 +214,17 @@ class Simulation(Environment):
 
     def resume(self, node: SimNode) -> None:
         """Wake a paused node: it handles everything that arrived in the meantime, in order."""
-        missed, node.missed, node.awake = node.missed, [], True
+        missed = node.backlog
+        node.backlog = []
+        node.awake = True
         self.drain(node)
         for entry in missed:
-            self.happen(entry)  # a timer may have been cancelled by what was handled first
+            self.dispatch(entry)  # a timer may have been cancelled by what was handled first
 
     def heal(self) -> None:
         """End all faults: links have bounded delays, and nodes that are down or paused return."""
         self._set_network(self.faults.healed())
-        latest = self.now_us + self.faults.delay_us[1]  # applies to messages in flight, too
-        self.heap[:] = sorted(
-            (min(entry[0], latest), *entry[1:]) if entry[2] == DELIVER else entry
-            for entry in self.heap
-            if entry[2] != FAULT
-        )
+        self.queue.end_faults(self.queue.now_us + self.faults.delay_us[1])
         self.nemesis.heal()
 
     # Steps.
@@ -197,14 +247,14 @@ class Simulation(Environment):
     def _step(self, node: SimNode, event: Event) -> None:
         self.steps += 1
         if node.timed:
-            event = At(node.clock_ms(self.now_us), event)
+            event = At(node.clock_ms(self.queue.now_us), event)
         before = node.actor
         try:
             node.actor, effects = node.handle(before, event)
         except Exception as error:
             self.monitor.fail(node.me, error)
-            self.recorder.take(
-                self.now_us,
+            self.recorder.record(
+                self.queue.now_us,
                 node.me,
                 event,
                 (),
@@ -215,50 +265,53 @@ class Simulation(Environment):
             if effects:
                 self._emit(node, effects)
         else:
-            self._carefully(node, before, event, effects)
+            self._finish_step(node, before, event, effects)
         if node.up and not node.unheard:
-            self.monitor.between.discard(node.me)
+            self.monitor.unsettled.discard(node.me)
         if self.monitor.due or (self.monitor.reads_states and node.actor != before):
-            self.monitor.states()
+            self.monitor.check_state()
 
-    def _carefully(
+    def _finish_step(
         self, node: SimNode, before: Actor, event: Event, effects: tuple[Effect, ...]
     ) -> None:
         """Finish a step that is recorded, that a crash may undo, or that the disk delays."""
         forced = node.write(before, effects) if self._crashes else forces(effects)
         if forced and self._crashes:
-            node.durable_us.append(self.now_us)
+            node.durable_us.append(self.queue.now_us)
         if effects and node.disk is not None:
             node.disk.note(effects)
-        if node.fuse:
-            self.nemesis.burn(node)
-        if node.doomed and self._strike(node, event, effects):
+        if node.steps_to_crash:
+            self.nemesis.count_step(node)
+        if node.crash_pending and self._crash_in_step(node, event, effects):
             return
-        if self.recorder.runs:
+        if self.recorder.enabled:
             line = describe(before, event, node.actor, effects)
-            self.recorder.take(self.now_us, node.me, event, effects, line)
-        if forced and (node.full or node.failing):
+            self.recorder.record(self.queue.now_us, node.me, event, effects, line)
+        if forced and (node.disk_full or node.disk_error):
+            # A failed fsync crashes the node. On a full disk, the write is certainly lost.
             node.unheard += 1
-            node.durable_us[-1] = self.now_us + 1
-            return self.crash(node, undone_min=int(node.full))
+            node.durable_us[-1] = self.queue.now_us + 1
+            return self.crash(node, undone_min=int(node.disk_full))
         if forced and self.faults.disk_us:
-            node.held_until = max(node.held_until, self.now_us) + self.faults.disk_us
+            node.held_until = max(node.held_until, self.queue.now_us) + self.faults.disk_us
             if self._crashes:
                 node.durable_us[-1] = node.held_until
         elif forced:
-            node.settle(self.now_us)
-        if not node.unheard and node.held_until <= self.now_us:
+            node.settle(self.queue.now_us)
+        if not node.unheard and node.held_until <= self.queue.now_us:
             self._emit(node, effects)
-            node.shown = node.actor
+            node.visible = node.actor
             return
+        # Sends and outputs wait for the fsync; timers take effect at once.
         leaving = tuple(e for e in effects if type(unwrapped(e)) in LEAVING)
         node.unheard += 1
         what = (node.incarnation, leaving, self.recorder.sender, node.actor)
-        self.push(node.held_until, RELEASE, node, what)
+        self.queue.push(node.held_until, RELEASE, node, what)
         self._emit(node, tuple(e for e in effects if type(unwrapped(e)) not in LEAVING))
 
     def _emit(self, node: SimNode, effects: Iterable[Any], role: NodeId | None = None) -> None:
         """Carry out effects. Sends are tested first, because most of the time goes into them."""
+        queue = self.queue
         src = role or node.me
         msg = None
         for effect in effects:
@@ -278,8 +331,8 @@ class Simulation(Environment):
                     self.links.send(node, target, event)
                 else:
                     delay_us = self.delay_min + int(self.draw() * self.delay_span)
-                    entry = (self.now_us + delay_us, self.number(), DELIVER, target, event)
-                    heappush(self.heap, entry)
+                    entry = (queue.now_us + delay_us, queue.number(), DELIVER, target, event)
+                    heappush(queue.heap, entry)
             elif kind is Emit:
                 self.monitor.output(src, effect.output)
             elif kind is By:
@@ -291,45 +344,53 @@ class Simulation(Environment):
         """Carry out an effect on the node itself."""
         if type(effect) is SetTimer:
             least, most = effect.after_ms
-            after_us = least * 1000 + int(self._schedule.random() * ((most - least) * 1000 + 1))
-            at = self.now_us + int(after_us / node.pace) + node.lag_us
+            after_us = least * 1000 + int(
+                self._schedule_draw.random() * ((most - least) * 1000 + 1)
+            )
+            at = self.queue.now_us + int(after_us / node.clock_rate) + node.lag_us
             if self._strobe_us:
                 at += -at % self._strobe_us
-            timer, due = (role, effect.timer), (at, self.number())
+            timer = (role, effect.timer)
+            due = (at, self.queue.number())
             if node.arm(timer, due):
-                heappush(self.heap, (*due, FIRE, node, timer))
+                heappush(self.queue.heap, (*due, FIRE, node, timer))
         elif type(effect) is CancelTimer:
             node.timers.pop((role, effect.timer), None)
         elif type(effect) is Choose:
-            picked = Choice(effect.key, self._schedule.choice(effect.options))
+            picked = Choice(effect.key, self._schedule_draw.choice(effect.options))
             node.local.append(address(node.initial, role, picked))
         else:
             node.perform(role, effect)
 
     # Crashes.
 
-    def _strike(self, node: SimNode, event: Event, effects: tuple[Effect, ...]) -> bool:
+    def _crash_in_step(self, node: SimNode, event: Event, effects: tuple[Effect, ...]) -> bool:
         """Crash around this step: while its writes are under way, or else amid its sends.
 
         Returns True if only part of its effects leave the node, which is then handled here.
         """
         sends = sum(type(unwrapped(effect)) is Send for effect in effects)
-        wait_us = max(node.held_until - self.now_us, 0)
+        wait_us = max(node.held_until - self.queue.now_us, 0)
         if forces(effects):
             wait_us += self.faults.disk_us
-        if wait_us and self.disk.random() < 0.5:
-            incarnation, node.doomed = node.incarnation, False
-            sooner_us = int(self.disk.random() * wait_us)
-            self.after(sooner_us, lambda: self.nemesis.crash_if(node, incarnation), fault=True)
+        if wait_us and self._disk_draw.random() < 0.5:
+            incarnation = node.incarnation
+            node.crash_pending = False
+            sooner_us = int(self._disk_draw.random() * wait_us)
+            self.queue.after(
+                sooner_us, lambda: self.nemesis.crash_if(node, incarnation), fault=True
+            )
             return False
         if not sends or (node.unheard and not wait_us):
             return False  # sends of earlier steps have not left yet
-        node.doomed = node.up = node.awake = False
-        node.dying = True
+        node.crash_pending = False
+        node.up = False
+        node.awake = False
+        node.crashing = True
         node.timers.clear()
-        sent = self.disk.randrange(sends)
+        sent = self._disk_draw.randrange(sends)
 
-        def die() -> None:
+        def crash_amid_sends() -> None:
             self.recorder.sender = len(self.recorder.records)  # the crash is recorded next
             left = until_send(effects, sent)
             self.monitor.cut_short(node.me, left)
@@ -337,36 +398,38 @@ class Simulation(Environment):
             self.crash(node, event, sent)
 
         if wait_us:
-            self.after(wait_us, die)
+            self.queue.after(wait_us, crash_amid_sends)
         else:
-            die()
+            crash_amid_sends()
         return True
 
     def crash(
         self, node: SimNode, during: Event | None = None, sent: int = 0, undone_min: int = 0
     ) -> None:
         """Lose volatile state, and perhaps writes that no other node knows of."""
-        node.settle(self.now_us)
+        node.settle(self.queue.now_us)
         if node.up and not node.unheard:
-            node.shown = node.actor
-        undone = self.disk.randint(undone_min, len(node.undurable))
+            node.visible = node.actor
+        undone = self._disk_draw.randint(undone_min, len(node.undurable))
         losable = node.losable(undone)
-        kept = self.disk.randrange(losable + 1)
+        kept = self._disk_draw.randrange(losable + 1)
         event = Crash(during, sent, losable - kept, undone, node.unheard)
         node.actor = self._recovered(node, undone, kept)
-        node.up = node.awake = node.failing = False
+        node.up = False
+        node.awake = False
+        node.disk_error = False
         node.incarnation += 1
         self.lost += 1  # whatever it was about to send or receive
-        self.moot += node.gone
+        self._lost_to_stopped += node.gone
         node.forget()
         if node.gone:
-            self.monitor.between.discard(node.me)
+            self.monitor.unsettled.discard(node.me)
         self.links.crashed(node)
         line = describe(node.actor, event, node.actor, ())
-        self.recorder.take(self.now_us, node.me, event, (), line)
+        self.recorder.record(self.queue.now_us, node.me, event, (), line)
         self.nemesis.crashed(node)
         if self.monitor.due or self.monitor.reads_states:
-            self.monitor.states()
+            self.monitor.check_state()
 
     def _recovered(self, node: SimNode, undone: int, kept: int) -> Actor:
         """What a restart will find. A node whose log cannot be trusted never restarts."""
@@ -385,6 +448,14 @@ class Simulation(Environment):
     def restart(self, node: SimNode) -> None:
         """Restart a node that is down, with the state on its disk."""
         if not node.up:
-            node.up = node.awake = True
+            node.up = True
+            node.awake = True
             self.monitor.due = True  # the state may be new even if this step changes nothing
             self.take(node, Start(recovered=True))
+
+
+def _links_for(faults: Faults) -> type[Links]:
+    """The class of links for a run."""
+    if faults.topology != FULL:
+        return ForwardingLinks
+    return PctLinks if faults.scheduler is Scheduler.PCT else Links

@@ -19,8 +19,8 @@ from quorate.kernel import (
     World,
     core,
 )
-from quorate.workbench.adversary import with_traitors
-from quorate.workbench.sim.causal_trace import Ref, ScriptRun
+from quorate.workbench.adversary.traitor import with_traitors
+from quorate.workbench.sim.causal_trace import CausalRun, Ref
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.event_queue import DELIVER
 from quorate.workbench.sim.faults import Faults
@@ -39,13 +39,13 @@ FAULTS = Faults()
 STEPS_MAX = 100_000
 
 
-def comes_to_hold(world: World, performed: ScriptRun, lost: Lost, prop: Property) -> bool:
+def comes_to_hold(world: World, performed: CausalRun, lost: Lost, prop: Property) -> bool:
     """Whether an Eventually property comes to hold for good once faults cease after this run.
 
     Nodes that are down or have not started do start, timers go on, and pending messages arrive,
     except for what is `lost`.
     """
-    simulation = _go_on(world, performed, lost, tracing=False)
+    simulation = _continue(world, performed, lost, tracing=False)
 
     def unmet() -> str | None:
         return None if prop.holds_in(simulation.monitor.view()) else prop.name
@@ -54,38 +54,46 @@ def comes_to_hold(world: World, performed: ScriptRun, lost: Lost, prop: Property
     return waiting is None and simulation.steps < STEPS_MAX
 
 
-def ending(world: World, performed: ScriptRun, lost: Lost, prop: Property) -> tuple[Record, ...]:
+def fair_suffix(
+    world: World, performed: CausalRun, lost: Lost, prop: Property
+) -> tuple[Record, ...]:
     """The steps that follow once faults cease, up to the last state that violates the property.
 
     They end earlier at a state that may recur forever, if there is one.
     """
-    simulation = _go_on(world, performed, lost, tracing=True)
-    records, failing = simulation.recorder.records, 0
+    simulation = _continue(world, performed, lost, tracing=True)
+    records = simulation.recorder.records
+    failing = 0
     seen: dict[Hashable, int] = {}
     end_us = FAULTS.heal_ms * 1000
-    while simulation.heap and not simulation.monitor.violated and simulation.steps < STEPS_MAX:
+    while (
+        simulation.queue.heap and not simulation.monitor.violated and simulation.steps < STEPS_MAX
+    ):
         if simulation.now_us >= end_us and simulation.steps >= STEPS_MIN:
             break
         failing = failing if prop.holds_in(simulation.monitor.view()) else len(records)
-        if not any(entry[2] == DELIVER for entry in simulation.heap):
-            since = seen.setdefault(_situation(simulation), len(records))
+        if not any(entry[2] == DELIVER for entry in simulation.queue.heap):
+            since = seen.setdefault(_untimed_state(simulation), len(records))
             if _is_fair(simulation, records[since:]):
                 break
-        simulation.run(max(end_us, simulation.heap[0][0]), simulation.steps + 1)
+        simulation.run(max(end_us, simulation.queue.heap[0][0]), simulation.steps + 1)
     # Their causes are numbered from here, not from the beginning of the trace.
     failing = failing if prop.holds_in(simulation.monitor.view()) else len(records)
     return tuple(msgspec.structs.replace(record, cause=None) for record in records[:failing])
 
 
-def _go_on(world: World, performed: ScriptRun, lost: Lost, tracing: bool) -> Simulation:
+def _continue(world: World, performed: CausalRun, lost: Lost, tracing: bool) -> Simulation:
     execution = performed.execution
     simulation = Simulation(with_traitors(world), 0, FAULTS, tracing=tracing)
     for role, output in execution.emitted:
         simulation.monitor.output(role, output)
     for node in simulation.nodes:
         process = execution.processes[node.me]
-        node.actor, node.up, node.awake = process.actor, process.up, process.up
-        node.shown, node.gone = process.shown, node.me in lost.nodes
+        node.actor = process.actor
+        node.up = process.up
+        node.awake = process.up
+        node.visible = process.visible
+        node.gone = node.me in lost.nodes
         for (role, timer), after_ms in process.timers.items():
             simulation.do(node, role, SetTimer(timer, after_ms))
         for (role, key), options in process.choices.items():
@@ -95,10 +103,11 @@ def _go_on(world: World, performed: ScriptRun, lost: Lost, tracing: bool) -> Sim
     for envelope in execution.waiting:
         if envelope not in missing:
             process, event = execution.arrival(envelope)
-            simulation.deliver(by_name[process.initial.me], event, FAULTS.delay_us[1])
+            simulation.queue.deliver(by_name[process.initial.me], event, FAULTS.delay_us[1])
     for node in simulation.nodes:
         if not execution.processes[node.me].started:
-            node.up = node.awake = True
+            node.up = True
+            node.awake = True
             simulation.take(node, Start())
         elif node.up:
             simulation.resume(node)
@@ -107,17 +116,17 @@ def _go_on(world: World, performed: ScriptRun, lost: Lost, tracing: bool) -> Sim
     return simulation
 
 
-def _situation(simulation: Simulation) -> Hashable:
+def _untimed_state(simulation: Simulation) -> Hashable:
     """The state of the nodes and their timers, regardless of the time."""
     return tuple((node.actor, node.up, frozenset(node.timers)) for node in simulation.nodes)
 
 
 def _is_fair(simulation: Simulation, records: list[Record]) -> bool:
     """Whether every timer armed now has expired in these records: none is postponed forever."""
-    rung: set[tuple[NodeId, NodeId, Timer]] = set()
+    expired: set[tuple[NodeId, NodeId, Timer]] = set()
     for record in records:
         inner: Any = core(record.event)
         if isinstance(inner, Timeout):
-            rung.add((record.node, role_of(record.event, record.node), inner.timer))
+            expired.add((record.node, role_of(record.event, record.node), inner.timer))
     armed = {(node.me, *timer) for node in simulation.nodes for timer in node.timers}
-    return bool(records) and armed <= rung
+    return bool(records) and armed <= expired

@@ -1,6 +1,6 @@
 """The simulator's fast path: messages between plain nodes that can only be delayed.
 
-It does the work of `Simulation.happen`, `_step` and `_emit` in one loop over local names. This
+It does the work of `Simulation.dispatch`, `_step` and `_emit` in one loop over local names. This
 saves three calls and a dozen look-ups for each delivery, a third of its cost.
 """
 
@@ -11,27 +11,36 @@ from heapq import heappop, heappush
 from quorate.errors import ProtocolBug
 from quorate.kernel import Emit, Ignore, Receive, Send
 from quorate.kernel.process import LOCAL_DELIVERIES_MAX
-from quorate.workbench.sim.event_queue import DELIVER, Environment
+from quorate.workbench.sim.engine_interface import Engine
+from quorate.workbench.sim.event_queue import DELIVER
 from quorate.workbench.sim.node import ENDLESS
 
 
-def calm_steps(sim: Environment, until_us: int, steps_max: int) -> bool:
+def calm_steps(sim: Engine, until_us: int, steps_max: int) -> bool:
     """Run some steps while the simulation is calm. Returns False if nothing is left to do."""
-    heap, hosts, number = sim.heap, sim.hosts, sim.number
-    monitor, output = sim.monitor, sim.monitor.output
-    draw, delay_min, delay_span = sim.draw, sim.delay_min, sim.delay_span
+    queue = sim.queue
+    heap = queue.heap
+    hosts = sim.hosts
+    number = queue.number
+    monitor = sim.monitor
+    output = sim.monitor.output
+    draw = sim.draw
+    delay_min = sim.delay_min
+    delay_span = sim.delay_span
     while heap and sim.steps < steps_max and monitor.violated is None:
         if heap[0][0] > until_us:
-            sim.now_us = until_us
+            queue.now_us = until_us
             return False
-        sim.now_us, _, kind, node, event = entry = heappop(heap)
+        entry = heappop(heap)
+        queue.now_us, _, kind, node, event = entry
         if kind != DELIVER or not node.awake:
-            sim.happen(entry)
+            sim.dispatch(entry)
             if not sim.calm:
                 return True
             continue
         sim.deliveries += 1
-        me, local = node.me, node.local
+        me = node.me
+        local = node.local
         while True:
             sim.steps += 1
             try:
@@ -48,14 +57,14 @@ def calm_steps(sim: Environment, until_us: int, steps_max: int) -> bool:
                     if target is node:
                         local.append(event)
                     else:
-                        at_us = sim.now_us + delay_min + int(draw() * delay_span)
+                        at_us = queue.now_us + delay_min + int(draw() * delay_span)
                         heappush(heap, (at_us, number(), DELIVER, target, event))
                 elif type(effect) is Emit:
                     output(me, effect.output)
                 elif type(effect) is not Ignore:
                     sim.do(node, me, effect)
             if monitor.due:
-                monitor.states()
+                monitor.check_state()
                 sim.drain(node)
                 return True
             if not local:

@@ -13,7 +13,8 @@ from collections.abc import Iterator
 import msgspec
 
 from quorate.kernel import NodeId, QuorumSystem, World, roles_of
-from quorate.workbench.adversary import Traitor, is_faithful
+from quorate.workbench.adversary import Traitor
+from quorate.workbench.adversary.strategy import is_faithful
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.node import SimNode
 from quorate.workbench.sim.topology import FULL

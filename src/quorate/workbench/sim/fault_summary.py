@@ -6,7 +6,14 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from quorate.kernel import At, Crash, Event, Kind, NodeId, Start, Trace, World, core
-from quorate.workbench.sim.causal_trace import Ref, Script, ScriptEntry, common, perform, script_of
+from quorate.workbench.sim.causal_trace import (
+    CausalEntry,
+    CausalTrace,
+    Ref,
+    causal_trace_of,
+    perform,
+    violation_kind,
+)
 
 
 class Sent(NamedTuple):
@@ -21,39 +28,45 @@ class Sent(NamedTuple):
 
 
 def faults_in(world: World, trace: Trace) -> tuple[str, ...]:
-    """A line for each fault in a trace: crashes, cuts, losses, delays, duplicates.
+    """List the crashes, partitions, drops, delays and duplicates in a trace.
 
-    Steps are numbered from 1, as in a narration. A message counts as lost if its receiver went on
-    without it, and if the violation would not have happened had the message arrived before the
-    receiver's next step.
+    A message counts as lost if its receiver went on without it, and if the violation would not have
+    happened had the message arrived before the receiver's next step.
+
+    Args:
+        world: The world in which the trace was recorded.
+        trace: The trace, usually a shrunk one.
+
+    Returns:
+        A line of text for each fault. Steps are numbered from 1.
     """
-    script = script_of(world, trace)
-    sent = _sent(world, script)
-    missed = [each for each in _missed(script, sent) if _matters(world, trace, script, each)]
-    return (*_crashes(script), *_missing(missed, sent), *_late(sent), *_twice(sent))
+    entries = causal_trace_of(world, trace)
+    sent = _sent(world, entries)
+    missed = [each for each in _undelivered(entries, sent) if _matters(world, trace, entries, each)]
+    return (*_crashes(entries), *_dropped(missed, sent), *_delayed(sent), *_duplicated(sent))
 
 
-def _sent(world: World, script: Script) -> list[Sent]:
+def _sent(world: World, entries: CausalTrace) -> list[Sent]:
     arrivals: dict[Ref, list[int]] = {}
-    for step, entry in enumerate(script, start=1):
+    for step, entry in enumerate(entries, start=1):
         if entry.cause is not None:
             arrivals.setdefault(entry.cause, []).append(step)
     hosts = {role: world.processes[index].me for role, index in world.hosts().items()}
     return [
         Sent(ref, hosts[ref[1]], hosts[ref[2]], ref[3], ref[0] + 1, tuple(arrivals.get(ref, ())))
-        for ref in perform(world, script, "").refs
+        for ref in perform(world, entries, "").refs
         if ref[2] in hosts and hosts[ref[1]] != hosts[ref[2]]
     ]
 
 
-def _crashes(script: Script) -> Iterable[str]:
-    for step, entry in enumerate(script, start=1):
+def _crashes(entries: CausalTrace) -> Iterable[str]:
+    for step, entry in enumerate(entries, start=1):
         event = entry.event
         if not isinstance(event, Crash):
             continue
         later = (
             number
-            for number, other in enumerate(script[step:], start=step + 1)
+            for number, other in enumerate(entries[step:], start=step + 1)
             if other.node == entry.node and isinstance(core(other.event), Start)
         )
         back = next(later, None)
@@ -66,12 +79,12 @@ def _crashes(script: Script) -> Iterable[str]:
         )
 
 
-def _missed(script: Script, sent: list[Sent]) -> list[Sent]:
-    last = {entry.node: step for step, entry in enumerate(script, start=1)}
+def _undelivered(entries: CausalTrace, sent: list[Sent]) -> list[Sent]:
+    last = {entry.node: step for step, entry in enumerate(entries, start=1)}
     return [each for each in sent if not each.arrivals and last.get(each.target, 0) > each.step]
 
 
-def _matters(world: World, trace: Trace, script: Script, lost: Sent) -> bool:
+def _matters(world: World, trace: Trace, entries: CausalTrace, lost: Sent) -> bool:
     """Whether the violation needs this loss, that is, disappears if the message arrives.
 
     Only Always properties are tried; for others, every loss is assumed to matter.
@@ -80,24 +93,24 @@ def _matters(world: World, trace: Trace, script: Script, lost: Sent) -> bool:
     name = trace.header.violated or ""
     if not name or kinds.get(name, Kind.ALWAYS) is not Kind.ALWAYS:
         return True
-    performed = perform(world, script[: lost.step], "")
+    performed = perform(world, entries[: lost.step], "")
     node, event = performed.execution.arrival(performed.refs[lost.ref])
-    later = range(lost.step, len(script))
-    at = next(i for i in later if script[i].node == lost.target)
-    event = _on_its_clock(event, lost.target, (*script[at:], *reversed(script[:at])))
-    arrival = ScriptEntry(len(script), script[at].at_us, node.initial.me, event, lost.ref)
-    again = perform(world, (*script[:at], arrival, *script[at:]), common(name))
-    return common(name) not in map(common, again.execution.monitor.broken)
+    later = range(lost.step, len(entries))
+    at = next(i for i in later if entries[i].node == lost.target)
+    event = _on_its_clock(event, lost.target, (*entries[at:], *reversed(entries[:at])))
+    arrival = CausalEntry(len(entries), entries[at].at_us, node.initial.me, event, lost.ref)
+    again = perform(world, (*entries[:at], arrival, *entries[at:]), violation_kind(name))
+    return violation_kind(name) not in map(violation_kind, again.execution.monitor.broken)
 
 
-def _on_its_clock(event: Event, node: NodeId, near: Script) -> Event:
+def _on_its_clock(event: Event, node: NodeId, near: CausalTrace) -> Event:
     """`event` with the approximate time on the node's clock, if it has one."""
     events = (entry.event for entry in near if entry.node == node)
     known = next((each.at_ms for each in events if isinstance(each, At)), None)
     return event if known is None else At(known, event)
 
 
-def _missing(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
+def _dropped(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
     """Links that delivered nothing, and single messages that were lost."""
     links = {(each.source, each.target) for each in sent if each.arrivals}
     cut: dict[NodeId, set[NodeId]] = {}
@@ -111,7 +124,7 @@ def _missing(missed: list[Sent], sent: list[Sent]) -> Iterable[str]:
             yield f"step {each.step}: {each.kind} from {each.source} to {each.target} is lost"
 
 
-def _late(sent: list[Sent]) -> Iterable[str]:
+def _delayed(sent: list[Sent]) -> Iterable[str]:
     for each in sent:
         overtaken = any(
             other.arrivals
@@ -126,7 +139,7 @@ def _late(sent: list[Sent]) -> Iterable[str]:
             yield f"step {each.step}: {what} is late: it arrives at step {each.arrivals[0]}"
 
 
-def _twice(sent: list[Sent]) -> Iterable[str]:
+def _duplicated(sent: list[Sent]) -> Iterable[str]:
     for each in sent:
         for again in each.arrivals[1:]:
             what = f"{each.kind} from {each.source} to {each.target}"

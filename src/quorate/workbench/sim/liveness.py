@@ -33,22 +33,24 @@ def settle(
     time in which all hold or nothing happens. Ends early at a violation, or if nothing is left to
     happen.
     """
-    steps, now_us, left_us = simulation.steps, simulation.now_us, for_us
+    steps = simulation.steps
+    now_us = simulation.now_us
+    left_us = for_us
     while True:
         waiting = unmet()
         if waiting is None:
             least = (simulation.steps - steps) // 2, (simulation.now_us - now_us) // 2
-            waiting = _ceases(simulation, unmet, least, for_us, steps_max)
+            waiting = _run_while_all_hold(simulation, unmet, least, for_us, steps_max)
             until_us = max(until_us, simulation.now_us)
-        over = left_us <= 0 or simulation.steps >= steps_max or not simulation.heap
+        over = left_us <= 0 or simulation.steps >= steps_max or not simulation.queue.heap
         if waiting is None or over or simulation.monitor.violated:
             return waiting
-        until_us = max(until_us, simulation.heap[0][0]) + SLICE_US
+        until_us = max(until_us, simulation.queue.heap[0][0]) + SLICE_US
         left_us -= SLICE_US
         simulation.run(until_us, steps_max)
 
 
-def _ceases(
+def _run_while_all_hold(
     simulation: Simulation,
     unmet: Callable[[], str | None],
     least: tuple[int, int],
@@ -59,24 +61,28 @@ def _ceases(
 
     Returns None once they have held for long enough, at least for `least` (steps, µs).
     """
-    began, began_us = simulation.steps, simulation.now_us
-    steps, until_us = began + max(least[0], STEPS_MIN), began_us + least[1]
-    ahead = _under_way(simulation)
-    while simulation.heap and simulation.steps < steps_max and not simulation.monitor.violated:
+    began = simulation.steps
+    began_us = simulation.now_us
+    steps = began + max(least[0], STEPS_MIN)
+    until_us = began_us + least[1]
+    ahead = _pending(simulation)
+    while (
+        simulation.queue.heap and simulation.steps < steps_max and not simulation.monitor.violated
+    ):
         if simulation.steps >= steps and simulation.now_us >= until_us:
             awaited = simulation.steps < began + AWAITED_MAX
-            if not (awaited and ahead & _under_way(simulation)):
+            if not (awaited and ahead & _pending(simulation)):
                 return None
         if simulation.now_us >= began_us + for_us and simulation.steps >= steps:
             return None
-        simulation.run(max(began_us + for_us, simulation.heap[0][0]), simulation.steps + 1)
+        simulation.run(max(began_us + for_us, simulation.queue.heap[0][0]), simulation.steps + 1)
         waiting = unmet()
         if waiting is not None:
             return waiting
     return None
 
 
-def _under_way(simulation: Simulation) -> set[int]:
+def _pending(simulation: Simulation) -> set[int]:
     """The numbers of all pending events."""
     timers = {number for node in simulation.nodes for _, number in node.timers.values()}
-    return timers | {number for _, number, kind, *_ in simulation.heap if kind != FIRE}
+    return timers | {number for _, number, kind, *_ in simulation.queue.heap if kind != FIRE}

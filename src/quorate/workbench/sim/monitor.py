@@ -31,8 +31,8 @@ from quorate.workbench.lint.rules import note_repeated_output
 WHOLE = ""
 NO_DEADLOCK = "links never wait for each other"
 Emitted = tuple[NodeId, Output]
-NOBODY = HiddenActors("")
-LOOKS = 64
+NO_ACTORS = HiddenActors("")
+CHECK_EACH_UP_TO = 64
 """Up to this many outputs, each one is a reason to test the Sometimes properties."""
 _Grouped = tuple[
     Property,
@@ -50,8 +50,8 @@ class Monitor:
     """Holds the outputs of one run, and judges what a new output or state may have changed.
 
     A property is assumed to depend on outputs alone until it reads actors. All properties are
-    judged after whole steps: after a step, call states() if `due`, or if `reads_states` and a state
-    has changed.
+    judged after whole steps: after a step, call check_state() if `due`, or if `reads_states` and a
+    state has changed.
 
     Properties see what they see in the checker. A node that is down appears as it was before,
     because to others it is merely slow. A node that has stopped for good is left out.
@@ -61,30 +61,31 @@ class Monitor:
         of: dict[Kind, list[Property]] = {kind: [] for kind in Kind}
         for prop in guard_predicates(world.properties):
             of[prop.kind].append(prop)
-        self._world, self._actors = world, actors
+        self._world = world
+        self._actors = actors
         self._observers: dict[NodeId, Observer] = {one.me: one for one in world.observers}
         self._outputs: list[Emitted] = []
-        self._shown: tuple[Emitted, ...] = ()
-        self._said: dict[Output, list[NodeId]] = {}  # by which nodes
+        self._outputs_tuple: tuple[Emitted, ...] = ()
+        self._emitters: dict[Output, list[NodeId]] = {}  # by which nodes
         by_outputs = [prop for prop in of[Kind.ALWAYS] if not prop.reads_actors]
         self._by_node = [_grouped(prop) for prop in by_outputs if prop.nodes]
         self._by_output = [_grouped(prop) for prop in by_outputs if not prop.nodes]
         self._always = [p for p in of[Kind.ALWAYS] if p.reads_actors]
-        self._doubted: list[Property] = []  # did not hold in the middle of a step
+        self._suspects: list[Property] = []  # did not hold in the middle of a step
         self._unreached = of[Kind.SOMETIMES]
         self._readers = {prop.name for prop in self._unreached if prop.reads_actors}
         self.reads_states = bool(self._always or self._readers)
         self._at_rest = of[Kind.AT_REST]
         self._eventually = of[Kind.EVENTUALLY]
         self._settled: View | None = None  # the last view in which all of these held
-        self._look_at = 0
+        self._check_sometimes_at = 0
         self.reached: set[str] = set()
         self.violated: str | None = None  # the first to break
         self.broken: set[str] = set()
         self.due = False  # an output may have changed an answer
         # Nodes that have not started yet, or went down in the middle of a step. No state of theirs
         # matches their outputs, so there is none to judge.
-        self.between = {process.me for process in world.processes}
+        self.unsettled = {process.me for process in world.processes}
 
     def output(self, node: NodeId, output: Output) -> None:
         """Record an output of a node. Repeating one changes nothing, except for observers."""
@@ -94,18 +95,21 @@ class Monitor:
             if self.reads_states:
                 self.due = True
         try:
-            nodes, emitted = self._said.get(output), (node, output)
+            nodes = self._emitters.get(output)
+            emitted = (node, output)
         except TypeError as error:
             raise UsageError(f"{node}: {output!r}: {error}; use tuple, frozenset or Map") from error
         if nodes is None:
-            self._said[output] = [node]
+            self._emitters[output] = [node]
             self._judge(self._by_output, emitted)
         elif node in nodes:
             return note_repeated_output(self._world, emitted)
         else:
             nodes.append(node)
         self._outputs.append(emitted)
-        if self.reads_states or (self._unreached and len(self._outputs) >= self._look_at):
+        if self.reads_states or (
+            self._unreached and len(self._outputs) >= self._check_sometimes_at
+        ):
             self.due = True
         if self._by_node:
             self._judge(self._by_node, emitted)
@@ -117,14 +121,15 @@ class Monitor:
                 if not groups:
                     noted.add(("judged", prop.name))
                 group = groups.get(about)
-                groups[about] = group = (emitted,) if group is None else (*group, emitted)
+                group = (emitted,) if group is None else (*group, emitted)
+                groups[about] = group
                 try:
-                    said = holds(View(NOBODY, group))
+                    said = holds(View(NO_ACTORS, group))
                 except ActorsRead:
                     self._reads(prop)
                     continue
                 if said is not True and not truth(prop.name, said):
-                    self._doubted.append(prop)
+                    self._suspects.append(prop)
                     self.due = True
 
     def _reads(self, prop: Property) -> None:
@@ -132,19 +137,20 @@ class Monitor:
         self._by_node = [each for each in self._by_node if each[0] is not prop]
         self._by_output = [each for each in self._by_output if each[0] is not prop]
         self._always.append(prop)
-        self.reads_states = self.due = True
+        self.reads_states = True
+        self.due = True
 
-    def everything(self) -> None:
+    def check_all(self) -> None:
         """Judge the current state, even if there are no outputs."""
         if not self._outputs:
             for prop, _, _, _ in (*self._by_node, *self._by_output):
                 try:
-                    if not prop.holds_in(View(NOBODY, ())):
-                        self._doubted.append(prop)
+                    if not prop.holds_in(View(NO_ACTORS, ())):
+                        self._suspects.append(prop)
                 except ActorsRead:
                     self._reads(prop)
-        self.states()
-        self.look()
+        self.check_state()
+        self.check_sometimes()
 
     def fail(self, node: NodeId, error: Exception) -> None:
         """Record that a node's step raised an error, a violation. Raises it if a UsageError."""
@@ -152,69 +158,69 @@ class Monitor:
             raise error
         self._violate(f"no step fails ({node}: {type(error).__name__}: {error})")
 
-    def stuck(self, circle: str) -> None:
+    def deadlock(self, cycle: str) -> None:
         """Record a deadlock: links and nodes wait for each other in a cycle."""
-        self._violate(f"{NO_DEADLOCK} ({circle})")
+        self._violate(f"{NO_DEADLOCK} ({cycle})")
 
     def cut_short(self, node: NodeId, left: Iterable[Effect]) -> None:
         """Record that a node crashed in the middle of a step, after these effects had left it."""
         if any(type(unwrapped(effect)) is Emit for effect in left):
-            self.between.add(node)
+            self.unsettled.add(node)
 
-    def states(self) -> None:
+    def check_state(self) -> None:
         """Judge what a finished step may have changed."""
-        judged = [*self._doubted, *(() if self.between else self._always)]
+        judged = [*self._suspects, *(() if self.unsettled else self._always)]
         self.due = False
-        self._doubted = []
+        self._suspects = []
         if judged:
             view = self.view()
             for prop in judged:
                 if not prop.holds_in(view):
                     self._violate(prop.name)
-        if not self.between and (
-            self._readers or (self._unreached and len(self._outputs) >= self._look_at)
+        if not self.unsettled and (
+            self._readers or (self._unreached and len(self._outputs) >= self._check_sometimes_at)
         ):
-            self.look()
+            self.check_sometimes()
 
-    def look(self) -> None:
+    def check_sometimes(self) -> None:
         """Test which Sometimes properties hold now."""
         # Outputs are never removed. Testing again only after a few more keeps a long run linear.
         count = len(self._outputs)
-        self._look_at = count + 1 + (count // 8 if count > LOOKS else 0)
+        self._check_sometimes_at = count + 1 + (count // 8 if count > CHECK_EACH_UP_TO else 0)
         view = self.view()
-        self.reached.update(prop.name for prop in self._unreached if self._shows(prop, view))
+        self.reached.update(prop.name for prop in self._unreached if self._is_reached(prop, view))
         self._unreached = [prop for prop in self._unreached if prop.name not in self.reached]
         self._readers -= self.reached
         self.reads_states = bool(self._always or self._readers)
 
-    def _shows(self, prop: Property, view: View) -> bool:
+    def _is_reached(self, prop: Property, view: View) -> bool:
         """Whether a Sometimes property holds. Also notes whether it reads actors."""
         if prop.name not in self._readers:
             try:
-                return prop.holds_in(View(NOBODY, view.emitted))
+                return prop.holds_in(View(NO_ACTORS, view.emitted))
             except ActorsRead:
                 self._readers.add(prop.name)
-        return not self.between and prop.holds_in(view)
+        return not self.unsettled and prop.holds_in(view)
 
-    def settled(self) -> str | None:
+    def unmet_eventually(self) -> str | None:
         """The first Eventually property that does not hold now, if any."""
         view = self.view()
         if view == self._settled:
             return None
         unmet = next(
-            (p.name for p in self._eventually if self.between or not p.holds_in(view)), None
+            (p.name for p in self._eventually if self.unsettled or not p.holds_in(view)), None
         )
         self._settled = view if unmet is None else None
         return unmet
 
-    def rest(self) -> None:
+    def check_at_rest(self) -> None:
         """Judge the AtRest properties: nothing more can happen."""
         view = self.view()
         for prop in self._at_rest:
             if not prop.holds_in(view):
                 self._violate(prop.name)
 
-    def ended(self, name: str | None) -> None:
+    def check_at_end(self, name: str | None) -> None:
         """Judge the property of that name, which did not hold at the end of the recorded run."""
         view = self.view()
         for prop in (*self._at_rest, *self._eventually):
@@ -223,9 +229,9 @@ class Monitor:
 
     def view(self) -> View:
         """What properties see of the run so far."""
-        if len(self._shown) < len(self._outputs):
-            self._shown = tuple(self._outputs)
-        return View(LiveActors({**self._actors(), **self._observers}), self._shown)
+        if len(self._outputs_tuple) < len(self._outputs):
+            self._outputs_tuple = tuple(self._outputs)
+        return View(LiveActors({**self._actors(), **self._observers}), self._outputs_tuple)
 
     def _violate(self, name: str) -> None:
         self.violated = self.violated or name

@@ -12,8 +12,9 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from quorate.kernel import Event
-from quorate.workbench.sim.event_queue import Environment
-from quorate.workbench.sim.faults import Faults, Timing
+from quorate.workbench.sim.engine_interface import Engine
+from quorate.workbench.sim.fault_options import Timing
+from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.node import SimNode
 
 TAIL = 1.2
@@ -27,8 +28,9 @@ class Links:
     them itself, which saves a call.
     """
 
-    def __init__(self, simulation: Environment, draw: Callable[[], float]) -> None:
+    def __init__(self, simulation: Engine, draw: Callable[[], float]) -> None:
         self._simulation = simulation
+        self._queue = simulation.queue
         self._draw = draw
         self.set(simulation.faults)
 
@@ -45,15 +47,16 @@ class Links:
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
         """Carry `event`, the arrival of a message, to `target`."""
-        for delay_us in self._fate(source.index, target.index):
-            self._simulation.deliver(target, event, delay_us + target.lag_us)
+        for delay_us in self._delays(source.index, target.index):
+            self._queue.deliver(target, event, delay_us + target.lag_us)
 
     def crashed(self, node: SimNode) -> None:
         """Drop what a crashed node had yet to send."""
 
-    def _fate(self, source: int, target: int) -> tuple[int, ...]:
+    def _delays(self, source: int, target: int) -> tuple[int, ...]:
         """The delay of each copy of a message on a link, in µs; () if it is lost."""
-        draw, faults = self._draw, self._faults
+        draw = self._draw
+        faults = self._faults
         delay_us = self._least + int(draw() * self._span)
         if self._unbounded:
             delay_us = self._unbounded_delay(delay_us)
@@ -67,13 +70,13 @@ class Links:
         return (delay_us,)
 
     def _unbounded_delay(self, bounded_us: int) -> int:
-        now_us = self._simulation.now_us
+        now_us = self._queue.now_us
         if self._faults.timing is Timing.ASYNCHRONOUS:
-            return self._least + self._long()
+            return self._least + self._heavy_tail()
         if now_us < self._gst_us:
             # Messages sent before that time arrive at most one bounded delay after it.
-            return min(self._least + self._long(), self._gst_us - now_us + bounded_us)
+            return min(self._least + self._heavy_tail(), self._gst_us - now_us + bounded_us)
         return bounded_us
 
-    def _long(self) -> int:
+    def _heavy_tail(self) -> int:
         return int(self._span * ((1 - self._draw()) ** (-1 / TAIL) - 1))

@@ -19,34 +19,34 @@ class SimNode(NodeState):
     """One process. It handles events while it is `awake`: up and not paused."""
 
     __slots__ = (
-        "alarms",
         "awake",
+        "backlog",
         "blocked",
+        "clock_rate",
+        "crash_pending",
+        "crashing",
         "disk",
-        "doomed",
+        "disk_error",
+        "disk_full",
         "durable_us",
-        "dying",
-        "failing",
-        "full",
-        "fuse",
         "gone",
         "handle",
         "held_until",
         "incarnation",
         "index",
         "lag_us",
-        "last_life",
         "local",
         "may_fail",
         "me",
-        "missed",
-        "pace",
         "plain",
-        "shown",
+        "queued_timers",
         "skew_us",
+        "steps_to_crash",
         "timed",
         "unheard",
         "up",
+        "visible",
+        "will_stop",
     )  # fmt: skip
 
     def __init__(self, index: int, initial: Actor, may_fail: bool) -> None:
@@ -58,16 +58,18 @@ class SimNode(NodeState):
         self.plain = roles == (initial,)
         self.timed = any(isinstance(role, Timed) for role in roles)
         self.handle: Callable[[Any, Event], tuple[Any, Any]] = type(initial).step
-        self.pace, self.skew_us = 1.0, 0
+        self.clock_rate = 1.0
+        self.skew_us = 0
         self.lag_us = 0  # how late it handles each event
-        self.up = self.awake = True
-        self.shown = initial  # as others know it: before a crash, or before steps yet unheard
+        self.up = True
+        self.awake = True
+        self.visible = initial  # as others know it: before a crash, or before steps yet unheard
         self.gone = False  # it never returns once it is down
-        self.fuse = 0  # steps until its planned crash; 0: none is planned
-        self.last_life = False  # it does not return from its planned crash
+        self.steps_to_crash = 0  # steps until its planned crash; 0: none is planned
+        self.will_stop = False  # it does not return from its planned crash
         self.disk: SimDisk | None = None  # only if its bytes matter
-        self.full = False  # its disk is full
-        self.failing = False  # its next forced write fails
+        self.disk_full = False  # its disk is full
+        self.disk_error = False  # its next forced write fails
         self.incarnation = 0
 
     @property
@@ -83,43 +85,43 @@ class SimNode(NodeState):
 
     def forget(self) -> None:
         super().forget()
-        self.doomed = False  # it will crash within its next step
+        self.crash_pending = False  # it will crash within its next step
         self.blocked = False  # not awake, because a full link blocks its sends
-        self.dying = False  # it crashes as soon as its writes are on disk
-        self.alarms: dict[Armed, Due] = {}  # each timer's entry in the calendar
+        self.crashing = False  # it crashes as soon as its writes are on disk
+        self.queued_timers: dict[Armed, Due] = {}  # each timer's entry in the queue
         self.local: deque[Event] = deque()  # messages to itself, which come first
-        self.missed: list[tuple[Any, ...]] = []  # entries that came while it was paused
+        self.backlog: list[tuple[Any, ...]] = []  # entries that came while it was paused
         self.held_until = 0  # sends and outputs wait until then for a forced write
         self.unheard = 0  # how many steps have sends and outputs that have not left yet
         self.durable_us: deque[int] = deque()  # when each forced write under way will be on disk
 
     def arm(self, timer: Armed, due: Due) -> bool:
-        """Set a timer. Returns whether it needs a new entry in the calendar.
+        """Set a timer. Returns whether it needs a new entry in the queue.
 
         Most timers are armed again before they expire. The earlier entry is then moved to the new
         time when its turn comes.
         """
         self.timers[timer] = due
-        earlier = self.alarms.get(timer)
+        earlier = self.queued_timers.get(timer)
         if earlier is not None and earlier <= due:
             return False
-        self.alarms[timer] = due
+        self.queued_timers[timer] = due
         return True
 
-    def rang(self, timer: Armed, number: int) -> Due | None:
+    def postponed(self, timer: Armed, number: int) -> Due | None:
         """Handle a timer's entry. Returns the new time if the timer was armed again since."""
-        if self.alarms.get(timer, (0, 0))[1] != number:
+        if self.queued_timers.get(timer, (0, 0))[1] != number:
             return None
         due: Due | None = self.timers.get(timer)
         if due is None or due[1] == number:
-            del self.alarms[timer]
+            del self.queued_timers[timer]
             return None
-        self.alarms[timer] = due
+        self.queued_timers[timer] = due
         return due
 
     def clock_ms(self, now_us: int) -> int:
         """The time on this node's own clock."""
-        return int(now_us * self.pace + self.skew_us) // 1000
+        return int(now_us * self.clock_rate + self.skew_us) // 1000
 
     def settle(self, now_us: int) -> None:
         """Forget the forced writes that are on disk by now: a crash can no longer undo them."""

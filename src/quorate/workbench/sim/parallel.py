@@ -56,10 +56,18 @@ def spread(
 def executor_for(
     jobs: int = 1, dask: str | None = None, begin: Callable[[], object] = int
 ) -> Iterator[Executor | None]:
-    """An executor for `spread`: `jobs` local processes, or a Dask cluster; None for one job.
+    """Start processes for `campaign`, for the duration of a `with` block.
 
-    `dask`: the address of the cluster's scheduler. `begin`: called first in each local process.
-    Raises UsageError if there is no such cluster.
+    Args:
+        jobs: The number of local processes.
+        dask: The address of the scheduler of a Dask cluster, to use instead of local processes.
+        begin: Called first in each local process.
+
+    Yields:
+        The executor, or None for a single job.
+
+    Raises:
+        UsageError: If Dask is not installed, or there is no such cluster.
     """
     if dask is not None:
         with _cluster(dask) as cluster:

@@ -55,7 +55,7 @@ def split(*groups: list[int]) -> Cut:
     return both_ways((a, b) for one, other in combinations(groups, 2) for a in one for b in other)
 
 
-def told(names: list[str], cut: Cut) -> str:
+def describe_cut(names: list[str], cut: Cut) -> str:
     """A partition in words: its sides if it has any, otherwise the links that are cut."""
     if not cut:
         return "all links work again"

@@ -1,4 +1,4 @@
-"""Chooses the links of a run, and implements probabilistic concurrency testing (PCT) for messages.
+"""Probabilistic concurrency testing (PCT) for messages.
 
 Source   Burckhardt et al., A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs,
          ASPLOS 2010; for messages, Ozkan et al., Randomized Testing of Distributed Systems with
@@ -17,28 +17,21 @@ from collections.abc import Callable
 from functools import partial
 
 from quorate.kernel import Event
-from quorate.workbench.sim.event_queue import Environment
-from quorate.workbench.sim.faults import Faults, Scheduler, Timing
+from quorate.workbench.sim.engine_interface import Engine
+from quorate.workbench.sim.event_queue import DELIVER
+from quorate.workbench.sim.fault_options import Scheduler, Timing
+from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.network import Links
 from quorate.workbench.sim.node import SimNode
-from quorate.workbench.sim.routing import ForwardingLinks
-from quorate.workbench.sim.topology import FULL
 
 MESSAGES = 1_000  # the points lie among this many messages, mostly early ones
 LAST = 3  # how many times longer the last chain takes than any other
 
 
-def links_for(faults: Faults) -> type[Links]:
-    """The class of links for a run."""
-    if faults.topology != FULL:
-        return ForwardingLinks
-    return Prioritised if faults.scheduler is Scheduler.PCT else Links
-
-
-class Prioritised(Links):
+class PctLinks(Links):
     """A link from every node to every other; a message's delay depends on its chain."""
 
-    def __init__(self, simulation: Environment, draw: Callable[[], float]) -> None:
+    def __init__(self, simulation: Engine, draw: Callable[[], float]) -> None:
         self._messages = 0
         self._chain: int | None = None  # the delay, in µs, of the chain that is being handled
         depth = simulation.faults.depth
@@ -49,7 +42,8 @@ class Prioritised(Links):
         self._prioritises = faults.scheduler is Scheduler.PCT
         super().set(faults)
         self.open = self.open and not self._prioritises
-        self._most = self._last = faults.delay_us[1]
+        self._most = faults.delay_us[1]  # the longest delay of a chain
+        self._last = self._most  # the delay of a chain that has fallen behind
         if faults.timing is not Timing.SYNCHRONOUS:
             self._most = faults.extra_delay_us + self._least
             self._last = LAST * self._most
@@ -58,21 +52,23 @@ class Prioritised(Links):
         if not self._prioritises:
             return super().send(source, target, event)
         self._messages += 1
-        chain, self._chain = self._chain, None
+        chain = self._chain
+        self._chain = None
         most = self._most
         if self._messages in self._points:
             chain = self._last
         elif chain is None:
             chain = int(self._least * (most / self._least) ** self._draw()) if self._least else most
         self._taken = chain
-        for delay_us in self._fate(source.index, target.index):
+        for delay_us in self._delays(source.index, target.index):
             arrive = partial(self._arrive, chain, target, event)
-            self._simulation.after(delay_us + target.lag_us, arrive)
+            self._queue.after(delay_us + target.lag_us, arrive)
 
-    def _fate(self, source: int, target: int) -> tuple[int, ...]:
+    def _delays(self, source: int, target: int) -> tuple[int, ...]:
         if not self._prioritises:
-            return super()._fate(source, target)
-        draw, faults = self._draw, self._faults
+            return super()._delays(source, target)
+        draw = self._draw
+        faults = self._faults
         if (source, target) in self._simulation.cut or draw() < faults.drop:
             self._simulation.lost += 1
             return ()
@@ -82,6 +78,6 @@ class Prioritised(Links):
 
     def _arrive(self, chain: int, target: SimNode, event: Event) -> None:
         """Deliver a message; the first one sent in response continues its chain."""
-        simulation, self._chain = self._simulation, chain
-        simulation.happen((simulation.now_us, 0, 0, target, event))
+        self._chain = chain
+        self._simulation.dispatch((self._queue.now_us, 0, DELIVER, target, event))
         self._chain = None

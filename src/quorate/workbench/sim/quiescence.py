@@ -59,7 +59,8 @@ def changes_nothing(
     emitted: Collection[tuple[NodeId, Output]],
 ) -> bool:
     """Whether these events, these nodes' timers and all resulting messages change nothing."""
-    todo, again = [*ahead], set[Envelope]()
+    todo = [*ahead]
+    again = set[Envelope]()
     for node in nodes:
         todo += [(node, address(node.initial, role, Timeout(t))) for role, t in node.timers]
     while todo and len(again) <= AGAIN_MAX:
@@ -87,7 +88,8 @@ def _repeats(
         after, effects = node.actor.step(event)
     except Exception:  # that would happen
         return None
-    inner, here = core(event), role_of(event, node.initial.me)
+    inner = core(event)
+    here = role_of(event, node.initial.me)
     rung = {(here, inner.timer)} if isinstance(inner, Timeout) else set()
     repeated: set[Envelope] = set()
     for role, effect in by_role(node.initial.me, effects):

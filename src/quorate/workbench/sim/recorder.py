@@ -9,10 +9,10 @@ from quorate.workbench.traces.step_descriptions import handled
 
 
 class TraceRecorder:
-    """Records steps, in order, if `runs`. `sender`: the index of the step that is sending."""
+    """Records steps, in order, if `enabled`. `sender`: the index of the step that is sending."""
 
-    def __init__(self, runs: bool) -> None:
-        self.runs = runs
+    def __init__(self, enabled: bool) -> None:
+        self.enabled = enabled
         self.records: list[Record] = []
         self.sender = 0
         # By identity, because several steps may send equal messages; this keeps the events alive.
@@ -24,11 +24,11 @@ class TraceRecorder:
         self._sent[id(event)] = event, self.sender
         return event
 
-    def take(
+    def record(
         self, at_us: int, node: NodeId, event: Any, effects: tuple[Effect, ...], line: str
     ) -> None:
         """Record one step, which is the sender from now on."""
-        if not self.runs:
+        if not self.enabled:
             return
         _, cause = self._sent.get(id(core(handled(event))), (None, None))
         self.sender = len(self.records)

@@ -21,7 +21,14 @@ from quorate.workbench.traces.reader import read_header, read_trace
 
 
 class Replay(msgspec.Struct, frozen=True):
-    """The result of a replay: the violated property, the first difference, and a line per step."""
+    """The result of a replay.
+
+    Attributes:
+        violated: The name of the violated property, if any.
+        steps: How many steps were replayed.
+        difference: Where and how the replay first differs from the trace, or None.
+        lines: A line of text for each step.
+    """
 
     violated: str | None
     steps: int
@@ -30,7 +37,7 @@ class Replay(msgspec.Struct, frozen=True):
 
     @property
     def verdict(self) -> str:
-        """ "differs"; if it does not, the result of the run: "holds" or "violated"."""
+        """The outcome: "differs", or else "holds" or "violated"."""
         return "differs" if self.difference else "violated" if self.violated else "holds"
 
 
@@ -49,16 +56,17 @@ def _end(world: World, execution: Execution, header: Header) -> str | None:
 
     If several properties broke, the one that the header names counts.
     """
-    monitor, name = execution.monitor, header.violated
-    monitor.everything()
+    monitor = execution.monitor
+    name = header.violated
+    monitor.check_all()
     kinds = {prop.name: prop.kind for prop in world.properties}
     if monitor.violated is None and (
         kinds.get(name or "") is not Kind.AT_REST or execution.at_rest()
     ):
-        monitor.ended(name)
+        monitor.check_at_end(name)
     if name is not None and name not in monitor.broken:
         execution.gone.clear()  # the recording may end before a node that was down returned
-        monitor.everything()
+        monitor.check_all()
     if name in monitor.broken:
         monitor.violated = name
     if (name or "").startswith(NO_DEADLOCK):
@@ -69,15 +77,30 @@ def _end(world: World, execution: Execution, header: Header) -> str | None:
 
 
 def replay(world: World, trace: Trace) -> Replay:
-    """Run `trace` again in `world`, up to the first record that differs.
+    """Run a trace again, and compare the effects of each step, up to the first that differs.
 
-    A run that repeats itself must end in the state in which its loop began, except that its rounds
-    may be higher.
+    A trace with a loop must end in the state in which the loop began, except that its rounds may
+    be higher.
+
+    Args:
+        world: The world to run it in.
+        trace: A trace of the simulator, the checker or the shrinker.
+
+    Returns:
+        The first difference, if any, and the violated property.
+
+    Example:
+        >>> from quorate.workbench.sim import Task, replay
+        >>> task = Task(protocol="two_phase_commit")
+        >>> run, trace = task.traced(seed=3)
+        >>> replay(task.build(), trace).verdict
+        'holds'
     """
     loop = -1 if trace.header.loop is None else trace.header.loop
     begun: Any = None
     execution = Execution(world)
-    silent, stops = unheard_steps(trace.records), final_crashes(trace.records)
+    silent = unheard_steps(trace.records)
+    stops = final_crashes(trace.records)
     lines: list[str] = []
     for index, record in enumerate(trace.records):
         begun = execution.state() if index == loop else begun

@@ -15,13 +15,14 @@ from collections.abc import Callable
 from functools import partial
 
 from quorate.kernel import Event
-from quorate.workbench.sim.event_queue import Environment
-from quorate.workbench.sim.faults import Faults, WhenFull
+from quorate.workbench.sim.engine_interface import Engine
+from quorate.workbench.sim.fault_options import WhenFull
+from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.network import Links
 from quorate.workbench.sim.node import SimNode
 from quorate.workbench.sim.topology import neighbours, routes
 
-Parcel = tuple[int, Event]
+Packet = tuple[int, Event]
 """The number of the node that a message is for, and its arrival there."""
 
 
@@ -31,56 +32,60 @@ class Hop:
     __slots__ = ("arrived", "end", "queue", "start")
 
     def __init__(self, start: int, end: int) -> None:
-        self.start, self.end = start, end
-        self.queue: deque[Parcel] = deque()
+        self.start = start
+        self.end = end
+        self.queue: deque[Packet] = deque()
         self.arrived = False  # the first in the queue has reached the other end
 
 
 class ForwardingLinks(Links):
     """Links between neighbours only. A node that is down forwards nothing."""
 
-    def __init__(self, simulation: Environment, draw: Callable[[], float]) -> None:
+    def __init__(self, simulation: Engine, draw: Callable[[], float]) -> None:
         names = [node.me for node in simulation.nodes]
         graph = neighbours(simulation.faults.topology, names)
         self._names = names
         self._next = routes(graph)
         self._links = {(a, b): Hop(a, b) for a, near in enumerate(graph) for b in near}
-        self._outbox: list[deque[Parcel]] = [deque() for _ in names]
+        self._outbox: list[deque[Packet]] = [deque() for _ in names]
         self._waits: dict[Hop | int, Hop | int] = {}
         super().__init__(simulation, draw)
 
     def set(self, faults: Faults) -> None:
         super().set(faults)
         self.open = False
-        self._room, self._drops = faults.link_buffer, faults.link_full is WhenFull.DROP
+        self._room = faults.link_buffer
+        self._drops = faults.link_full is WhenFull.DROP
         if not self._room:
             for waiter in self._waits:
-                self._simulation.after(0, partial(self._retry, waiter))
+                self._queue.after(0, partial(self._retry, waiter))
 
     def send(self, source: SimNode, target: SimNode, event: Event) -> None:
-        at, parcel = source.index, (target.index, event)
+        at = source.index
+        packet = (target.index, event)
         if self._outbox[at]:
-            self._outbox[at].append(parcel)
-        elif not self._pass_on(at, parcel):
-            self._outbox[at].append(parcel)
-            source.blocked, source.awake = True, False
-            self._wait(at, self._way(at, parcel))
+            self._outbox[at].append(packet)
+        elif not self._forward(at, packet):
+            self._outbox[at].append(packet)
+            source.blocked = True
+            source.awake = False
+            self._wait(at, self._next_link(at, packet))
 
     def crashed(self, node: SimNode) -> None:
         self._waits.pop(node.index, None)
         self._outbox[node.index].clear()
         self._freed(node.index)
 
-    def _way(self, at: int, parcel: Parcel) -> Hop:
-        return self._links[at, self._next[parcel[0]][at]]
+    def _next_link(self, at: int, packet: Packet) -> Hop:
+        return self._links[at, self._next[packet[0]][at]]
 
-    def _pass_on(self, at: int, parcel: Parcel) -> bool:
+    def _forward(self, at: int, packet: Packet) -> bool:
         """Put a message on the next link of its route. Returns False if that is full."""
-        link = self._way(at, parcel)
+        link = self._next_link(at, packet)
         if not self._room:
-            self._hop(link, parcel)
+            self._hop(link, packet)
         elif len(link.queue) < self._room:
-            link.queue.append(parcel)
+            link.queue.append(packet)
             if len(link.queue) == 1:
                 self._carry(link)
         elif self._drops:
@@ -89,17 +94,17 @@ class ForwardingLinks(Links):
             return False
         return True
 
-    def _hop(self, link: Hop, parcel: Parcel) -> None:
+    def _hop(self, link: Hop, packet: Packet) -> None:
         """Carry a message at once, because the link is unbounded."""
-        for delay_us in self._fate(link.start, link.end):
-            self._simulation.after(delay_us, partial(self._reach, link.end, parcel))
+        for delay_us in self._delays(link.start, link.end):
+            self._queue.after(delay_us, partial(self._reach, link.end, packet))
 
     def _carry(self, link: Hop) -> None:
         """Carry the first message of the queue that the link does not lose."""
         while link.queue:
-            fate = self._fate(link.start, link.end)
-            if fate:
-                return self._simulation.after(fate[0], partial(self._arrive, link))
+            delays = self._delays(link.start, link.end)
+            if delays:
+                return self._queue.after(delays[0], partial(self._arrive, link))
             link.queue.popleft()
             self._freed(link)
 
@@ -116,19 +121,19 @@ class ForwardingLinks(Links):
         elif link.queue[0][0] == link.end:
             self._wait(link, link.end)
         else:
-            self._wait(link, self._way(link.end, link.queue[0]))
+            self._wait(link, self._next_link(link.end, link.queue[0]))
 
-    def _reach(self, at: int, parcel: Parcel) -> bool:
+    def _reach(self, at: int, packet: Packet) -> bool:
         """Deliver or forward a message that is at a node. Returns False if it must wait."""
         node = self._simulation.nodes[at]
-        if parcel[0] == at:
+        if packet[0] == at:
             if not node.blocked:
-                self._simulation.deliver(node, parcel[1], node.lag_us)
+                self._queue.deliver(node, packet[1], node.lag_us)
             return not node.blocked
         if not node.up:
             self._simulation.lost += 1
             return True
-        return self._pass_on(at, parcel)
+        return self._forward(at, packet)
 
     def _done(self, link: Hop) -> None:
         link.queue.popleft()
@@ -138,7 +143,7 @@ class ForwardingLinks(Links):
     def _freed(self, what: Hop | int) -> None:
         """Let everything that waited for this link or node try again, one after the other."""
         for waiter in [each for each, on in self._waits.items() if on == what]:
-            self._simulation.after(0, partial(self._retry, waiter))
+            self._queue.after(0, partial(self._retry, waiter))
 
     def _retry(self, waiter: Hop | int) -> None:
         if isinstance(waiter, int):
@@ -148,10 +153,11 @@ class ForwardingLinks(Links):
 
     def _resume(self, at: int) -> None:
         """Let a blocked node go on sending, as far as its links have room."""
-        outbox, node = self._outbox[at], self._simulation.nodes[at]
+        outbox = self._outbox[at]
+        node = self._simulation.nodes[at]
         while outbox:
-            if not self._pass_on(at, outbox[0]):
-                return self._wait(at, self._way(at, outbox[0]))
+            if not self._forward(at, outbox[0]):
+                return self._wait(at, self._next_link(at, outbox[0]))
             outbox.popleft()
         self._waits.pop(at, None)
         if node.blocked:
@@ -161,12 +167,14 @@ class ForwardingLinks(Links):
 
     def _wait(self, waiter: Hop | int, on: Hop | int) -> None:
         self._waits[waiter] = on
-        circle = [waiter]
-        while on in self._waits and on not in circle and self._is_taken(on):
-            circle.append(on)
+        cycle = [waiter]
+        while on in self._waits and on not in cycle and self._is_taken(on):
+            cycle.append(on)
             on = self._waits[on]
         if on == waiter and self._is_taken(on):
-            self._simulation.monitor.stuck(" waits for ".join(map(self._called, [*circle, waiter])))
+            self._simulation.monitor.deadlock(
+                " waits for ".join(map(self._name_of, [*cycle, waiter]))
+            )
 
     def _is_taken(self, what: Hop | int) -> bool:
         """Whether this link or node really is full or blocked; otherwise its waiters soon go on."""
@@ -174,7 +182,7 @@ class ForwardingLinks(Links):
             return len(what.queue) >= self._room
         return self._simulation.nodes[what].blocked
 
-    def _called(self, what: Hop | int) -> str:
+    def _name_of(self, what: Hop | int) -> str:
         if isinstance(what, Hop):
             return f"link {self._names[what.start]}→{self._names[what.end]}"
         return f"node {self._names[what]}"

@@ -82,7 +82,7 @@ from typing import TypeVar
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, Output, World, roles_of
-from quorate.workbench.adversary import with_traitors
+from quorate.workbench.adversary.traitor import with_traitors
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.node import SimNode
@@ -90,14 +90,27 @@ from quorate.workbench.sim.partitions import split
 
 STEPS_MAX = 1_000_000
 
-Kind = TypeVar("Kind", bound=Output)
+OutputType = TypeVar("OutputType", bound=Output)
 
 
 class Sandbox:
-    """A world in virtual time. The same seed and calls give the same run.
+    """A world in virtual time, in which things fail when you say so.
 
-    Nothing fails by itself unless `faults` say so. Methods raise UsageError for a node that the
-    world does not have.
+    The same seed and calls give the same run. Methods raise UsageError for an unknown node.
+
+    Args:
+        world: The nodes and their properties. The nodes start at once.
+        seed: Decides the delays of messages and timers.
+        faults: Random faults, in addition to yours. By default there are none.
+
+    Example:
+        >>> from quorate.properties.consensus import Decided
+        >>> from quorate.protocols import build_world
+        >>> from quorate.workbench.sim import Sandbox
+        >>> sandbox = Sandbox(build_world("paxos"))
+        >>> sandbox.crash("a1")
+        >>> sandbox.run_until(lambda: sandbox.outputs(Decided))
+        True
     """
 
     def __init__(self, world: World, seed: int = 0, faults: Faults | None = None) -> None:
@@ -112,11 +125,26 @@ class Sandbox:
         return self._simulation.now_us // 1000
 
     def run(self, for_ms: int) -> None:
-        """Run for `for_ms`, or up to the step that violates a property."""
+        """Let time pass. A violation of a property ends this early.
+
+        Args:
+            for_ms: Virtual milliseconds.
+        """
         self.run_until(lambda: False, for_ms)
 
     def run_until(self, condition: Callable[[], object], within_ms: int = 60_000) -> bool:
-        """Run step by step until `condition` is true. Returns False if that takes too long."""
+        """Run step by step until a condition is true.
+
+        Args:
+            condition: Called before each step.
+            within_ms: The most virtual milliseconds to run for.
+
+        Returns:
+            Whether the condition is true: False if the time ran out, or a violation came first.
+
+        Raises:
+            UsageError: If a million steps do not use up the time.
+        """
         simulation = self._simulation
         end_us = simulation.now_us + within_ms * 1000
         most = simulation.steps + STEPS_MAX
@@ -124,7 +152,8 @@ class Sandbox:
             before = simulation.steps
             simulation.run(end_us, before + 1)
             if simulation.steps == before or self.violated:
-                simulation.now_us = simulation.now_us if self.violated else end_us
+                if not self.violated:  # nothing is due before the end
+                    simulation.queue.now_us = end_us
                 return bool(condition())
             if simulation.steps > most:
                 raise UsageError(f"{STEPS_MAX:,} steps did not reach {end_us // 1000} ms")
@@ -137,8 +166,15 @@ class Sandbox:
         """The current roles by name; for a node that is down, as they will restart."""
         return {role.me: role for node in self._simulation.nodes for role in roles_of(node.actor)}
 
-    def outputs(self, kind: type[Kind]) -> list[tuple[NodeId, Kind]]:
-        """The outputs of one kind so far, each with the role that emitted it."""
+    def outputs(self, kind: type[OutputType]) -> list[tuple[NodeId, OutputType]]:
+        """List the outputs of one class so far.
+
+        Args:
+            kind: The class.
+
+        Returns:
+            Pairs of a role and its output, in order.
+        """
         return self._simulation.monitor.view().outputs(kind)
 
     @property
@@ -154,37 +190,57 @@ class Sandbox:
     # Faults.
 
     def partition(self, *sides: NodeId | tuple[NodeId, ...]) -> None:
-        """Cut the links between nodes of different sides, in addition to earlier cuts."""
+        """Cut the links between different sides until `heal`, in addition to earlier partitions.
+
+        Args:
+            *sides: The node or nodes on each side. Nodes on no side keep their links.
+        """
         groups = [(side,) if isinstance(side, str) else side for side in sides]
-        there = split(*([self._node(name).index for name in group] for group in groups))
-        self._simulation.nemesis.set_cut(self._simulation.cut | there)
+        found = split(*([self._node(name).index for name in group] for group in groups))
+        self._simulation.nemesis.set_cut(self._simulation.cut | found)
 
     def heal(self) -> None:
-        """Restore all links."""
+        """End all partitions."""
         self._simulation.nemesis.set_cut(frozenset())
 
     def crash(self, node: NodeId) -> None:
-        """Crash a node, which stays down until `restart`. It keeps what is on its disk."""
-        there = self._node(node)
-        there.gone = True  # otherwise it would return by itself
-        if there.up:
-            self._simulation.crash(there)
+        """Crash a node, which stays down until `restart`. It keeps what is on its disk.
+
+        Args:
+            node: The name of the node, or of one of its roles.
+        """
+        found = self._node(node)
+        found.gone = True  # otherwise it would return by itself
+        if found.up:
+            self._simulation.crash(found)
 
     def restart(self, node: NodeId) -> None:
-        """Restart a node that is down."""
-        there = self._node(node)
-        there.gone = False
-        self._simulation.restart(there)
+        """Restart a node if it is down.
+
+        Args:
+            node: The name of the node, or of one of its roles.
+        """
+        found = self._node(node)
+        found.gone = False
+        self._simulation.restart(found)
 
     def pause(self, node: NodeId) -> None:
-        """Pause a node: it handles nothing until `resume`."""
+        """Pause a node: it handles nothing until `resume`.
+
+        Args:
+            node: The name of the node, or of one of its roles.
+        """
         self._node(node).awake = False
 
     def resume(self, node: NodeId) -> None:
-        """Resume a paused node: it handles everything that arrived in the meantime, in order."""
-        there = self._node(node)
-        if there.up and not there.awake:
-            self._simulation.resume(there)
+        """Resume a paused node: it handles everything that arrived in the meantime, in order.
+
+        Args:
+            node: The name of the node, or of one of its roles.
+        """
+        found = self._node(node)
+        if found.up and not found.awake:
+            self._simulation.resume(found)
 
     def _node(self, name: NodeId) -> SimNode:
         node = self._simulation.hosts.get(name)

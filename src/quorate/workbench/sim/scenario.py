@@ -17,7 +17,8 @@ from quorate.kernel import NodeId, Note, Receive, Record, core
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.partitions import split
 
-SENDER, RECEIVER = "sender", "receiver"
+SENDER = "sender"
+RECEIVER = "receiver"
 
 
 class Action(enum.StrEnum):
@@ -84,8 +85,8 @@ def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_
     for act in acts:
         at_us = max(min(act.at_ms * 1000, until_us), simulation.now_us)
         simulation.run(at_us, steps_max)
-        if not simulation.heap:  # nothing else happens until then
-            simulation.now_us = at_us
+        if not simulation.queue.heap:  # nothing else happens until then
+            simulation.queue.now_us = at_us
         arrival: Record | None = None
         if act.once:
             arrival = _await(simulation, act.once, until_us, steps_max)
@@ -101,7 +102,8 @@ def conduct(simulation: Simulation, acts: tuple[Act, ...], until_us: int, steps_
 def _await(simulation: Simulation, kind: str, until_us: int, steps_max: int) -> Record | None:
     """Run step by step until just after a message of a class has arrived."""
     records = simulation.recorder.records
-    seen, before = len(records), -1
+    seen = len(records)
+    before = -1
     while before < simulation.steps < steps_max:
         before = simulation.steps
         simulation.run(until_us, before + 1)
@@ -114,16 +116,16 @@ def _await(simulation: Simulation, kind: str, until_us: int, steps_max: int) -> 
 
 
 def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
-    who = {name: index for index, name in enumerate(node.me for node in simulation.nodes)}
+    index_of = {name: index for index, name in enumerate(node.me for node in simulation.nodes)}
     if arrival is not None:
-        who[SENDER] = simulation.hosts[core(arrival.event).src].index
-        who[RECEIVER] = who[arrival.node]
+        index_of[SENDER] = simulation.hosts[core(arrival.event).src].index
+        index_of[RECEIVER] = index_of[arrival.node]
     if act.says:
-        names = [simulation.nodes[who[name]].me for name in act.nodes]
+        names = [simulation.nodes[index_of[name]].me for name in act.nodes]
         text = act.says.replace("{nodes}", " and ".join(names))
         simulation.nemesis.notes.append(Note(simulation.now_us, text))
     if act.do is Action.PARTITION:
-        sides = [[who[name] for name in side if name != "rest"] for side in act.sides]
+        sides = [[index_of[name] for name in side if name != "rest"] for side in act.sides]
         rest = [i for i in range(len(simulation.nodes)) if not any(i in side for side in sides)]
         for side, given in zip(sides, act.sides, strict=True):
             side += rest if "rest" in given else []
@@ -131,7 +133,7 @@ def _perform(simulation: Simulation, act: Act, arrival: Record | None) -> None:
     elif act.do is Action.HEAL:
         simulation.nemesis.set_cut(frozenset())
     for name in act.nodes:
-        node = simulation.nodes[who[name]]
+        node = simulation.nodes[index_of[name]]
         if act.do is Action.STOP:
             simulation.fault_budget.lose(node)
         if act.do in (Action.CRASH, Action.STOP) and node.up:

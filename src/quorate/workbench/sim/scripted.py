@@ -207,7 +207,8 @@ class _Run:
         return number
 
     def _is_possible(self, number: int, node: NodeId, event: Event) -> bool:
-        inner, process = core(event), self.execution.processes[node]
+        inner = core(event)
+        process = self.execution.processes[node]
         if isinstance(inner, Timeout):
             timer = (node, role_of(event, node), inner.timer)
             return self._due.get(timer) == number and self._due.pop(timer) == number

@@ -30,16 +30,16 @@ from quorate.protocols import settings_of
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.mutants import build_world, world_maker
 from quorate.workbench.sim.causal_trace import (
-    Script,
-    ScriptEntry,
-    ScriptRun,
-    common,
+    CausalEntry,
+    CausalRun,
+    CausalTrace,
+    causal_trace_of,
     is_timed,
     perform,
     recorded,
-    script_of,
+    violation_kind,
 )
-from quorate.workbench.sim.fair_suffix import Lost, comes_to_hold, ending
+from quorate.workbench.sim.fair_suffix import Lost, comes_to_hold, fair_suffix
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.trace_executor import Impossible
 
@@ -50,9 +50,13 @@ PAIRS_MAX = 60
 
 
 class Shrunk(msgspec.Struct, frozen=True, kw_only=True):
-    """A small trace, with its number of steps `before` and `after`, and the number of runs.
+    """The result of shrinking.
 
-    `after` leaves out the steps that follow once faults have ceased.
+    Attributes:
+        trace: The small trace.
+        before: The number of steps of the original trace.
+        after: The number of steps that are left, without those that follow once faults have ceased.
+        runs: How many candidates were tried.
     """
 
     trace: Trace
@@ -62,11 +66,19 @@ class Shrunk(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def shrink(trace: Trace, progress: Progress | None = None) -> Shrunk:
-    """Find a small trace that violates the same property as `trace`, in the same world.
+    """Find a small trace that violates the same property in the same world.
 
-    Any executor may have recorded `trace`. `progress` gets the number of runs and of steps. An
-    interruption (Ctrl-C) ends the search early. Raises UsageError for a trace that violates
-    nothing, or that does not replay.
+    An interruption (Ctrl-C) ends the search early, with the best result so far.
+
+    Args:
+        trace: A failing trace of any executor. Its header names the world.
+        progress: Called after each improvement, with the numbers of runs and of remaining steps.
+
+    Returns:
+        The small trace, with the figures of the search.
+
+    Raises:
+        UsageError: If the trace violates nothing, or does not replay.
     """
     header = trace.header
     taken = settings_of(world_maker(header.protocol, header.world, header.mutant))
@@ -112,31 +124,33 @@ class _Search:
             raise UsageError("a deadlock of links cannot be shrunk: it has no steps of its own")
         if trace.header.loop is not None:
             raise UsageError("a run that repeats itself forever cannot be shrunk: see it whole")
-        self._build, self._trace, self._progress = build, trace, progress
+        self._build = build
+        self._trace = trace
+        self._progress = progress
         self._left = dict(numbers)
         self._changed: dict[str, int] = {}
         self._world = build({})
-        self._name = common(name)
+        self._name = violation_kind(name)
         of_kind = {prop.name: prop.kind for prop in self._world.properties}
         self._kind = of_kind.get(name, Kind.ALWAYS)
         self._timed = is_timed(self._world)
         self._runs = 0
-        self._best: ScriptRun
+        self._best: CausalRun
         self._lost = Lost()
 
     def run(self) -> Shrunk:
         try:
-            script = script_of(self._world, self._trace)
+            entries = causal_trace_of(self._world, self._trace)
         except Impossible as problem:
             raise UsageError(f"the trace does not replay: {problem}") from None
-        arrived = {entry.cause for entry in script}
-        whole = perform(self._world, script, self._name)
+        arrived = {entry.cause for entry in entries}
+        whole = perform(self._world, entries, self._name)
         processes = whole.execution.processes.values()
         self._lost = Lost(
             frozenset(ref for ref in whole.refs if ref not in arrived),
             frozenset(each.initial.me for each in processes if each.started and not each.up),
         )
-        if not self._try_readings(script):
+        if not self._try_whole_trace(entries):
             raise UsageError(f"the trace does not violate {self._name} when it is run again")
         if self._world.synchronous:
             return self._result()
@@ -145,14 +159,14 @@ class _Search:
             self._chunks()
             while self._singles() or self._crashes() or self._numbers() or self._pairs():
                 pass
-            self._tidy()
+            self._reorder()
         return self._result()
 
     def _result(self) -> Shrunk:
         records = recorded(self._best, self._timed)
         kept = len(records)
         if self._kind is Kind.EVENTUALLY:
-            tail = ending(self._world, self._best, self._lost, self._awaited(self._world))
+            tail = fair_suffix(self._world, self._best, self._lost, self._awaited(self._world))
             records += _following(records, tail, self._timed)
         header = self._trace.header
         named = msgspec.structs.replace(
@@ -171,90 +185,96 @@ class _Search:
     def _violated(self) -> str:
         """The full name of the violation in the run that was found."""
         broken = self._best.execution.monitor.broken
-        return next((name for name in sorted(broken) if common(name) == self._name), self._name)
+        return next(
+            (name for name in sorted(broken) if violation_kind(name) == self._name), self._name
+        )
 
     # The oracle.
 
     def _try(
         self,
-        script: Iterable[ScriptEntry],
+        entries: Iterable[CausalEntry],
         world: World | None = None,
         changed: dict[str, int] | None = None,
     ) -> bool:
-        """Whether a script still fails in the same way; if so, the result is kept.
+        """Whether a causal trace still fails in the same way; if so, the result is kept.
 
         `world` and `changed`: a world with other numbers, and these numbers.
         """
         self._runs += 1
-        world, changed = world or self._world, changed or self._changed
-        performed = perform(world, tuple(script), self._name)
+        world = world or self._world
+        changed = changed or self._changed
+        performed = perform(world, tuple(entries), self._name)
         if not self._fails(performed, world):
             return False
-        self._best, self._world, self._changed = performed, world, changed
+        self._best = performed
+        self._world = world
+        self._changed = changed
         if self._progress is not None:
-            self._progress(self._runs, len(performed.script))
+            self._progress(self._runs, len(performed.entries))
         return True
 
-    def _try_readings(self, script: Script) -> bool:
+    def _try_whole_trace(self, entries: CausalTrace) -> bool:
         """Whether the whole trace fails.
 
         A node that is down at the end of the trace may have stopped for good, or have been about to
         return. Of the two readings, the one that fails later is kept.
         """
-        returning = tuple(entry._replace(final=False) for entry in script)
-        found = [self._best for each in dict.fromkeys((script, returning)) if self._try(each)]
+        returning = tuple(entry._replace(final=False) for entry in entries)
+        found = [self._best for each in dict.fromkeys((entries, returning)) if self._try(each)]
         if found:
-            self._best = max(found, key=lambda performed: len(performed.script))
+            self._best = max(found, key=lambda performed: len(performed.entries))
         return bool(found)
 
-    def _fails(self, performed: ScriptRun, world: World) -> bool:
+    def _fails(self, performed: CausalRun, world: World) -> bool:
         execution = performed.execution
         if self._kind is Kind.EVENTUALLY:
             return not comes_to_hold(world, performed, self._lost, self._awaited(world))
         if self._kind is Kind.AT_REST and execution.at_rest():
-            execution.monitor.rest()
+            execution.monitor.check_at_rest()
         else:
-            execution.monitor.everything()
-        return self._name in map(common, execution.monitor.broken)
+            execution.monitor.check_all()
+        return self._name in map(violation_kind, execution.monitor.broken)
 
     def _awaited(self, world: World) -> Property:
         """The property that never comes to hold."""
         return next(prop for prop in world.properties if prop.name == self._name)
 
-    # Ways to make a script smaller. Most return whether they did.
+    # Ways to make a causal trace smaller. Most return whether they did.
 
     @property
-    def _script(self) -> list[ScriptEntry]:
-        return self._best.script
+    def _entries(self) -> list[CausalEntry]:
+        return self._best.entries
 
     def _nodes(self) -> None:
-        for node in sorted({entry.node for entry in self._script}):
-            self._try(entry for entry in self._script if entry.node != node)
+        for node in sorted({entry.node for entry in self._entries}):
+            self._try(entry for entry in self._entries if entry.node != node)
 
     def _chunks(self) -> None:
-        size = len(self._script) // 2
+        size = len(self._entries) // 2
         while size > 1:
-            end = len(self._script)
+            end = len(self._entries)
             while end > 0:
-                self._try((*self._script[: max(end - size, 0)], *self._script[end:]))
-                end = min(end - size, len(self._script))
+                self._try((*self._entries[: max(end - size, 0)], *self._entries[end:]))
+                end = min(end - size, len(self._entries))
             size //= 2
 
     def _singles(self) -> bool:
         """Drop steps one by one, the last first."""
-        before, end = len(self._script), len(self._script)
+        before = len(self._entries)
+        end = len(self._entries)
         while end > 0:
-            kept = self._try((*self._script[: end - 1], *self._script[end:]))
-            end = len(self._script) if kept else end - 1
-        return len(self._script) < before
+            kept = self._try((*self._entries[: end - 1], *self._entries[end:]))
+            end = len(self._entries) if kept else end - 1
+        return len(self._entries) < before
 
     def _pairs(self) -> bool:
         """Drop two steps of which neither can be dropped alone, such as a detour."""
-        if not SHORT < len(self._script) <= PAIRS_MAX:
+        if not SHORT < len(self._entries) <= PAIRS_MAX:
             return False
-        for late in range(len(self._script) - 1, 0, -1):
+        for late in range(len(self._entries) - 1, 0, -1):
             for early in range(late):
-                some = self._script
+                some = self._entries
                 if self._try((*some[:early], *some[early + 1 : late], *some[late + 1 :])):
                     return True
         return False
@@ -262,23 +282,23 @@ class _Search:
     def _crashes(self) -> bool:
         """Make crashes plain: between steps, and without lost writes."""
         changed = False
-        for entry in self._script:
+        for entry in self._entries:
             if isinstance(entry.event, Crash) and entry.event != Crash():
                 plain = entry._replace(event=Crash(), cause=None)
                 changed |= self._try(self._plain(entry, plain))
         return changed
 
-    def _plain(self, old: ScriptEntry, new: ScriptEntry) -> Iterable[ScriptEntry]:
-        """The script with one crash replaced; steps that only that crash kept unheard are heard."""
-        at = self._script.index(old)
-        earlier = [i for i in range(at) if self._script[i].node == old.node]
-        hushed: set[int] = set()
+    def _plain(self, old: CausalEntry, new: CausalEntry) -> Iterable[CausalEntry]:
+        """The entries with one crash replaced, and the steps that it kept unheard now heard."""
+        at = self._entries.index(old)
+        earlier = [i for i in range(at) if self._entries[i].node == old.node]
+        unheard: set[int] = set()
         for index in reversed(earlier):
-            if self._script[index].heard:
+            if self._entries[index].heard:
                 break
-            hushed.add(index)
-        for index, entry in enumerate(self._script):
-            yield new if entry is old else entry._replace(heard=entry.heard or index in hushed)
+            unheard.add(index)
+        for index, entry in enumerate(self._entries):
+            yield new if entry is old else entry._replace(heard=entry.heard or index in unheard)
 
     def _numbers(self) -> bool:
         """Lower the numbers among the settings."""
@@ -296,23 +316,24 @@ class _Search:
             world = self._build(changed)
         except Exception:  # a world may not support every number
             return False
-        if not self._try(self._script, world, changed):
+        if not self._try(self._entries, world, changed):
             return False
         self._left[name] = value
         return True
 
     # The most readable order: causes first, each close to its effects.
 
-    def _tidy(self) -> None:
+    def _reorder(self) -> None:
         if self._timed:
             return
-        left, order = list(self._script), list[ScriptEntry]()
+        left = list(self._entries)
+        order = list[CausalEntry]()
         while left:
             entry = next((e for e in left if order and _follows(e, order[-1], left)), left[0])
             left.remove(entry)
             order.append(entry)
         best = self._best
-        if self._try(order) and len(self._script) > len(best.script):
+        if self._try(order) and len(self._entries) > len(best.entries):
             self._best = best
 
 
@@ -327,7 +348,7 @@ def _following(
     )
 
 
-def _follows(entry: ScriptEntry, last: ScriptEntry, left: list[ScriptEntry]) -> bool:
+def _follows(entry: CausalEntry, last: CausalEntry, left: list[CausalEntry]) -> bool:
     """Whether `entry` was caused by `last`, and its node has nothing else to do before it."""
     caused = entry.cause is not None and entry.cause[0] == last.number
     return caused and next(e for e in left if e.node == entry.node) is entry

@@ -7,7 +7,8 @@ import gc
 import msgspec
 
 from quorate.kernel import Header, Trace, World
-from quorate.workbench.adversary import with_adversaries, with_traitors
+from quorate.workbench.adversary import with_adversaries
+from quorate.workbench.adversary.traitor import with_traitors
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.liveness import settle
@@ -19,8 +20,16 @@ STEPS_MAX = 1_000_000
 class Run(msgspec.Struct, frozen=True, kw_only=True):
     """The result of one seed.
 
-    `violated`: the property that broke, if any. `bounded`: the run was cut off at its maximum
-    number of steps, so the result is unknown.
+    Attributes:
+        seed: The seed.
+        violated: The name of the violated property, if any.
+        bounded: Whether the run was cut off at `steps_max`, so that its verdict is unknown.
+        reached: The names of the Sometimes properties that held at some point.
+        steps: How many events the nodes handled.
+        deliveries: How many messages arrived.
+        virtual_ms: The virtual time at its end.
+        trace_hash: The hash of `trace`, which is equal for equal runs.
+        trace: Every step, if the run was given a header.
     """
 
     seed: int
@@ -48,10 +57,28 @@ def simulate(
     steps_max: int = STEPS_MAX,
     acts: tuple[Act, ...] = (),
 ) -> Run:
-    """Run a world for one seed.
+    """Run a world for one seed: first with faults, then healed until its properties hold.
 
-    With a `header`, the result has a trace. `acts`: those of a scenario, which happen during the
-    phase with faults.
+    Args:
+        world: The nodes and their properties.
+        seed: Decides everything that is random. The same seed gives the same run on any machine.
+        faults: What goes wrong, and for how long.
+        header: If given, the run is recorded as a trace with this header.
+        steps_max: The number of steps after which the run is cut off.
+        acts: Faults at chosen moments, in addition to the random ones.
+
+    Returns:
+        The verdict, with the figures of the run.
+
+    Raises:
+        UsageError: If the world cannot be run, for example because an actor holds a list.
+
+    Example:
+        >>> from quorate.protocols import build_world
+        >>> from quorate.workbench import Faults, simulate
+        >>> faults = Faults(drop=0.2, crash_rate=1.0)
+        >>> simulate(build_world("paxos"), seed=1, faults=faults).verdict
+        'holds'
     """
     hidden = [(process.me, "anonymous") for process in world.processes if faults.anonymous]
     world = with_adversaries(with_traitors(world), hidden)
@@ -62,7 +89,7 @@ def simulate(
     try:
         broken = _run(simulation, faults, steps_max, acts)
         trace = None
-        if header is not None and simulation.recorder.runs:
+        if header is not None and simulation.recorder.enabled:
             named = msgspec.structs.replace(
                 header, seed=seed, violated=broken, adversaries=(*header.adversaries, *hidden)
             )
@@ -97,20 +124,20 @@ def _run(
     conduct(simulation, acts, faults.unsafe_ms * 1000, steps_max)
     broken = monitor.violated
     if broken is None:
-        simulation.nemesis.strike_idle()
+        simulation.nemesis.crash_idle()
         simulation.heal()
         broken = monitor.violated
         if broken is None and simulation.fault_budget.recoverable:
             # It may have come to rest before.
             until_us = max(simulation.now_us, faults.unsafe_ms * 1000)
             waiting = settle(
-                simulation, monitor.settled, until_us, faults.heal_ms * 1000, steps_max
+                simulation, monitor.unmet_eventually, until_us, faults.heal_ms * 1000, steps_max
             )
             broken = monitor.violated or waiting
     if broken is None and simulation.at_rest():
-        monitor.rest()
+        monitor.check_at_rest()
         broken = monitor.violated
-    monitor.look()
+    monitor.check_sometimes()
     for node in simulation.nodes:
         hash(node.actor)  # raises UsageError if a field holds a list, as the checker does
     return broken

@@ -31,7 +31,8 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.adversary import is_faithful, with_traitors
+from quorate.workbench.adversary.strategy import is_faithful
+from quorate.workbench.adversary.traitor import with_traitors
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing
@@ -66,8 +67,9 @@ class ExecutedNode(NodeState):
 
     def __init__(self, initial: Actor) -> None:
         super().__init__(initial)
-        self.started = self.up = False
-        self.shown = initial  # the actor as others know it
+        self.started = False
+        self.up = False
+        self.visible = initial  # the actor as others know it
 
     def check(self, role: NodeId, event: Event) -> None:
         """Raise Impossible unless `event` may happen now. Uses up its timer or choice."""
@@ -76,7 +78,8 @@ class ExecutedNode(NodeState):
                 raise Impossible("it is up already")
             if event.recovered != self.started:
                 raise Impossible("it has crashed" if self.started else "it has never crashed")
-            self.started = self.up = True
+            self.started = True
+            self.up = True
         elif not self.up:
             raise Impossible("it is down" if self.started else "it has not started")
         if not self.use(role, event):
@@ -88,7 +91,7 @@ class ExecutedNode(NodeState):
 
 
 class Execution:
-    """The nodes of a world, everything they have sent and output, and the judge.
+    """The nodes of a world, everything they have sent and output, and the monitor.
 
     `waiting`: the messages that have not arrived since they were last sent.
     """
@@ -109,7 +112,7 @@ class Execution:
             role.me: role
             for process in self.processes.values()
             if (process.up or process.initial.me not in self.gone) and is_faithful(process.actor)
-            for role in roles_of(process.shown)
+            for role in roles_of(process.visible)
         }
 
     def state(self) -> tuple[Any, ...]:
@@ -122,7 +125,7 @@ class Execution:
     def happen(self, node: NodeId, event: TraceEvent, heard: bool = True) -> ExecutedStep:
         """Let `event` happen at a node; its sends and outputs leave only if `heard`.
 
-        Raises Impossible. An error in a handler goes to the judge.
+        Raises Impossible. An error in a handler goes to the monitor.
         """
         process = self.processes.get(node)
         if process is None:
@@ -143,15 +146,15 @@ class Execution:
         if not heard:
             left = tuple(each for each in effects if type(unwrapped(each)) not in LEAVING)
         else:
-            process.shown = process.actor
-            self.monitor.between.discard(node)
+            process.visible = process.actor
+            self.monitor.unsettled.discard(node)
         self._apply(process, left)
         self._judge()
         return ExecutedStep(node, event, before, process.actor, effects, left)
 
     def _judge(self) -> None:
         if self.monitor.due or self.monitor.reads_states:
-            self.monitor.states()
+            self.monitor.check_state()
 
     def _crash(self, process: ExecutedNode, event: Crash) -> tuple[Effect, ...]:
         left: tuple[Effect, ...] = ()
@@ -166,7 +169,7 @@ class Execution:
             raise Impossible("it is down" if process.started else "it has not started")
         process.crash(event)
         if process.initial.me in self.gone:
-            self.monitor.between.discard(process.initial.me)
+            self.monitor.unsettled.discard(process.initial.me)
         return left
 
     def _step(self, process: ExecutedNode, event: Event) -> tuple[Effect, ...]:

@@ -100,7 +100,8 @@ def size_rows(protocol: Protocol, settings: dict[str, Any]) -> Iterator[CostFigu
         yield figure(name, getattr(measured, name), exact, exact - getattr(formula, name))
     if formula.spontaneous_write_delays is not None:
         measured = measure(failure_free_diagram(protocol, settings | {"spontaneous": True}))
-        name, exact = "spontaneous_write_delays", formula.spontaneous_write_delays
+        name = "spontaneous_write_delays"
+        exact = formula.spontaneous_write_delays
         yield figure(name, measured.write_delays, exact, 0)
 
 

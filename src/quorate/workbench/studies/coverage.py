@@ -22,7 +22,8 @@ from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.kernel import Kind
 from quorate.workbench.modelcheck.state_coverage import Reachable
-from quorate.workbench.sim import Task, spread
+from quorate.workbench.sim import Task
+from quorate.workbench.sim.parallel import spread
 from quorate.workbench.traces.fault_coverage import FAULTS, SEEN, Pair, pairs_of
 
 CHUNK = 20
@@ -93,7 +94,8 @@ def _reachable(key: bytes) -> Reachable:
 
 
 def _meet(task: Task, states: bool, seeds: Sequence[int]) -> Covered:
-    world, met = task.build(), Covered(pairs=Counter(), visited=frozenset(), beyond=0, failures=())
+    world = task.build()
+    met = Covered(pairs=Counter(), visited=frozenset(), beyond=0, failures=())
     # Worlds that are small enough for the checker often end before they make progress.
     ends = {prop.name for prop in world.properties if prop.kind in (Kind.EVENTUALLY, Kind.AT_REST)}
     for seed in seeds:

@@ -100,7 +100,9 @@ class Lockstep:
 
     def __init__(self, seats: Sequence[Seat], route: Route, twist: Twist = honest) -> None:
         self.steps: list[SeatStep] = []
-        self._seats, self._route, self._twist = seats, route, twist
+        self._seats = seats
+        self._route = route
+        self._twist = twist
         self._locals = [LocalState(seat.model.initials[seat.process]) for seat in seats]
         self._due: dict[tuple[int, NodeId, Timer], tuple[int, int]] = {}  # time, number
         self._number = itertools.count().__next__
@@ -142,7 +144,8 @@ class Lockstep:
         for role, effect in by_role(actor.me, effects):
             match effect:
                 case SetTimer(timer, (least, _)):
-                    number, when = self._number(), at_ms + least
+                    number = self._number()
+                    when = at_ms + least
                     self._due[seat, role, timer] = when, number
                     ring = address(actor, role, Timeout(timer))
                     heapq.heappush(self._heap, (when, FIRE, role, number, seat, ring))
@@ -152,7 +155,8 @@ class Lockstep:
                     pass
 
     def _send(self, at_ms: int, seat: int, src: NodeId, to: NodeId, msg: Message) -> None:
-        target, said = self._route(seat, to), self._twist(seat, to, msg)
+        target = self._route(seat, to)
+        said = self._twist(seat, to, msg)
         if target is None or said is None:
             return
         event = address(self._locals[target].actor, to, Receive(src, said))

@@ -19,9 +19,9 @@ import msgspec
 from quorate._util import terminal
 from quorate.kernel import Kind, World
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.sim import spread
 from quorate.workbench.sim.campaigns import Task
-from quorate.workbench.sim.faults import Scheduler
+from quorate.workbench.sim.fault_options import Scheduler
+from quorate.workbench.sim.parallel import spread
 from quorate.workbench.sim.shrinker import shrink
 from quorate.workbench.sim.single_run import simulate
 
@@ -83,11 +83,13 @@ def search(wanted: Search) -> SearchResult:
     (prop,) = (prop for prop in world.properties if prop.name == mutant.breaks)
     world = msgspec.structs.replace(world, properties=(prop,))
     seed = _first(task, world, wanted.seeds)
-    steps = shrunk = None
+    steps = None
+    shrunk = None
     if seed is not None and wanted.shrinks and prop.kind is not Kind.SOMETIMES:
         run = simulate(world, seed=seed, faults=task.faults(seed, world), header=task.header())
         assert run.trace is not None
-        steps, shrunk = len(run.trace.records), shrink(run.trace).after
+        steps = len(run.trace.records)
+        shrunk = shrink(run.trace).after
     return SearchResult(
         protocol=wanted.protocol,
         mutant=mutant.name,

@@ -150,7 +150,8 @@ def draw(rows: Sequence[DecisionTimes], path: Path) -> None:
         path, "timeout of a proposer, at least, ms", "time until some node decides, ms"
     ) as axes:
         x = [row.timeout_ms for row in rows]
-        low, high = [row.low_ms for row in rows], [row.high_ms for row in rows]
+        low = [row.low_ms for row in rows]
+        high = [row.high_ms for row in rows]
         axes.fill_between(x, low, high, alpha=0.2, label="eight of ten seeds")
         axes.plot(x, [row.median_ms for row in rows], "o-", label="median")
         axes.axvline(

@@ -105,8 +105,9 @@ def groups(runs: Iterable[Pattern]) -> int:
 def report() -> Iterator[str]:
     """The result of the search, line by line."""
     for rounds in range(1, ROUNDS_MAX + 1):
+        noun = "round" if rounds == 1 else "rounds"
         yield (
-            f"{rounds} round{'s' * (rounds > 1)}, {4**rounds:,} patterns of loss: "
+            f"{rounds} {noun}, {4**rounds:,} patterns of loss: "
             f"{groups(patterns(rounds))} group of runs"
         )
     yield (

@@ -27,7 +27,7 @@ from quorate.protocols import build_world, find
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.studies.cost import expected, size_rows
-from quorate.workbench.studies.detectors.quality import recorded
+from quorate.workbench.studies.output_recorder import recorded
 from quorate.workbench.studies.plots import picture
 from quorate.workbench.traces.cost import loads
 
@@ -145,18 +145,18 @@ def _latencies(flavour: Flavour, seed: int) -> list[int]:
     simulation, recorder = recorded(msgspec.structs.replace(world, properties=()), seed, FAULTS)
     for second in range(1, LIMIT_S + 1):
         simulation.run(second * 1_000_000, STEPS_MAX)
-        latencies = _answered(recorder.told)
+        latencies = _answered(recorder.outputs)
         if len(latencies) == (1 if flavour.protocol == "paxos" else MESSAGES):
             # The first message of a log waits for the election of a leader.
             return latencies[1:] if flavour.protocol == "multi_paxos" else latencies
     raise AssertionError(f"{flavour.name}: seed {seed} left a message without a place")
 
 
-def _answered(told: list[tuple[int, NodeId, Output]]) -> list[int]:
+def _answered(outputs: list[tuple[int, NodeId, Output]]) -> list[int]:
     """The time from each multicast to its delivery at the sender."""
     asked: dict[tuple[NodeId, str | bytes], int] = {}
     latencies: dict[tuple[NodeId, str | bytes], int] = {}
-    for at_us, node, output in told:
+    for at_us, node, output in outputs:
         match output:
             case Multicast(message=said) | Offered(value=said) | Proposed(value=said):
                 asked.setdefault((node, said), at_us)

@@ -1,6 +1,6 @@
 """One run of the CAP experiment, and what is measured in its outputs.
 
-The network is cut between the first two sites and the third, and mended later. Clients then go on,
+The network is cut between the first two sites and the third, and healed later. Clients then go on,
 and only read at the end. Outputs are evaluated in the same way whether the run was simulated or
 took place on real processes.
 """
@@ -32,7 +32,9 @@ SIDES = {"majority": ("c1", "c2"), "minority": ("c3",)}
 KEYS = ("x", "y", "z")
 NETWORK = "network"
 STEPS_MAX = 1_000_000
-BEFORE, DURING, AFTER = "before", "during", "after"
+BEFORE = "before"
+DURING = "during"
+AFTER = "after"
 PHASES = BEFORE, DURING, AFTER
 SATISFIED = "linearizable", "sequential", "sessions", "converged"
 
@@ -40,28 +42,28 @@ Transcript = tuple[tuple[NodeId, Output], ...]
 """The outputs of a run, in order."""
 
 
-class Cut(Output, frozen=True):
+class Partitioned(Output, frozen=True):
     """The network is cut between the sides."""
 
 
-class Mended(Output, frozen=True):
+class Healed(Output, frozen=True):
     """All links work again."""
 
 
-class Clerk(Observer, frozen=True):
+class Transcriber(Observer, frozen=True):
     """Records every output."""
 
     transcript: Transcript = ()
 
-    def see(self, node: NodeId, output: Output) -> Clerk:
+    def see(self, node: NodeId, output: Output) -> Transcriber:
         """See Observer."""
-        return Clerk(self.me, (*self.transcript, (node, output)))
+        return Transcriber(self.me, (*self.transcript, (node, output)))
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """Each client makes `calls` calls, one every `pace_ms`, of which the last `reads` are reads.
 
-    The network is cut before call number `cut`, counted from 0, and mended before `mend`.
+    The network is cut before call number `cut`, counted from 0, and healed before `mend`.
     """
 
     calls: int = 60
@@ -101,7 +103,8 @@ class Call(msgspec.Struct, frozen=True):
 
 def calls_of(transcript: Transcript) -> list[Call]:
     """Every call of a run."""
-    phase, calls = BEFORE, list[Call]()
+    phase = BEFORE
+    calls = list[Call]()
     made: Counter[NodeId] = Counter()
     begun: dict[NodeId, str] = {}
 
@@ -111,8 +114,8 @@ def calls_of(transcript: Transcript) -> list[Call]:
         calls.append(Call(client, made[client] - 1, met, answered))
 
     for node, output in transcript:
-        if isinstance(output, Cut | Mended):
-            phase = DURING if isinstance(output, Cut) else AFTER
+        if isinstance(output, Partitioned | Healed):
+            phase = DURING if isinstance(output, Partitioned) else AFTER
         elif isinstance(output, Called | Returned) and node in begun:
             end(node, isinstance(output, Returned))
         if isinstance(output, Called):
@@ -183,7 +186,8 @@ def _keep_what_they_saw(transcript: Transcript) -> bool:
         elif isinstance(output, Called):
             called[node] = output
         elif isinstance(output, Returned):
-            key, written = called[node].key, called[node].argument
+            key = called[node].key
+            written = called[node].argument
             mine = saw.setdefault(node, set())
             if written is None and any(each[0] == key for each in mine & lost):
                 return False
@@ -202,14 +206,15 @@ def _moved(transcript: Transcript) -> int:
     """The number of writes that some replica undid after the partition, to apply others first."""
     held: dict[NodeId, tuple[Dot, ...]] = {}
     moved: set[Dot] = set()
-    mended = False
+    healed = False
     for node, output in transcript:
-        mended |= isinstance(output, Mended)
+        healed |= isinstance(output, Healed)
         if isinstance(output, Held):
-            before, held[node] = held.get(node, ()), output.writes
+            before = held.get(node, ())
+            held[node] = output.writes
             pairs = enumerate(zip(before, output.writes, strict=False))
             first = next((at for at, (old, new) in pairs if old != new), len(before))
-            moved.update(before[first:] if mended else ())
+            moved.update(before[first:] if healed else ())
     return len(moved)
 
 
@@ -218,7 +223,7 @@ def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
     world = World(
         processes=store.sites(plan.tasks(seed), plan.pace_ms),
         properties=(),
-        observers=(Clerk("clerk"),),
+        observers=(Transcriber("transcriber"),),
     )
     simulation = Simulation(world, seed, Faults())
     simulation.start()
@@ -228,13 +233,13 @@ def simulate_store(store: Store, plan: Plan, seed: int) -> Transcript:
 
     until(plan.cut)
     simulation.nemesis.set_cut(split([0, 1], [2]))
-    simulation.monitor.output(NETWORK, Cut())
+    simulation.monitor.output(NETWORK, Partitioned())
     until(plan.mend)
     simulation.nemesis.set_cut(frozenset())
-    simulation.monitor.output(NETWORK, Mended())
+    simulation.monitor.output(NETWORK, Healed())
     until(plan.calls + 1)
-    (clerk,) = simulation.monitor.view().roles(Clerk)
-    return clerk.transcript
+    (transcriber,) = simulation.monitor.view().roles(Transcriber)
+    return transcriber.transcript
 
 
 class StoreResult(msgspec.Struct, frozen=True, kw_only=True):

@@ -9,12 +9,13 @@ from pathlib import Path
 
 from quorate.kernel import NodeId, Output
 from quorate.properties.linearizable import Called
-from quorate.workbench.studies.cap.experiment import NETWORK, Cut, Mended, Plan, Transcript
-from quorate.workbench.studies.cap.processes import Ensemble
+from quorate.workbench.studies.cap.experiment import NETWORK, Healed, Partitioned, Plan, Transcript
+from quorate.workbench.studies.cap.process_group import ProcessGroup
 from quorate.workbench.studies.cap.stores import STORES, Store
 
 LIMIT_S = 300.0
-MAJORITY, MINORITY = ("n1", "n2"), ("n3",)
+MAJORITY = ("n1", "n2")
+MINORITY = ("n3",)
 
 
 async def run_all(plan: Plan, seed: int) -> list[Transcript]:
@@ -23,7 +24,7 @@ async def run_all(plan: Plan, seed: int) -> list[Transcript]:
 
 
 async def run_store(store: Store, plan: Plan, seed: int) -> Transcript:
-    """Run a store in real time. The network is cut, and mended, once all clients have got so far.
+    """Run a store in real time. The network is cut, and healed, once all clients have got so far.
 
     Raises TimeoutError if that takes more than five minutes.
     """
@@ -44,14 +45,14 @@ async def run_store(store: Store, plan: Plan, seed: int) -> Transcript:
     with tempfile.TemporaryDirectory(prefix="quorate-cap-") as directory:
         async with (
             asyncio.timeout(LIMIT_S),
-            Ensemble(sites, Path(directory), on_output) as ensemble,
+            ProcessGroup(sites, Path(directory), on_output) as group,
         ):
             await until(plan.cut)
-            ensemble.switch.split(MAJORITY, MINORITY)
-            ensemble.note(NETWORK, Cut())
+            group.switch.split(MAJORITY, MINORITY)
+            group.note(NETWORK, Partitioned())
             await until(plan.mend)
-            ensemble.note(NETWORK, Mended())
-            ensemble.switch.cut(())
+            group.note(NETWORK, Healed())
+            group.switch.cut(())
             await until(plan.calls)
             await asyncio.sleep(plan.pace_ms / 1_000)  # for the last answers
-        return tuple((role, output) for _, role, output in ensemble.emitted)
+        return tuple((role, output) for _, role, output in group.emitted)

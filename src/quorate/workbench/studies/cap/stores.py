@@ -80,7 +80,8 @@ class Caller(Actor):
     def on_timer(self, ctx: Context, timer: str) -> None:
         keep_pace(ctx, timer, len(self.tasks) - self.number, self.pace_ms)
         key, value = self.tasks[self.number]
-        self.number, self.open = self.number + 1, True
+        self.number = self.number + 1
+        self.open = True
         ctx.output(Called("read" if value is None else "write", value, key))
         ctx.send(self.machine, Ask(self.number, key, value))
 
@@ -111,7 +112,8 @@ class Machine(Actor):
         if not isinstance(output, Decided) or not output.value:
             return
         command = msgspec.msgpack.decode(output.value, type=Command)
-        key, value = command.ask.key, command.ask.value
+        key = command.ask.key
+        value = command.ask.value
         if value is not None:
             self.items = self.items.put(key, value)
         found = self.items.get(key) if value is None else None

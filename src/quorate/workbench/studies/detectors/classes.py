@@ -27,7 +27,8 @@ from quorate.properties.detection import (
     weak_completeness,
 )
 from quorate.workbench.sim.engine import Simulation
-from quorate.workbench.sim.faults import Faults, Timing
+from quorate.workbench.sim.fault_options import Timing
+from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.scenario import Act, Action, conduct
 from quorate.workbench.studies.detectors.quality import DETECTORS, NODES, STEPS_MAX, Detector
 
@@ -57,7 +58,9 @@ EVENTUAL = tuple(
 SEEDS = 10
 NAMES = tuple(f"n{i}" for i in range(1, NODES + 1))
 STOPS, *LIVE = reversed(NAMES)
-FIRST_MS, REST_MS, LOOK_MS = 1_000, 1_000, 200
+FIRST_MS = 1_000
+REST_MS = 1_000
+LOOK_MS = 200
 OUTAGES = 6
 
 
@@ -80,13 +83,15 @@ def _outages(within_reach: tuple[str, ...]) -> tuple[tuple[Act, ...], int]:
     apart = tuple(node for node in NAMES if node not in within_reach)
     cut_off = sorted(node for node in LIVE if node in apart)
     acts: list[Act] = []
-    at_ms, long_ms = 3_000, FIRST_MS
+    at_ms = 3_000
+    long_ms = FIRST_MS
     for number in range(OUTAGES):
         node = cut_off[number % len(cut_off)]
         others = tuple(other for other in apart if other != node)
         acts.append(Act(do=Action.PARTITION, at_ms=at_ms, sides=((node,), others)))
         acts.append(Act(do=Action.HEAL, at_ms=at_ms + long_ms))
-        at_ms, long_ms = at_ms + long_ms + REST_MS, 2 * long_ms
+        at_ms = at_ms + long_ms + REST_MS
+        long_ms = 2 * long_ms
     return tuple(acts), at_ms - REST_MS + LOOK_MS
 
 
@@ -153,7 +158,7 @@ def broken(detector: Detector, model: Model, seed: int, judged: tuple[Property, 
     simulation.start()
     conduct(simulation, acts, model.look_ms * 1000, STEPS_MAX)
     for prop in judged:
-        simulation.monitor.ended(prop.name)
+        simulation.monitor.check_at_end(prop.name)
     return simulation.monitor.broken
 
 

@@ -21,9 +21,9 @@ from quorate.kernel import NodeId, Output, World
 from quorate.properties.detection import Suspected, Trusted
 from quorate.protocols import build_world
 from quorate.protocols.failure_detector import REST_MS, TRIES
-from quorate.workbench.sim.engine import Simulation
-from quorate.workbench.sim.faults import Faults, Timing
-from quorate.workbench.sim.monitor import Monitor
+from quorate.workbench.sim.fault_options import Timing
+from quorate.workbench.sim.faults import Faults
+from quorate.workbench.studies.output_recorder import recorded
 
 NODES = 5
 SEEDS = 10
@@ -49,7 +49,10 @@ class Detector(msgspec.Struct, frozen=True):
         return msgspec.structs.replace(world, properties=())
 
 
-PING_MS, BEAT_WAIT_MS, SUSPICION_MS, PERIOD_MS = 20, 250, 300, 100
+PING_MS = 20
+BEAT_WAIT_MS = 250
+SUSPICION_MS = 300
+PERIOD_MS = 100
 PINGS_MS = REST_MS[1] + TRIES * PING_MS + DELAY_MS
 ROUNDS_MS = 2 * (NODES - 1) * PERIOD_MS + SUSPICION_MS  # SWIM, section 4.3: within two rounds
 FIXED = {"patience": "fixed"}
@@ -99,19 +102,6 @@ class Metric(msgspec.Struct, frozen=True, kw_only=True):
         return self.bound if self.unit == "ms" else None
 
 
-class OutputRecorder(Monitor):
-    """Keeps every output with its time, in µs."""
-
-    def __init__(self, world: World, simulation: Simulation) -> None:
-        super().__init__(world, dict)
-        self.told: list[tuple[int, NodeId, Output]] = []
-        self._simulation = simulation
-
-    def output(self, node: NodeId, output: Output) -> None:
-        """A node emitted an output, now."""
-        self.told.append((self._simulation.now_us, node, output))
-
-
 class Suspicion(msgspec.Struct, frozen=True):
     """A node suspected another one between these times; None: until the end of the run."""
 
@@ -121,24 +111,16 @@ class Suspicion(msgspec.Struct, frozen=True):
     until_us: int | None = None
 
 
-def suspicions(told: list[tuple[int, NodeId, Output]]) -> Iterator[Suspicion]:
+def suspicions(outputs: list[tuple[int, NodeId, Output]]) -> Iterator[Suspicion]:
     """Every suspicion in the outputs of a run."""
     since: dict[tuple[NodeId, NodeId], int] = {}
-    for at_us, by, output in told:
+    for at_us, by, output in outputs:
         if isinstance(output, Suspected):
             since.setdefault((by, output.node), at_us)
         elif isinstance(output, Trusted) and (by, output.node) in since:
             yield Suspicion(by, output.node, since.pop((by, output.node)), at_us)
     for (by, node), at_us in since.items():
         yield Suspicion(by, node, at_us)
-
-
-def recorded(world: World, seed: int, faults: Faults) -> tuple[Simulation, OutputRecorder]:
-    """A simulation that has started, and the recorder of its outputs."""
-    simulation = Simulation(world, seed, faults)
-    simulation.monitor = recorder = OutputRecorder(world, simulation)
-    simulation.start()
-    return simulation, recorder
 
 
 def _mistakes(detector: Detector, faults: Faults, seeds: int) -> tuple[list[float], float, float]:
@@ -154,7 +136,7 @@ def _mistakes(detector: Detector, faults: Faults, seeds: int) -> tuple[list[floa
         messages += simulation.deliveries + simulation.lost
         durations += [
             ((each.until_us or end_us) - each.since_us) / 1000
-            for each in suspicions(recorder.told)
+            for each in suspicions(recorder.outputs)
             if each.since_us >= WARM_UP_MS * 1000
         ]
     pairs = NODES * (NODES - 1)
@@ -176,7 +158,7 @@ def _detection_times(detector: Detector, faults: Faults, seeds: int) -> list[flo
         simulation.run(at_us + AFTER_MS * 1000, STEPS_MAX)
         times += [
             max(each.since_us - at_us, 0) / 1000
-            for each in suspicions(recorder.told)
+            for each in suspicions(recorder.outputs)
             if each.node == failed.me and each.by != failed.me and each.until_us is None
         ]
     if len(times) < seeds * (NODES - 1):  # the mean would leave out the slowest
@@ -221,7 +203,8 @@ def periods_to_ask(nodes: int, periods: int) -> list[int]:
     failed = simulation.nodes[-1]
     failed.gone = True
     simulation.crash(failed)
-    waits, wait = [], 0
+    waits = []
+    wait = 0
     for period in range(periods):
         simulation.run((period * PERIOD_MS + PERIOD_MS // 2) * 1000, STEPS_MAX)
         wait += 1

@@ -119,7 +119,8 @@ class _Adversary:
 
     def pending(self, state: _State, process: int) -> Iterator[Event]:
         """Events that a process can take: messages, the oldest first, then timers."""
-        initial, local = self.model.initials[process], state.locals[process]
+        initial = self.model.initials[process]
+        local = state.locals[process]
         for src, to, msg in state.flight:
             if self.model.hosts[to] == process:
                 yield address(initial, to, Receive(src, msg))
@@ -156,7 +157,8 @@ class _Adversary:
         if known is None:
             slow = (None, *range(len(state.locals)))
             found = {self._run(state, each, heard) for each in slow for heard in (True, False)}
-            known = self._reachable[state] = frozenset(found - {None})
+            known = frozenset(found - {None})
+            self._reachable[state] = known
         return known
 
     def _run(self, state: _State, slow: int | None, heard: bool) -> Hashable | None:

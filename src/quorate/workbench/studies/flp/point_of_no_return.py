@@ -77,7 +77,8 @@ def points_of_no_return(
     graph = runs.graph
     if graph.stop_reason is not None:
         raise UsageError(f"the world is too large to be explored to its end: {graph.stop_reason}")
-    where, decisions = graph.where, set[Hashable]()
+    where = graph.where
+    decisions = set[Hashable]()
 
     def decided(view: View) -> set[Hashable]:
         return {value for _, output in view.emitted if (value := decision(output)) is not None}
@@ -88,7 +89,8 @@ def points_of_no_return(
 
     where(note, False)
     bounded = where(world.bounded) if world.bounded else np.zeros(len(graph), dtype=bool)
-    target, source = graph.target, graph.sources()
+    target = graph.target
+    source = graph.sources()
     order = sorted(decisions, key=str)
     reach = [
         _before(where(lambda view, value=value: value in decided(view), False), source, target)
@@ -107,10 +109,12 @@ def points_of_no_return(
 
 def _before(states: Mask, source: Short, target: Short) -> Mask:
     """All states from which one of `states` can be reached."""
-    reach, count = states.copy(), -1
-    while count != (count := int(reach.sum())):
+    reach = states.copy()
+    while True:
+        before = reach.sum()
         reach[source[reach[target]]] = True
-    return reach
+        if reach.sum() == before:
+            return reach
 
 
 def _point(

@@ -163,7 +163,8 @@ class _Search:
     """Looks for violations in the runs from one initial configuration."""
 
     def __init__(self, runs: Runs, decision: Decision) -> None:
-        self._runs, self._decision = runs, decision
+        self._runs = runs
+        self._decision = decision
         self._refuse_coins(runs.graph.model)
         self.decisions: set[Hashable] = set()
         self._deciders: set[NodeId] = set()

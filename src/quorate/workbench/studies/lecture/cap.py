@@ -16,10 +16,14 @@ from quorate.workbench.studies.cap.experiment import (
     summed_up,
 )
 from quorate.workbench.studies.cap.stores import STORES
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 
-EXAMPLES, CA = "CAP Examples", "CAP: CA"
-PAXOS, BAYOU, CODA = "multi_paxos", "bayou", "read_one_write_all"
+EXAMPLES = "CAP Examples"
+CA = "CAP: CA"
+PAXOS = "multi_paxos"
+BAYOU = "bayou"
+CODA = "read_one_write_all"
 RUNS = 3
 GILBERT = (
     "Gilbert and Lynch, Brewer's Conjecture and the Feasibility of Consistent, Available, "
@@ -27,7 +31,8 @@ GILBERT = (
 )
 TERRY = "Terry et al., Managing Update Conflicts in Bayou, SOSP 1995"
 SATYA = "Satyanarayanan et al., Coda, IEEE Trans. Computers 39(4) 1990"
-PLAN, UNCUT = Plan(), Plan(cut=15, mend=15)
+PLAN = Plan()
+UNCUT = Plan(cut=15, mend=15)
 CUT_OFF = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
 
 

@@ -8,12 +8,16 @@ from quorate.kernel import QuorumSystem
 from quorate.protocols import build_world, find
 from quorate.protocols.quorum_register import Client
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 from quorate.workbench.traces.cost import measure
 
 SECTION = "Coordination"
-CLOCKS, MUTEX, SNAPSHOT = "logical_clocks", "ricart_agrawala", "chandy_lamport"
-REGISTER, BAYOU = "quorum_register", "bayou"
+CLOCKS = "logical_clocks"
+MUTEX = "ricart_agrawala"
+SNAPSHOT = "chandy_lamport"
+REGISTER = "quorum_register"
+BAYOU = "bayou"
 GIFFORD = "Gifford, Weighted Voting for Replicated Data, SOSP 1979"
 DOWN = 0.01
 EXAMPLES = (

@@ -13,10 +13,12 @@ from quorate.protocols import build_world, find
 from quorate.protocols.paxos import Acceptor
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.scripted import Crash, Fault, run_scripted
+from quorate.workbench.sim.scripted import Crash, Fault, Moment, run_scripted
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
-from quorate.workbench.studies.lecture.impossibility import NEVER, gives_up
+from quorate.workbench.studies.flp.theorem import NEVER
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
+from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep
 from quorate.workbench.traces.cost import measure
 
 SIMPLE = "Lamport, Paxos Made Simple, 2001, section 2.2"
@@ -106,9 +108,9 @@ def _fared(what: str, faults: Iterable[Fault]) -> Finding:
     runs = 0
     for fault in faults:
         monitor = run_scripted(world, (fault,), UNTIL_MS).monitor
-        monitor.states()
+        monitor.check_state()
         runs += 1
-        broken |= monitor.broken | ({unmet} if (unmet := monitor.settled()) else set())
+        broken |= monitor.broken | ({unmet} if (unmet := monitor.unmet_eventually()) else set())
     return Finding(
         what=f"{what}: agreement, validity, termination",
         expected="holds",
@@ -149,6 +151,38 @@ def _settled() -> Finding:
         detail=f"in all {sum(point.steps.values())} states with such a step; the last one is below",
         command="quorate flp paxos --world late --point-of-no-return",
         trace=point.trace,
+    )
+
+
+ACCEPTORS = 5
+SEEDS = 10
+EAGER_MS = 20
+FAIR_MS = 120
+SLOW_MS = 5_120
+
+
+def _without(stopped: int, expected: str) -> Finding:
+    """Paxos with five acceptors, of which `stopped` stop at once and for good."""
+    world = build_world("paxos", settings={"acceptors": ACCEPTORS})
+    down = [Crash(at=Moment(node=f"a{number}", event="start")) for number in range(1, stopped + 1)]
+    monitor = run_scripted(world, down, until_ms=10_000).monitor
+    return Finding(
+        what=f"{stopped} of {ACCEPTORS} acceptors have stopped: decided within 10 s",
+        expected=expected,
+        found="no" if monitor.unmet_eventually() else "yes",
+    )
+
+
+def _paced(what: str, timeout_ms: int, expected: str) -> Finding:
+    """When three rivals decide, if one of them stops in the middle of its round."""
+    (row,) = sweep(SEEDS, (timeout_ms,))
+    half = "within a second" if row.median_ms < 1_000 else "after a second or more"
+    return Finding(
+        what=f"{what}, {timeout_ms:,} ms: half of the runs have decided",
+        expected=expected,
+        found="never" if not row.decided else half,
+        detail=f"{row.decided} of {SEEDS} within 10 s; a message takes {DELAY_MS:g} ms",
+        command="quorate bench timeouts",
     )
 
 
@@ -347,5 +381,44 @@ CLAIMS = (
         source=SIMPLE,
         protocols=("paxos",),
         show=_pace,
+    ),
+    Claim(
+        name="a-minority-may-fail",
+        section="Paxos: the Players",
+        says="Paxos needs a majority of agents, so it tolerates the failure of a minority.",
+        source="Lamport, Paxos Made Simple, 2001, section 2",
+        protocols=("paxos",),
+        show=lambda: (_without(2, "yes"), _without(3, "no")),
+    ),
+    Claim(
+        name="anyone-may-lead",
+        section="Paxos: Leader Election",
+        says="No prior agreement on a leader is needed: anyone can take over safely.",
+        source="Lamport, Paxos Made Simple, 2001, section 2.4",
+        protocols=("paxos",),
+        show=lambda: (
+            simulated(
+                "five proposers that all try to lead", "paxos", 50, settings={"proposers": 5}
+            ),
+            checked(
+                "leaders that ignore accepted values",
+                "paxos",
+                "agreement",
+                "violated",
+                mutant="ignores_votes",
+            ),
+        ),
+    ),
+    Claim(
+        name="neither-eager-nor-slow",
+        section="Leaders and Liveness",
+        says="Leaders that are too eager may never decide; those that are not eager enough stall.",
+        source="Lampson, How to Build a Highly Available System Using Consensus, 1996",
+        protocols=("paxos",),
+        show=lambda: (
+            _paced("timeouts shorter than a round", EAGER_MS, "never"),
+            _paced("timeouts long enough for a round", FAIR_MS, "within a second"),
+            _paced("long timeouts", SLOW_MS, "after a second or more"),
+        ),
     ),
 )

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from quorate.workbench.studies.lecture.claim import Claim, checked, simulated
+from quorate.workbench.studies.lecture.claim import Claim
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 
 BALANCE = "cash issued = money deducted"
 

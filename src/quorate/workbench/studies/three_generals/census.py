@@ -43,7 +43,8 @@ def protocols() -> Iterator[ShortProtocol]:
 
 def agrees(protocol: ShortProtocol) -> bool:
     """IC1 with a traitor as commander: whatever he tells each lieutenant, they do the same."""
-    (left, right), (one, two) = protocol.relays, protocol.rules
+    (left, right) = protocol.relays
+    (one, two) = protocol.rules
     return all(one[2 * a + right[b]] == two[2 * b + left[a]] for a, b in product(BITS, BITS))
 
 

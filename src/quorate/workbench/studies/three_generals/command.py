@@ -47,7 +47,10 @@ def impossible_command(
         if world or settings or inputs or trace:
             raise UsageError("name a PROTOCOL to refute, or leave out all options but --json")
         found = census()
-        terminal.print_json(found) if json else show_census(found)
+        if json:
+            terminal.print_json(found)
+        else:
+            show_census(found)
         return 0 if found.survive == 0 else 1
     headers = _headers(protocol, world, display.parse_settings(settings), inputs)
     one, two = (build_world(each.protocol, each.world, each.settings) for each in headers)
@@ -55,7 +58,10 @@ def impossible_command(
     broken = refuted(scenes)
     if broken is not None and broken.staged is not None and trace is not None:
         display.write_trace(broken.staged.trace, trace)
-    terminal.print_json(_as_data(scenes, headers)) if json else show_scenes(scenes, headers)
+    if json:
+        terminal.print_json(_as_data(scenes, headers))
+    else:
+        show_scenes(scenes, headers)
     return 0 if broken else 2
 
 
@@ -114,7 +120,8 @@ def show_scenes(scenes: tuple[Scene, ...], headers: tuple[Header, Header]) -> No
     broken = refuted(scenes)
     if broken is None or broken.staged is None:
         return terminal.say("No scene violates a property.")
-    lies, trace = broken.staged.lies[broken.traitor], broken.staged.trace
+    lies = broken.staged.lies[broken.traitor]
+    trace = broken.staged.trace
     terminal.say(f"{broken.traitor} is the traitor, and breaks {_broken(broken.staged)}. He says:")
     for to, message in lies:
         print(f"  → {to} {brief(message)}")

@@ -10,14 +10,14 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.cli.workbench.shrinking import as_data, show, shrunken
+from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.kernel import Kind, Noted
 from quorate.workbench import display
 from quorate.workbench.lint.rules import find_warnings
 from quorate.workbench.sim import Campaign, Run, Shrunk, Task, campaign
 
 FAILURES_SHOWN = 5
-SEEDS_TO_TELL = 20
+SEEDS_FOR_WARNINGS = 20
 """The least number of seeds after which it is worth reporting what no seed has done."""
 
 
@@ -44,7 +44,7 @@ def run_and_report(
     if json:
         rows = [_as_data(task, result) for task, result in results]
         data = rows[0] if len(tasks) == 1 else {**_sums(results), "rows": rows}
-        terminal.print_json({**data, "shrunk": shrunk and as_data(shrunk)})
+        terminal.print_json({**data, "shrunk": shrunk and shrunk_as_data(shrunk)})
     else:
         if len(tasks) == 1:
             _table(*results[0])
@@ -52,7 +52,7 @@ def run_and_report(
             _sum_table(results)
         if shrunk is not None:
             print()
-            show(shrunk, path)
+            print_shrunk(shrunk, path)
     if path is not None and not any(result.failures for _, result in results):
         terminal.warn(
             f"{path} is not written, because no seed fails; --seed N writes the trace of any seed"
@@ -70,10 +70,10 @@ def _seeds(task: Task, total: int, executor: Executor | None, what: str) -> Camp
             progress=(lambda n: tick.show(f"{what}{n:,} of {total:,} seeds")) if tick else None,
         )
     if result.interrupted:
-        terminal.warn(
-            f"interrupted after {result.seeds:,} of {total:,} seeds: {task.protocol}"
-            + ("; a process was killed, maybe for lack of memory: try fewer --jobs" * result.killed)
-        )
+        text = f"interrupted after {result.seeds:,} of {total:,} seeds: {task.protocol}"
+        if result.killed:
+            text += "; a process was killed, maybe for lack of memory: try fewer --jobs"
+        terminal.warn(text)
     return result
 
 
@@ -84,7 +84,7 @@ def _shortest(task: Task, result: Campaign, shrinking: bool, path: Path | None) 
         return None
     first = min(result.failures, key=lambda run: (run.steps, run.seed))
     trace = task.traced(first.seed)[1]
-    shrunk = shrunken(trace) if shrinking else None
+    shrunk = try_to_shrink(trace) if shrinking else None
     if path is not None:
         display.write_trace(shrunk.trace if shrunk else trace, path)
     return shrunk
@@ -97,7 +97,7 @@ def run_as_data(task: Task, run: Run) -> dict[str, Any]:
     return {**data, "command": task.command(run.seed)}
 
 
-def _missed(task: Task, result: Campaign) -> list[str]:
+def _unreached(task: Task, result: Campaign) -> list[str]:
     wanted = {prop.name for prop in task.build().properties if prop.kind is Kind.SOMETIMES}
     return sorted(wanted - set(result.reached))
 
@@ -105,7 +105,9 @@ def _missed(task: Task, result: Campaign) -> list[str]:
 def warnings_in(task: Task, noted: Collection[Noted], seeds: int = 1) -> tuple[str, ...]:
     """Likely mistakes in the world of a task, judged by what its seeds have done. There are none to
     report if nodes may lie."""
-    return () if task.adversaries else find_warnings(task.build(), noted, seeds >= SEEDS_TO_TELL)
+    return (
+        () if task.adversaries else find_warnings(task.build(), noted, seeds >= SEEDS_FOR_WARNINGS)
+    )
 
 
 def _as_data(task: Task, result: Campaign) -> dict[str, Any]:
@@ -114,7 +116,7 @@ def _as_data(task: Task, result: Campaign) -> dict[str, Any]:
     data["warnings"] = warnings_in(task, result.noted, result.seeds)
     data["failures"] = [run_as_data(task, run) for run in result.failures]
     named = {"protocol": task.protocol, "world": task.world, "mutant": task.mutant}
-    return {**named, **data, "missed": _missed(task, result)}
+    return {**named, **data, "missed": _unreached(task, result)}
 
 
 def _sums(results: Sequence[tuple[Task, Campaign]]) -> dict[str, Any]:
@@ -129,7 +131,7 @@ def _exit_code(results: Sequence[tuple[Task, Campaign]]) -> int:
     if any(result.failures for _, result in results):
         return 1
     short = (result.bounded or result.interrupted for _, result in results)
-    return 2 if any(short) or any(_missed(*each) for each in results) else 0
+    return 2 if any(short) or any(_unreached(*each) for each in results) else 0
 
 
 def _table(task: Task, result: Campaign) -> None:
@@ -152,14 +154,15 @@ def _table(task: Task, result: Campaign) -> None:
         if prop.kind is Kind.EVENTUALLY and not count:
             note = "once faults cease"
         if prop.kind is Kind.SOMETIMES and prop.name not in result.reached:
-            verdict, note = "unknown", "no seed reached it"
+            verdict = "unknown"
+            note = "no seed reached it"
         rows.append((prop.name, prop.kind.value, verdict, note))
     terminal.table(("property", "kind", "verdict in these runs", ""), rows)
     display.print_warnings(warnings_in(task, result.noted, result.seeds))
-    _tell_failures(task, result)
+    _print_failures(task, result)
 
 
-def _tell_failures(task: Task, result: Campaign) -> None:
+def _print_failures(task: Task, result: Campaign) -> None:
     for run in result.failures[:FAILURES_SHOWN]:
         print(f"seed {run.seed} violates {run.violated}: {task.command(run.seed)}")
     if len(result.failures) > FAILURES_SHOWN:
@@ -181,4 +184,4 @@ def _sum_table(results: Sequence[tuple[Task, Campaign]]) -> None:
     rows.append(("together", *figures, "", ""))
     terminal.table(("protocol", "seeds", "deliveries", "CPU s", "verdict", ""), rows)
     for task, result in results:
-        _tell_failures(task, result)
+        _print_failures(task, result)

@@ -11,13 +11,20 @@ from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.scripted import Crash, Moment, Partition, run_scripted
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.studies.cost import expected
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated, staged
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
 from quorate.workbench.traces.spacetime import build_diagram
 
 LYNCH = "Lynch, Distributed Algorithms, 1996"
-FLOODING, PAXOS, LOG, PBFT = "flooding_consensus", "paxos", "multi_paxos", "pbft"
-GENERALS, SIGNED, TWO = "byzantine_generals", "signed_generals", "two_phase_commit"
-LINK, SNAPSHOT = "reliable_link", "chandy_lamport"
+FLOODING = "flooding_consensus"
+PAXOS = "paxos"
+LOG = "multi_paxos"
+PBFT = "pbft"
+GENERALS = "byzantine_generals"
+SIGNED = "signed_generals"
+TWO = "two_phase_commit"
+LINK = "reliable_link"
+SNAPSHOT = "chandy_lamport"
 DISK_MS = 10
 GRAPHS = {FULL: 1, "star": 2, "hypercube": 3, "ring": 4, "line": 7}
 """The most links between any two of eight nodes."""
@@ -87,7 +94,7 @@ def _cut(what: str, until_ms: int, expected: str) -> Finding:
     return Finding(
         what=f"most acceptors are cut off {what}: decided after 20 s",
         expected=expected,
-        found="no" if monitor.settled() else "yes",
+        found="no" if monitor.unmet_eventually() else "yes",
     )
 
 
@@ -167,7 +174,7 @@ CLAIMS = (
         source="Lampson and Sturgis, Crash Recovery in a Distributed Data Storage System, 1979",
         protocols=(TWO, PAXOS),
         show=lambda: (
-            staged(
+            scripted(
                 "a participant is down when it is told to commit, and later asks",
                 TWO,
                 "commits",

@@ -15,7 +15,8 @@ from quorate.workbench.sim.scripted import (
     Moment,
     run_scripted,
 )
-from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import simulated
 from quorate.workbench.traces.cost import measure
 
 PBFT = "pbft"

@@ -16,16 +16,20 @@ from quorate.protocols import build_world
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.scripted import run_scripted
-from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import simulated
 from quorate.workbench.traces.spacetime import build_diagram
 
 SECTION = "Node faults and failures"
 BAR = "Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005"
-PBFT, TWO = "pbft", "two_phase_commit"
+PBFT = "pbft"
+TWO = "two_phase_commit"
 REPLICAS = ("r1", "r2", "r3", "r4")
-REQUESTS, UNTIL_MS = 8, 3_000
+REQUESTS = 8
+UNTIL_MS = 3_000
 SETTINGS = {"clients": 1, "operations": REQUESTS}
-ALL, LEFT = "Checkpoint, Commit, Prepare, Reply", "Reply"
+ALL = "Checkpoint, Commit, Prepare, Reply"
+LEFT = "Reply"
 """The messages that a replica can omit, without an incentive to send them and with one."""
 RECIPROCAL = dict.fromkeys(REPLICAS, "reciprocal")
 

@@ -10,13 +10,15 @@ from quorate.protocols import build_world
 from quorate.protocols.byzantine_generals import Says, paths
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.studies.lecture.behaviours import withstands
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked
+from quorate.workbench.studies.lecture.traitor_outcomes import withstands
 from quorate.workbench.studies.lockstep import Lockstep, Seat, staged
 from quorate.workbench.studies.three_generals.census import census
 from quorate.workbench.studies.three_generals.hexagon import hexagon, refuted
 
-GENERALS, SIGNED = "byzantine_generals", "signed_generals"
+GENERALS = "byzantine_generals"
+SIGNED = "signed_generals"
 LAMPORT = "Lamport, Shostak and Pease, The Byzantine Generals Problem, TOPLAS 4(3) 1982"
 SIZES = range(4, 11)
 

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 from quorate.kernel import Network
-from quorate.workbench.studies.lecture.claim import Claim, checked, simulated
+from quorate.workbench.studies.lecture.claim import Claim
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 
-C, BG, IC = "flooding_consensus", "command_consensus", "interactive_consistency"
+C = "flooding_consensus"
+BG = "command_consensus"
+IC = "interactive_consistency"
 COMMIT = "two_phase_commit"
 COULOURIS = "Coulouris, Dollimore and Kindberg, Distributed Systems, 2012, section 15.5.1"
-UNIFORM, PLAIN = "agreement", "agreement of correct nodes"
+UNIFORM = "agreement"
+PLAIN = "agreement of correct nodes"
 FAILURES = "every schedule with a failure"
 STOPS = "nodes that stop at any point, even within a step"
 

@@ -11,17 +11,16 @@ from quorate.workbench.studies.detectors.classes import CLASSIFIED, MODELS, NONE
 from quorate.workbench.studies.detectors.quality import DETECTORS as GRADED
 from quorate.workbench.studies.detectors.quality import NODES, PING_MS, WATCHED_MS, grade
 from quorate.workbench.studies.flp.theorem import BLOCKS
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
-from quorate.workbench.studies.lecture.impossibility import gives_up
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
 from quorate.workbench.traces.cost import measure
 
 DETECTORS = "Chandra and Toueg, Unreliable Failure Detectors, JACM 1996"
-DETECTOR, HEARTBEAT, PHI, SWIM = DETECTING = (
-    "failure_detector",
-    "heartbeat",
-    "phi_accrual",
-    "swim",
-)
+DETECTOR = "failure_detector"
+HEARTBEAT = "heartbeat"
+PHI = "phi_accrual"
+SWIM = "swim"
+DETECTING = (DETECTOR, HEARTBEAT, PHI, SWIM)
 FLOODING = "flooding_consensus"
 
 
@@ -50,7 +49,8 @@ def _classes() -> tuple[Finding, ...]:
 
 def _retries() -> Finding:
     """Pings if one message in ten is lost: the detector is wrong if all tries of a probe fail."""
-    loss, seeds = "loss 10 %", 2
+    loss = "loss 10 %"
+    seeds = 2
     pinging = next(each for each in GRADED if each.name == "ping, fixed")
     rows = {row.quantity: row.measured for row in grade(pinging, loss, seeds)}
     rate = rows["mistake rate λ_M"]

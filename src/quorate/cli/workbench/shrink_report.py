@@ -19,7 +19,7 @@ STEPS_SHOWN = 30
 """The most steps to print after the last fault: the run may go on without end."""
 
 
-def shrunken(trace: Trace) -> Shrunk | None:
+def try_to_shrink(trace: Trace) -> Shrunk | None:
     """A small trace that fails in the same way. If there is none, None, with a warning."""
     with terminal.ticker() as tick:
         try:
@@ -34,7 +34,7 @@ def shrunken(trace: Trace) -> Shrunk | None:
             return None
 
 
-def as_data(shrunk: Shrunk) -> dict[str, Any]:
+def shrunk_as_data(shrunk: Shrunk) -> dict[str, Any]:
     """The report as data for JSON."""
     trace = shrunk.trace
     return {
@@ -47,9 +47,10 @@ def as_data(shrunk: Shrunk) -> dict[str, Any]:
     }
 
 
-def show(shrunk: Shrunk, path: Path | None) -> None:
+def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
     """Print the small trace, and the faults that are left in it."""
-    trace, header = shrunk.trace, shrunk.trace.header
+    trace = shrunk.trace
+    header = shrunk.trace.header
     steps = "1 step" if shrunk.after == 1 else f"{shrunk.after} steps"
     terminal.say(
         f"{header.violated} is violated in {steps} instead of {shrunk.before:,} "

@@ -7,7 +7,8 @@ from quorate.properties.views import Installed
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.scenario import Act, Action
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 from quorate.workbench.traces.cost import measure
 from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
@@ -15,9 +16,11 @@ VIEWS = "views"
 SECTION = "Aside: View Changes"
 RICCIARDI = "Ricciardi and Birman, Using Process Groups to Implement Failure Detection, PODC 1991"
 BIRMAN = "Birman and Joseph, Exploiting Virtual Synchrony in Distributed Systems, SOSP 1987"
-SAME, SURVIVORS = "view agreement", "virtual synchrony"
+SAME = "view agreement"
+SURVIVORS = "virtual synchrony"
 SPLIT = {"partition_rate": 1.0, "partition_ms": "1000,5000"}
-LOST_MS, SOON_MS = 1_000, 1_000
+LOST_MS = 1_000
+SOON_MS = 1_000
 
 
 def _calm(world: str, settings: dict[str, object], acts: tuple[Act, ...] = ()) -> SpaceTime:

@@ -61,7 +61,7 @@ def follow_log(
     if found.line:
         line = lines[found.line - 1].decode(errors="replace")
         print(f"{found.line:4}  {_short(line.strip(), terminal.width() - 6)}\n")
-        _leaves(found, name, everything)
+        _print_mismatch(found, name, everything)
     elif found.stop_reason:
         terminal.say(f"Unknown: there are more than {found.stop_reason}.")
     else:
@@ -97,7 +97,7 @@ def _object(line: bytes) -> dict[str, Any]:
         return msgspec.convert(loads(line), dict[str, Any])
 
 
-def _leaves(found: Validation, name: str, everything: bool) -> None:
+def _print_mismatch(found: Validation, name: str, everything: bool) -> None:
     if found.broken:
         terminal.say(f"After line {found.line}, {found.broken} is violated in {name}. The state:")
     else:
@@ -111,8 +111,8 @@ def _leaves(found: Validation, name: str, everything: bool) -> None:
     print("\nWhat could have come next:\n" if found.moves else "\nNothing could have come next.")
     shown = found.moves if everything else found.moves[:MOVES_SHOWN]
     for number, move in enumerate(shown, start=1):
-        told = move.unlike or [_short(c, SHOWN) for c in changes(found.before, move.state)]
-        display.print_step(number, " | ".join((move.name, *told)))
+        details = move.unlike or [_short(c, SHOWN) for c in changes(found.before, move.state)]
+        display.print_step(number, " | ".join((move.name, *details)))
     if len(shown) < len(found.moves):
         print(f"      … {len(found.moves) - len(shown)} more; --all prints them")
 

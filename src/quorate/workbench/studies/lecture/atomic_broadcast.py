@@ -5,10 +5,14 @@ from __future__ import annotations
 
 from quorate.protocols import find
 from quorate.workbench.studies.cost import size_rows
-from quorate.workbench.studies.lecture.claim import Claim, Finding, checked, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 
-SEQUENCER, TOKEN, STAMPS = "abcast_by_sequencer", "abcast_by_token", "abcast_by_timestamps"
-FORTH, BACK = "abcast_by_consensus", "consensus_by_abcast"
+SEQUENCER = "abcast_by_sequencer"
+TOKEN = "abcast_by_token"
+STAMPS = "abcast_by_timestamps"
+FORTH = "abcast_by_consensus"
+BACK = "consensus_by_abcast"
 TURNOVER = {"members": 2, "speakers": 1, "views": 2, "crashing": 1, "crashes": 1}
 CHANDRA = "Chandra and Toueg, Unreliable Failure Detectors, JACM 43(2) 1996, section 7"
 BSS = "Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991"

@@ -8,28 +8,14 @@ from quorate.protocols import build_world
 from quorate.workbench.sim.scripted import Crash, Moment, Partition, run_scripted
 from quorate.workbench.studies.flp.adversary import stall
 from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, NEVER, flp
-from quorate.workbench.studies.lecture.claim import Claim, Finding, simulated
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import gives_up, simulated
 
 FISCHER = "Fischer, Lynch and Paterson, Impossibility of Distributed Consensus, JACM 1985"
-FLOODING, ABCAST, HEARTBEAT = "flooding_consensus", "abcast_by_consensus", "heartbeat"
+FLOODING = "flooding_consensus"
+ABCAST = "abcast_by_consensus"
+HEARTBEAT = "heartbeat"
 PARTED = {"partition_rate": 2, "partition_ms": (1_000, 10_000)}
-
-
-def gives_up(what: str, protocol: str, world: str, expected: str, **settings: int) -> Finding:
-    """What a protocol gives up: safety, fault tolerance or termination."""
-    header = Header(protocol=protocol, world=world, settings=dict(settings), executor="check")
-    worlds = {world: build_world(protocol, world, settings)}
-    violation = flp(worlds, headers={world: header}).given_up
-    return Finding(
-        what=what,
-        expected=expected,
-        found=violation.name if violation else "nothing",
-        command=" ".join(
-            [f"quorate flp {protocol} --world {world}"]
-            + [f"--set {name}={value}" for name, value in settings.items()]
-        ),
-        trace=violation.trace if violation else None,
-    )
 
 
 def _bivalent(waits: int, expected: str) -> Finding:

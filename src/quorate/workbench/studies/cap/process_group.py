@@ -32,7 +32,7 @@ Emitted = tuple[int, NodeId, Output]
 """The time in ns on the machine's clock, the role, and its output."""
 
 
-class Part(NamedTuple):
+class ProcessSpec(NamedTuple):
     """What a process needs to start: its actor, and the addresses of the others."""
 
     actor: Actor
@@ -42,7 +42,7 @@ class Part(NamedTuple):
     hosts: dict[NodeId, NodeId]
 
 
-class Ensemble:
+class ProcessGroup:
     """Runs actors as processes; use it as an asynchronous context manager.
 
     `on_output(role, output)` is called soon after each output. `emitted` has all outputs, sorted by
@@ -54,7 +54,9 @@ class Ensemble:
     ) -> None:
         self.switch = Switch([actor.me for actor in actors])
         self.emitted: list[Emitted] = []
-        self._actors, self._directory, self._on_output = actors, directory, on_output
+        self._actors = actors
+        self._directory = directory
+        self._on_output = on_output
         self._pipes: dict[NodeId, Connection] = {}
         self._processes: list[subprocess.Popen[bytes]] = []
         self._ready = asyncio.Event()
@@ -83,7 +85,7 @@ class Ensemble:
             theirs.close()
             self._pipes[actor.me] = mine
             peers = self.switch.peers(actor.me)
-            mine.send(Part(actor, self._directory / actor.me, cluster, peers, hosts))
+            mine.send(ProcessSpec(actor, self._directory / actor.me, cluster, peers, hosts))
             asyncio.get_running_loop().add_reader(mine.fileno(), self._hear, actor.me, mine)
         await self._ready.wait()
         for pipe in self._pipes.values():
@@ -134,7 +136,7 @@ class Ensemble:
 
 def play(pipe: Connection) -> None:
     """Run one process. It reports that it is ready, starts when told to, and ends with the pipe."""
-    part: Part = pipe.recv()
+    spec: ProcessSpec = pipe.recv()
 
     def on_output(role: NodeId, output: Output) -> None:
         with contextlib.suppress(OSError):  # the parent has gone
@@ -145,14 +147,14 @@ def play(pipe: Connection) -> None:
         pipe.recv()
         ended = asyncio.Event()
         node = Node(
-            part.actor,
-            directory=part.directory,
-            cluster=part.cluster,
-            peers=part.peers,
+            spec.actor,
+            directory=spec.directory,
+            cluster=spec.cluster,
+            peers=spec.peers,
             listen=(HOST, 0),
             on_output=on_output,
             on_stop=lambda _: ended.set(),
-            hosts=part.hosts,
+            hosts=spec.hosts,
         )
         await node.start()
         pipe.send(node.transport.address)

@@ -1,0 +1,26 @@
+"""Replay: a node that sends its earlier messages again."""
+
+from __future__ import annotations
+
+from quorate.kernel import Effect, Event, Timeout, core
+from quorate.workbench.adversary.strategy import Strategy, envelope_of
+
+MAIL_MAX = 200
+REPEATED = 10  # messages for each timer
+
+
+class Replayer(Strategy, gc=False):
+    """Resends earlier messages whenever one of its timers fires, each to its receiver and to
+    another node."""
+
+    def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
+        again: list[Effect] = []
+        if type(core(event)) is Timeout:
+            for role, to, msg in self.mail[:REPEATED]:
+                other = self.outsiders[(self.outsiders.index(to) + 1) % len(self.outsiders)]
+                again += [self.send_effect((role, to, msg)), self.send_effect((role, other, msg))]
+            self.mail = self.mail[REPEATED:] + self.mail[:REPEATED]
+        envelopes = [envelope_of(self.me, effect) for effect in effects]
+        said = tuple(each for each in envelopes if each is not None and each[1] in self.outsiders)
+        self.mail = (self.mail + said)[-MAIL_MAX:]
+        return (*effects, *again)

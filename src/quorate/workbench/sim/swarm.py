@@ -1,0 +1,169 @@
+"""Swarm testing: each seed draws its own mix of faults.
+
+The order of the draws is part of what a seed means: changing it changes every run.
+Source: Groce et al., Swarm Testing, ISSTA 2012.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable
+from typing import Any
+
+from quorate.kernel import Kind, Network, World
+from quorate.workbench.sim.fault_options import (
+    Timing,
+    WhenFull,
+    compatible_with,
+)
+from quorate.workbench.sim.partitions import Shape
+from quorate.workbench.sim.topology import FULL
+
+CRASHES = (
+    "crash_rate", "stop_rate", "disk_full_rate", "disk_error_rate", "torn", "bit_rot", "misdirected"
+)  # fmt: skip
+"""Faults that can take a node down, or damage its disk, any number of times."""
+LOSSLESS = (Network.MULTISET, Network.FIFO, Network.ROUNDS)
+GROUPS = (
+    ("drop", "duplicate"),
+    ("delay",),
+    ("timing",),
+    ("topology", "link_buffer", "link_full"),
+    ("slow_nodes",),
+    ("disk_us",),
+    ("disk_full_rate", "disk_error_rate", "torn", "bit_rot", "misdirected"),
+    ("crash_rate", "crash_points"),
+    ("stop_rate",),
+    ("pause_rate",),
+    ("partition_rate",),
+)
+"""Groups of faults that a swarm leaves out together."""
+
+
+def draw_settings(
+    seed: int, world: World | None, as_declared: bool, fixed: dict[str, Any]
+) -> dict[str, Any]:
+    """The settings of `Faults` for a seed. `Faults.swarm` describes the arguments."""
+    draw = random.Random(f"{seed}/swarm")
+    if world is not None and world.synchronous:
+        return _synchronous(draw, world.returning) | compatible_with(fixed, True) | fixed
+    if world is not None and as_declared and (world.delivers or world.network in LOSSLESS):
+        return _reliable(draw, world) | fixed
+
+    def maybe(most: float) -> float:
+        return most * draw.random() ** 2 if draw.random() < 0.7 else 0.0
+
+    drawn: dict[str, Any] = {
+        "drop": maybe(0.3),
+        "duplicate": maybe(0.3),
+        "delay": 1.0 if draw.random() < 0.2 else maybe(0.3),
+        "extra_delay_us": draw.choice((20_000, 200_000, 2_000_000)),
+        "disk_us": draw.choice((0, 200, 5_000, 50_000)),
+        "crash_rate": maybe(4.0),
+        "mid_step": draw.random(),
+        "down_ms": draw.choice(((1, 60), (50, 2_000))),
+        "pause_rate": maybe(3.0),
+        "pause_ms": draw.choice(((10, 200), (50, 1_500))),
+        "partition_rate": maybe(3.0),
+        "partition_shapes": tuple(draw.sample(list(Shape), draw.randint(1, len(Shape)))),
+        "partition_ms": draw.choice(((50, 500), (100, 3_000), (1_000, 10_000))),
+        "drift_ppm": draw.choice((0, 200, 20_000)),
+        "skew_ms": draw.choice((0, 5_000)),
+        "timing": draw.choice((*[Timing.UNIFORM] * 4, Timing.PARTIAL, Timing.ASYNCHRONOUS)),
+        "gst_ms": draw.choice((1_000, 10_000)),
+        "slow_nodes": draw.choice((0, 0, 0, 1, 2)),
+        "lag_us": draw.choice(((1_000, 10_000), (20_000, 200_000))),
+        "topology": draw.choice((*[FULL] * 5, "star", "line", "ring", "tree")),
+    }
+    if (drawn | fixed)["topology"] != FULL:
+        drawn["link_buffer"] = draw.choice((0, 0, 4, 16))
+        drawn["link_full"] = WhenFull.DROP  # blocking can last forever
+    drawn |= _losses(draw, maybe)
+    if world is not None and as_declared:
+        drawn |= _lossy(draw, world)
+    return _fewer(draw, drawn) | compatible_with(fixed) | fixed
+
+
+def _losses(draw: random.Random, maybe: Callable[[float], float]) -> dict[str, Any]:
+    """Settings for faults that take nodes down or damage their disks."""
+    return {
+        "disk_full_rate": maybe(0.5),
+        "disk_error_rate": maybe(1.0),
+        "torn": draw.random(),
+        "stop_rate": maybe(0.3),
+        "bit_rot": maybe(0.1),
+        "misdirected": maybe(0.1),
+        "crash_points": draw.choice((0, 0, 1, 2, 3)),
+        "crash_within": draw.choice((4, 12, 40)),
+    }
+
+
+def _crashes(draw: random.Random, world: World) -> dict[str, Any]:
+    """Settings for as many crashes as the world allows; with AtRest, some may be for good."""
+    points = draw.randint(0, world.crashes)
+    if any(prop.kind is Kind.AT_REST for prop in world.properties) and draw.random() < 0.5:
+        within = draw.choice((1, 4))
+        mid_step = draw.choice((0.0, 1.0))
+        stops = {"stop_points": points, "stop_within": within, "mid_step": mid_step}
+        return stops | {"survivable": False, "crash_points": 0}
+    return {"crash_points": points, "crash_again": False}
+
+
+def _lossy(draw: random.Random, world: World) -> dict[str, Any]:
+    """Settings for links that lose messages, and for as many crashes as the world allows."""
+    often = {name: draw.choice((0.0, 0.1, 0.5)) for name in ("drop", "duplicate")}
+    return often | dict.fromkeys(CRASHES, 0) | _crashes(draw, world)
+
+
+def _reliable(draw: random.Random, world: World) -> dict[str, Any]:
+    """Settings for links that lose nothing, like the world's own."""
+    least, most = draw.choice(((500, 2_000), (500, 50_000), (500, 2_000_000)))
+    crashes = _crashes(draw, world)
+    drawn = {
+        "crash_within": draw.choice((4, 12)),
+        "mid_step": draw.random(),
+        "down_ms": draw.choice(((1, 60), (50, 2_000))),
+    } | crashes
+    if world.network is Network.ROUNDS:
+        return drawn | {"delay_us": (500, 500), "timing": Timing.SYNCHRONOUS, "strobe_ms": 2}
+    if world.network is Network.FIFO:  # equal delays keep messages in order
+        least = draw.randint(least, most)
+        most = least
+    return drawn | {
+        "delay_us": (least, most),
+        "duplicate": draw.choice((0.0, 0.3)) if world.network is Network.SET else 0.0,
+        "slow_nodes": draw.choice((0, 1, 2)),
+        "lag_us": (1_000, 50_000),
+        "disk_us": draw.choice((0, 200, 50_000)),
+    }
+
+
+def _fewer(draw: random.Random, drawn: dict[str, Any]) -> dict[str, Any]:
+    """The settings of a swarm, in most seeds without some groups of faults.
+
+    With all faults at once, a protocol rarely gets to a state in which one of them would matter.
+    """
+    gone: set[str] = set()
+    if draw.random() < 0.6:
+        gone.update(name for group in GROUPS if draw.random() < 0.6 for name in group)
+    return {name: value for name, value in drawn.items() if name not in gone}
+
+
+def _synchronous(draw: random.Random, returning: bool) -> dict[str, Any]:
+    """Settings that the synchronous model allows: nodes stop, or restart in half of the seeds."""
+    drawn = {
+        "timing": Timing.SYNCHRONOUS,
+        "delay_us": draw.choice(((500, 2_000), (1_000, 1_000), (0, 90_000), (50_000, 90_000))),
+        "disk_us": draw.choice((0, 200, 5_000)),
+        "stop_points": draw.choice((0, 1, 1, 2, 2, 3)),
+        "survivable": False,
+    }
+    if returning and draw.random() < 0.5:
+        drawn |= {
+            "stop_points": 0,
+            "crash_points": draw.randint(1, 5),
+            "crash_within": draw.choice((4, 12)),
+            "mid_step": draw.random(),
+            "down_ms": draw.choice(((1, 60), (50, 2_000), (1, 6_000))),
+        }
+    return drawn

@@ -1,0 +1,546 @@
+"""Claims on atomic commit: two-phase commit and its variants, three-phase commit, Paxos Commit."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from quorate.kernel.cost import QUANTITIES, Cost
+from quorate.protocols import find
+from quorate.workbench.sim.failure_free import failure_free_diagram
+from quorate.workbench.sim.scripted import Crash, Delivery, Moment, Partition
+from quorate.workbench.studies.cost import cost_rows
+from quorate.workbench.studies.lecture.claim import Claim, Finding
+from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
+from quorate.workbench.traces.cost import measure
+
+TWO_PHASE = "two_phase_commit"
+THREE_PHASE = "three_phase_commit"
+PAXOS_COMMIT = "paxos_commit"
+REPLICATED = "replicated_commit"
+DYNAMIC = "dynamic_paxos_commit"
+COOPERATIVE = "cooperative_termination"
+PRESUMED_ABORT = "presumed_abort"
+PRESUMED_COMMIT = "presumed_commit"
+MOHAN = "Mohan, Lindsay and Obermarck, Transaction Management in R*, TODS 1986"
+GRAY = "Gray and Lamport, Consensus on Transaction Commit, TODS 2006"
+BERNSTEIN = "Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery, 1987"
+AGREE = "AC1 agreement"
+STABLE = "AC2 stability"
+UNANIMOUS = "AC3 unanimity"
+BLOCKED = "no participant is blocked"
+WAITS = "no participant waits for what another knows"
+LATE_MS = 5_000
+BOTH: dict[str, Any] = {"participants": 2}
+APART: dict[str, Any] = {"participants": 2, "apart": True}
+RANDOM_FAULTS = "random crashes, partitions and message loss"
+
+
+def crash(node: str, event: str, nth: int = 1, **how: Any) -> Crash:
+    """A node that crashes the `nth` time that something happens there; `how` as in Crash."""
+    return Crash(at=Moment(node=node, event=event, nth=nth), **how)
+
+
+def as_the_formula_says(protocol: str) -> Finding:
+    """Every size of a protocol costs what its formula gives."""
+    rows = tuple(cost_rows(find(protocol), {"participants": (2, 5, 8), "faults": range(4)}))
+    wrong = [row for row in rows if row.measured != row.formula]
+    return Finding(
+        what=f"{protocol}: measured costs that differ from the formula",
+        expected="none",
+        found=str(len(wrong)) if wrong else "none",
+        detail=f"{len({str(row.settings) for row in rows})} sizes",
+        command=f"quorate bench cost {protocol}",
+    )
+
+
+def _unasked(participants: int) -> Finding:
+    """Two-phase commit in which all participants prepare without a request."""
+    settings = {"participants": participants, "spontaneous": True}
+    cost = measure(failure_free_diagram(find(TWO_PHASE), settings))
+    return Finding(
+        what=f"{participants} participants that all prepare unasked",
+        expected=f"{2 * participants} messages",
+        found=f"{cost.messages} messages",
+    )
+
+
+LATE = Delivery(arrives_ms=(LATE_MS,), message="PreCommit", to="rm1", in_order=True)
+ALONE = Partition(side=frozenset({"rm1"}), since_ms=3)
+ALONE_FOR_LONG = Partition(side=frozenset({"rm1"}), since_ms=3, until_ms=LATE_MS)
+
+
+STOPS = (
+    ("the leader fails for good before it asks anybody", (crash("l1", "Inquire", before=True),)),
+    ("the leader fails for good when it has all votes", (crash("l1", "Accepted", before=True),)),
+    ("the leader fails for good before it tells anybody", (crash("l1", "Accepted", 2, sent=0),)),
+    (
+        "the leader fails for good, and so does the participant that it has told",
+        (crash("l1", "Accepted", 2, sent=1), crash("rm1", "Commit")),
+    ),
+    ("an acceptor fails for good before it reports its vote", (crash("a1", "Vote", 2, sent=0),)),
+)
+
+
+def _degenerate() -> tuple[Finding, ...]:
+    """Paxos Commit that tolerates no fault, beside two-phase commit."""
+
+    def cost(protocol: str, **settings: int) -> Cost:
+        return measure(failure_free_diagram(find(protocol), settings))
+
+    def written(one: Cost) -> str:
+        return ", ".join(f"{getattr(one, name)} {words}" for name, words in QUANTITIES.items())
+
+    return tuple(
+        Finding(
+            what=f"{participants} participants, and one acceptor on the leader's node{where}",
+            expected=written(cost(TWO_PHASE, participants=participants, colocated=colocated)),
+            found=written(
+                cost(PAXOS_COMMIT, participants=participants, faults=0, colocated=colocated)
+            ),
+        )
+        for colocated, where in ((False, ""), (True, ", with a participant"))
+        for participants in (2, 3, 5, 8)
+    )
+
+
+CLAIMS = (
+    Claim(
+        name="log-locally-commit-globally",
+        section="Commit is a Consensus Problem",
+        says="Participants and the coordinator must log each vote or decision before sending it.",
+        source=f"{BERNSTEIN}, section 7.4",
+        protocols=(TWO_PHASE,),
+        show=lambda: (
+            checked(
+                "a participant that forgets that it prepared",
+                TWO_PHASE,
+                AGREE,
+                "violated",
+                mutant="participant_forgets",
+            ),
+            checked(
+                "a coordinator that forgets its decision",
+                TWO_PHASE,
+                STABLE,
+                "violated",
+                mutant="coordinator_forgets",
+            ),
+        ),
+    ),
+    Claim(
+        name="3pc-only-narrows-the-window",
+        section="Commit Protocols",
+        says="If messages may be late, three-phase commit can disagree although nothing fails.",
+        source=f"{BERNSTEIN}, section 7.5",
+        protocols=(THREE_PHASE,),
+        show=lambda: (
+            scripted(
+                "PreCommit is late, and the participant without it decides alone",
+                THREE_PHASE,
+                "inconsistent",
+                LATE,
+                settings={"participants": 2, "asks": False},
+                shown=True,
+            ),
+            scripted(
+                "that participant asks the others", THREE_PHASE, "commits", LATE, settings=BOTH
+            ),
+            scripted(
+                "it asks, but the answers are late",
+                THREE_PHASE,
+                "inconsistent",
+                LATE,
+                Delivery(arrives_ms=(LATE_MS,), message="State", in_order=True),
+                settings=BOTH,
+            ),
+            checked("links that may be slow", THREE_PHASE, AGREE, "violated", world="asynchronous"),
+        ),
+    ),
+    Claim(
+        name="3pc-breaks-when-partitioned",
+        section="Commit Protocols",
+        says="A partition makes three-phase commit disagree; two-phase and Paxos Commit wait.",
+        source=f"{BERNSTEIN}, section 7.5",
+        protocols=(THREE_PHASE, TWO_PHASE, PAXOS_COMMIT),
+        show=lambda: (
+            scripted(
+                "three-phase commit, a node cut off for good",
+                THREE_PHASE,
+                "inconsistent",
+                ALONE,
+                settings=BOTH,
+                shown=True,
+            ),
+            scripted(
+                "two-phase commit, a node cut off for good",
+                TWO_PHASE,
+                "blocks",
+                ALONE,
+                settings=BOTH,
+            ),
+            scripted(
+                "two-phase commit, a node cut off for a while",
+                TWO_PHASE,
+                "commits",
+                ALONE_FOR_LONG,
+                settings=BOTH,
+            ),
+            scripted(
+                "Paxos Commit, a node cut off for good",
+                PAXOS_COMMIT,
+                "blocks",
+                ALONE,
+                settings=APART,
+            ),
+            scripted(
+                "Paxos Commit, a node cut off for a while",
+                PAXOS_COMMIT,
+                "commits",
+                ALONE_FOR_LONG,
+                settings=APART,
+            ),
+        ),
+    ),
+    Claim(
+        name="commit-if-unanimous",
+        section="2PC: Phase 2",
+        says="A transaction commits if all participants vote to; otherwise, it aborts everywhere.",
+        source=f"{GRAY}, section 3",
+        protocols=(TWO_PHASE,),
+        show=lambda: (
+            checked("every schedule with a crash", TWO_PHASE, UNANIMOUS, "holds"),
+            checked("every schedule with a crash", TWO_PHASE, AGREE, "holds"),
+            checked(
+                "a coordinator that does not wait for every vote",
+                TWO_PHASE,
+                UNANIMOUS,
+                "violated",
+                mutant="does_not_wait",
+            ),
+        ),
+    ),
+    Claim(
+        name="a-participant-fails-early",
+        section="Handling Failures in 2PC",
+        says="If a participant fails before it prepares, it or the coordinator aborts.",
+        source=f"{BERNSTEIN}, section 7.4",
+        protocols=(TWO_PHASE,),
+        show=lambda: (
+            scripted(
+                "it fails for good before it prepares",
+                TWO_PHASE,
+                "aborts",
+                crash("rm2", "Prepare", before=True),
+                settings=BOTH,
+            ),
+            scripted(
+                "it fails before it prepares, and recovers",
+                TWO_PHASE,
+                "aborts",
+                crash("rm2", "Prepare", before=True, restart_ms=100),
+                settings=BOTH,
+            ),
+            scripted(
+                "it fails for good after it prepares, but before it votes",
+                TWO_PHASE,
+                "aborts",
+                crash("rm2", "Prepare", sent=0),
+                settings=BOTH,
+            ),
+            checked(
+                "it prepares despite lost work", TWO_PHASE, AGREE, "violated", mutant="works_on"
+            ),
+            simulated(RANDOM_FAULTS, TWO_PHASE, 200),
+        ),
+    ),
+    Claim(
+        name="2pc-blocks",
+        section="Handling Failures in 2PC",
+        says="If the coordinator fails before it commits, participants wait until it recovers.",
+        source=f"{BERNSTEIN}, section 7.4",
+        protocols=(TWO_PHASE,),
+        show=lambda: (
+            scripted(
+                "it fails when it has all votes, before it commits",
+                TWO_PHASE,
+                "blocks",
+                crash("tm", "Prepared", 2),
+                settings=BOTH,
+            ),
+            scripted(
+                "it fails at that point, and recovers",
+                TWO_PHASE,
+                "aborts",
+                crash("tm", "Prepared", 2, restart_ms=500),
+                settings=BOTH,
+                shown=True,
+            ),
+            checked(
+                "a coordinator that stops for good",
+                TWO_PHASE,
+                BLOCKED,
+                "violated",
+                world="blocking",
+            ),
+            checked(
+                "a working coordinator", TWO_PHASE, BLOCKED, "holds", world="blocking", crashes=0
+            ),
+            checked(
+                "a participant that does not wait", TWO_PHASE, AGREE, "violated", mutant="gives_up"
+            ),
+        ),
+    ),
+    Claim(
+        name="carry-out-the-decision",
+        section="Handling Failures in 2PC, continued",
+        says="A node that fails after the outcome is determined carries it out on recovery.",
+        source=f"{BERNSTEIN}, section 7.4",
+        protocols=(TWO_PHASE,),
+        show=lambda: (
+            scripted(
+                "a participant fails before it learns the outcome, and recovers",
+                TWO_PHASE,
+                "commits",
+                crash("rm2", "Commit", before=True, restart_ms=100),
+                settings=BOTH,
+            ),
+            scripted(
+                "the coordinator fails once it has committed, before it tells anybody",
+                TWO_PHASE,
+                "blocks",
+                crash("tm", "commit", sent=0),
+                settings=BOTH,
+            ),
+            scripted(
+                "the coordinator fails once it has told one participant",
+                TWO_PHASE,
+                "blocks",
+                crash("tm", "commit", sent=1),
+                settings=BOTH,
+            ),
+            scripted(
+                "the coordinator fails at that point, and recovers",
+                TWO_PHASE,
+                "commits",
+                crash("tm", "commit", sent=1, restart_ms=LATE_MS),
+                settings=BOTH,
+            ),
+            checked("every schedule with a crash", TWO_PHASE, STABLE, "holds"),
+            simulated(RANDOM_FAULTS, TWO_PHASE, 200, settings={"participants": 5}),
+        ),
+    ),
+    Claim(
+        name="participants-may-ask-each-other",
+        section="Handling Failures in 2PC, continued",
+        says="A participant that can ask the others waits only while none knows the outcome.",
+        source=f"{BERNSTEIN}, section 7.4, the cooperative termination protocol",
+        protocols=(COOPERATIVE,),
+        show=lambda: (
+            scripted(
+                "the coordinator fails once it has told one participant",
+                COOPERATIVE,
+                "commits",
+                crash("tm", "commit", sent=1),
+                settings=BOTH,
+                shown=True,
+            ),
+            scripted(
+                "the coordinator fails, and so does the participant that it has told",
+                COOPERATIVE,
+                "blocks",
+                crash("tm", "commit", sent=1),
+                crash("rm1", "Commit"),
+                settings=BOTH,
+            ),
+            scripted(
+                "the coordinator fails when it has all votes",
+                COOPERATIVE,
+                "blocks",
+                crash("tm", "Prepared", 2),
+                settings=BOTH,
+            ),
+            scripted(
+                "the coordinator fails before all have voted",
+                COOPERATIVE,
+                "aborts",
+                crash("tm", "Prepared"),
+                crash("rm2", "Prepare", before=True, restart_ms=100),
+                settings=BOTH,
+            ),
+            checked("every schedule with a crash", COOPERATIVE, WAITS, "holds"),
+            checked(
+                "a coordinator that stops for good",
+                COOPERATIVE,
+                BLOCKED,
+                "violated",
+                world="blocking",
+            ),
+        ),
+    ),
+    Claim(
+        name="prepare-is-a-suggestion",
+        section="Notes on 2PC",
+        says="Any participant can prepare at any time, without being asked.",
+        source=f"{GRAY}, section 3",
+        protocols=(TWO_PHASE,),
+        show=lambda: (
+            checked("all participants prepare unasked", TWO_PHASE, AGREE, "holds", world="tla"),
+            checked("all participants prepare unasked", TWO_PHASE, UNANIMOUS, "holds", world="tla"),
+            scripted(
+                "all participants prepare unasked, but one fails",
+                TWO_PHASE,
+                "aborts",
+                crash("rm2", "prepare", before=True),
+                settings={"participants": 2, "spontaneous": True},
+            ),
+            *(_unasked(participants) for participants in (2, 3, 5)),
+        ),
+    ),
+    Claim(
+        name="variants-that-write-or-send-less",
+        section="Notes on 2PC",
+        says="A presumed outcome needs no record or acknowledgement; readers can leave early.",
+        source=f"{MOHAN}, sections 3 to 5",
+        protocols=(PRESUMED_ABORT, PRESUMED_COMMIT),
+        show=lambda: (
+            as_the_formula_says(PRESUMED_ABORT),
+            as_the_formula_says(PRESUMED_COMMIT),
+            checked("every schedule with a crash", PRESUMED_ABORT, AGREE, "holds"),
+            checked("every schedule with a crash", PRESUMED_COMMIT, AGREE, "holds"),
+            checked(
+                "forgetting too early", PRESUMED_ABORT, AGREE, "violated", mutant="forgets_early"
+            ),
+            checked(
+                "the coordinator asks participants before it has recorded them",
+                PRESUMED_COMMIT,
+                UNANIMOUS,
+                "violated",
+                mutant="collects_nothing",
+            ),
+        ),
+    ),
+    Claim(
+        name="2pc-costs-3n-minus-1-messages",
+        section="Notes on 2PC",
+        says="Two-phase commit takes 3n - 1 messages.",
+        source=f"{GRAY}, section 3.1",
+        protocols=(TWO_PHASE,),
+        show=lambda: (as_the_formula_says(TWO_PHASE),),
+    ),
+    Claim(
+        name="3pc-does-not-block",
+        section="3PC",
+        says="With a third phase, a stopped node blocks nobody, provided messages are timely.",
+        source="Skeen, Nonblocking Commit Protocols, SIGMOD 1981",
+        protocols=(THREE_PHASE,),
+        show=lambda: (
+            scripted(
+                "the coordinator fails when it has all votes",
+                THREE_PHASE,
+                "aborts",
+                crash("tm", "Prepared", 2),
+                settings=BOTH,
+            ),
+            scripted(
+                "the coordinator fails after it has sent one PreCommit",
+                THREE_PHASE,
+                "commits",
+                crash("tm", "commit", sent=1),
+                settings=BOTH,
+                shown=True,
+            ),
+            scripted(
+                "the coordinator fails, and so does the participant that it has told to commit",
+                THREE_PHASE,
+                "commits",
+                crash("tm", "Ack", 2, sent=1),
+                crash("rm1", "Commit"),
+                settings=BOTH,
+            ),
+            simulated("nodes that stop at any point, even within a step", THREE_PHASE, 1_000),
+            simulated(
+                "the same, with five participants", THREE_PHASE, 500, settings={"participants": 5}
+            ),
+            as_the_formula_says(THREE_PHASE),
+        ),
+    ),
+    Claim(
+        name="someone-else-can-take-over",
+        section="Paxos vs. 2PC",
+        says="A leader that fails blocks two-phase commit, unless a quorum knows what it decided.",
+        source=f"{GRAY}, section 4",
+        protocols=(TWO_PHASE, REPLICATED),
+        show=lambda: (
+            checked(
+                "a coordinator that stops for good",
+                TWO_PHASE,
+                BLOCKED,
+                "violated",
+                world="blocking",
+            ),
+            checked(
+                "acceptors vote on its decision",
+                REPLICATED,
+                AGREE,
+                "holds",
+                settings={"participants": 1},
+            ),
+            checked(
+                "it announces a decision before a quorum has accepted it",
+                REPLICATED,
+                AGREE,
+                "violated",
+                mutant="tells_at_once",
+            ),
+            simulated(RANDOM_FAULTS, REPLICATED, 100),
+            as_the_formula_says(REPLICATED),
+        ),
+    ),
+    Claim(
+        name="paxos-commit-does-not-block",
+        section="From 2PC to Paxos Commit",
+        says="If a leader fails, another one completes the transaction.",
+        source=f"{GRAY}, section 4",
+        protocols=(PAXOS_COMMIT,),
+        show=lambda: (
+            *(
+                scripted(words, PAXOS_COMMIT, "commits", *faults, settings=APART)
+                for words, faults in STOPS
+            ),
+            checked("every schedule of two participants", PAXOS_COMMIT, AGREE, "holds"),
+            checked("every schedule of two participants", PAXOS_COMMIT, UNANIMOUS, "holds"),
+            simulated(RANDOM_FAULTS, PAXOS_COMMIT, 200),
+            simulated(
+                "the same, with the faster variant", PAXOS_COMMIT, 200, settings={"faster": True}
+            ),
+            as_the_formula_says(PAXOS_COMMIT),
+        ),
+    ),
+    Claim(
+        name="2pc-is-the-degenerate-case",
+        section="From 2PC to Paxos Commit",
+        says="Two-phase commit is Paxos Commit with a single coordinator, which must be working.",
+        source=f"{GRAY}, section 5",
+        protocols=(TWO_PHASE, PAXOS_COMMIT),
+        show=_degenerate,
+    ),
+    Claim(
+        name="who-takes-part",
+        section="From 2PC to Paxos Commit",
+        says="A coordinator must know who takes part; Paxos Commit can decide that like a vote.",
+        source=f"{GRAY}, section 6",
+        protocols=(DYNAMIC,),
+        show=lambda: (
+            checked("every schedule of two nodes that may join", DYNAMIC, UNANIMOUS, "holds"),
+            checked("every schedule of two nodes that may join", DYNAMIC, AGREE, "holds"),
+            checked(
+                "nodes can join after the vote on who takes part",
+                DYNAMIC,
+                UNANIMOUS,
+                "violated",
+                mutant="counts_latecomers",
+            ),
+            simulated(RANDOM_FAULTS, DYNAMIC, 100),
+        ),
+    ),
+)

@@ -1,0 +1,154 @@
+"""The ways to support a claim: all schedules of a world, many seeds, or one scripted run."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import Header, Network, NodeId, Trace
+from quorate.properties.commit import ending
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import build_world
+from quorate.workbench.sim import Task, campaign
+from quorate.workbench.sim.campaigns import CHUNK
+from quorate.workbench.sim.causal_trace import violation_kind
+from quorate.workbench.sim.scripted import Fault, run_scripted
+from quorate.workbench.studies.flp.theorem import flp
+from quorate.workbench.studies.lecture.claim import Finding
+
+
+def checked(
+    what: str,
+    protocol: str,
+    judged: str,
+    expected: str,
+    *,
+    world: str = "small",
+    settings: Mapping[str, Any] = {},
+    mutant: str | None = None,
+    crashes: int | None = None,
+    network: Network | None = None,
+) -> Finding:
+    """Check the property named `judged` in all schedules of a world."""
+    header = Header(
+        protocol=protocol,
+        world="main" if mutant else world,
+        mutant=mutant,
+        settings=dict(settings),
+        executor="check",
+    )
+    built = build_world(protocol, header.world, header.settings, mutant)
+    # Other properties may break after as few steps, and engines may report either.
+    only = tuple(prop for prop in built.properties if prop.name == judged)
+    only_that = msgspec.structs.replace(built, properties=only)
+    result = check(only_that, crashes=crashes, network=network, header=header)
+    verdict = next(each for each in result.verdicts if each.name == judged)
+    found = verdict.verdict
+    detail = f"{result.distinct:,} states"
+    if verdict.trace is not None:
+        detail = f"in as few as {len(verdict.trace.records)} steps"
+    elif result.bounds:
+        detail += f"; {', '.join(result.bounds)}"
+    words = ["quorate", "check", protocol]
+    words += ["--mutant", mutant] if mutant else [] if world == "small" else ["--world", world]
+    words += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
+    words += [] if crashes is None else ["--crashes", str(crashes)]
+    words += [] if network is None else ["--network", network.value]
+    return Finding(
+        what=f"{what}: {judged}",
+        expected=expected,
+        found=found,
+        detail=detail,
+        command=shlex.join(words),
+        trace=verdict.trace,
+    )
+
+
+def scripted(
+    what: str,
+    protocol: str,
+    expected: str,
+    *faults: Fault,
+    settings: Mapping[str, Any] = {},
+    shown: bool = False,
+) -> Finding:
+    """Run a commit protocol with faults at chosen moments: does it commit, abort, block, or end
+    inconsistently? `shown` keeps the trace."""
+    header = Header(protocol=protocol, settings=dict(settings), executor="sim")
+    ran = run_scripted(build_world(protocol, settings=settings), faults, header=header)
+    # Later steps are only repeated questions of blocked participants.
+    steps = [step for step in ran.trace.records if step.at_us <= ran.changed_ms * 1_000]
+    return Finding(
+        what=what,
+        expected=expected,
+        found=ending(ran.monitor.view()),
+        trace=Trace(header, tuple(steps)) if shown else None,
+    )
+
+
+def simulated(
+    what: str,
+    protocol: str,
+    seeds: int,
+    *,
+    world: str = "main",
+    settings: Mapping[str, Any] = {},
+    mutant: str | None = None,
+    breaks: str = "",
+    adversaries: Mapping[NodeId, str] = {},
+    faults: Mapping[str, Any] = {},
+) -> Finding:
+    """Run many seeds, each with random faults that end after a while: do all properties hold?
+
+    If `breaks` names a property, some seed must violate it. `adversaries` are nodes with the
+    strategies that they follow; `faults` are settings of all seeds.
+    """
+    task = Task(
+        protocol=protocol,
+        world=world,
+        settings=dict(settings),
+        mutant=mutant,
+        adversaries=tuple(adversaries.items()),
+        fault_settings=dict(faults),
+    )
+    broken: set[str] = set()
+    bounded = 0
+    for first in range(0, seeds, CHUNK):
+        result = campaign(task, first=first, count=min(CHUNK, seeds - first))
+        broken |= {violation_kind(run.violated) for run in result.failures if run.violated}
+        bounded += result.bounded
+        if breaks in broken:
+            break
+    if breaks:
+        found = "violated" if breaks in broken else "holds"
+    else:
+        found = "violated" if broken else "unknown" if bounded else "holds"
+    # The command of seed 0, changed to run all seeds.
+    command = task.command(0).replace("--seed 0", f"--seeds {seeds}")
+    return Finding(
+        what=f"{what}: {breaks}" if breaks else what,
+        expected="violated" if breaks else "holds",
+        found=found,
+        detail=f"{seeds} seeds" if breaks or not broken else ", ".join(sorted(broken)),
+        command=command,
+    )
+
+
+def gives_up(what: str, protocol: str, world: str, expected: str, **settings: int) -> Finding:
+    """What a protocol gives up: safety, fault tolerance or termination."""
+    header = Header(protocol=protocol, world=world, settings=dict(settings), executor="check")
+    worlds = {world: build_world(protocol, world, settings)}
+    violation = flp(worlds, headers={world: header}).given_up
+    return Finding(
+        what=what,
+        expected=expected,
+        found=violation.name if violation else "nothing",
+        command=" ".join(
+            [f"quorate flp {protocol} --world {world}"]
+            + [f"--set {name}={value}" for name, value in settings.items()]
+        ),
+        trace=violation.trace if violation else None,
+    )
