@@ -6,7 +6,8 @@ from itertools import combinations
 
 from quorate.workbench.spec import Map, Spec, States, action, always
 
-CLIENTS, RESOURCES = ("c1", "c2", "c3"), ("r1", "r2")
+CLIENTS = ("c1", "c2", "c3")
+RESOURCES = ("r1", "r2")
 SOME = [frozenset(s) for size in (1, 2) for s in combinations(RESOURCES, size)]
 
 

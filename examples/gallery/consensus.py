@@ -4,7 +4,8 @@ Win a Turing Award, 2019.
 
 from quorate.workbench.spec import Map, Spec, States, action, always
 
-ACCEPTORS, VALUES = ("a1", "a2", "a3"), ("v1", "v2")
+ACCEPTORS = ("a1", "a2", "a3")
+VALUES = ("v1", "v2")
 QUORUMS = (("a1", "a2"), ("a1", "a3"), ("a2", "a3"))
 
 

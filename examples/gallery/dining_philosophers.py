@@ -16,7 +16,8 @@ class Philosophers(Spec):
 
     @action(p=range(N), fair=True)
     def go_on(self, p: int) -> States:
-        left, right = p, (p + 1) % N
+        left = p
+        right = (p + 1) % N
         if self.doing[p] == "think":
             return self.replace(hungry=self.hungry.put(p, True), doing=self.doing.put(p, "loop"))
         if self.doing[p] == "eat":

@@ -51,7 +51,8 @@ class Mutex(Spec):
         )
 
     def is_first(self, p: int, q: int) -> bool:
-        mine, other = self.asked[p, p], self.asked[p, q]
+        mine = self.asked[p, p]
+        other = self.asked[p, q]
         return not other or (mine, p) < (other, q)
 
     @action(p=P)

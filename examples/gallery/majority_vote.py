@@ -22,7 +22,8 @@ class Majority(Spec):
     @action
     def read(self) -> States:
         if self.position < len(self.sequence):
-            value, then = self.sequence[self.position], self.replace(position=self.position + 1)
+            value = self.sequence[self.position]
+            then = self.replace(position=self.position + 1)
             if self.count == 0:
                 return then.replace(candidate=value, count=1)
             return then.replace(count=self.count + (1 if value == self.candidate else -1))

@@ -7,7 +7,9 @@ from typing import Any
 
 from quorate.workbench.spec import Map, Spec, States, action, always
 
-PROCESSES, ADDRESSES, VALUES = ("p1", "p2"), ("a1", "a2", "a3"), ("v1", "v2")
+PROCESSES = ("p1", "p2")
+ADDRESSES = ("a1", "a2", "a3")
+VALUES = ("v1", "v2")
 REQUESTS = (
     *(("read", a, "") for a in ADDRESSES),
     *(("write", a, v) for a in ADDRESSES for v in VALUES),
@@ -27,7 +29,8 @@ class Memory(Spec):
     @action(p=PROCESSES, request=REQUESTS)
     def ask(self, p: str, request: tuple[str, str, str]) -> States:
         if self.doing[p] == "ready":
-            buffer, doing = self.buffer.put(p, request), self.doing.put(p, "busy")
+            buffer = self.buffer.put(p, request)
+            doing = self.doing.put(p, "busy")
             return self.replace(seen=(p, request), buffer=buffer, doing=doing)
 
     @action(p=PROCESSES)

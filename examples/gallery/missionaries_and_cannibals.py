@@ -6,7 +6,8 @@ from itertools import combinations
 
 from quorate.workbench.spec import Spec, States, action, always
 
-MISSIONARIES, CANNIBALS = {"m1", "m2", "m3"}, {"c1", "c2", "c3"}
+MISSIONARIES = {"m1", "m2", "m3"}
+CANNIBALS = {"c1", "c2", "c3"}
 
 
 def is_safe(bank: frozenset[str]) -> bool:
@@ -22,9 +23,11 @@ class Crossing(Spec):
 
     @action
     def cross(self) -> States:
-        here, there = self.banks[self.boat], self.banks[1 - self.boat]
+        here = self.banks[self.boat]
+        there = self.banks[1 - self.boat]
         for crew in (*combinations(sorted(here), 1), *combinations(sorted(here), 2)):
-            left, met = here - set(crew), there | set(crew)
+            left = here - set(crew)
+            met = there | set(crew)
             if is_safe(left) and is_safe(met):
                 banks = (left, met) if self.boat == 0 else (met, left)
                 yield self.replace(banks=banks, boat=1 - self.boat)

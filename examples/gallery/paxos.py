@@ -6,7 +6,9 @@ from typing import Any
 
 from quorate.workbench.spec import Map, Spec, States, action, always
 
-ACCEPTORS, VALUES, NONE = ("a1", "a2", "a3"), ("v1", "v2"), (-1, "")
+ACCEPTORS = ("a1", "a2", "a3")
+VALUES = ("v1", "v2")
+NONE = (-1, "")
 QUORUMS = (("a1", "a2"), ("a1", "a3"), ("a2", "a3"))
 
 

@@ -7,9 +7,12 @@ from typing import Any
 
 from quorate.workbench.spec import Map, Spec, States, action, always
 
-RMS, ACCEPTORS, BALLOTS = ("r1", "r2"), ("a1", "a2", "a3"), (0, 1)
+RMS = ("r1", "r2")
+ACCEPTORS = ("a1", "a2", "a3")
+BALLOTS = (0, 1)
 QUORUMS = (("a1", "a2"), ("a1", "a3"), ("a2", "a3"))
-NONE, VOTES = (-1, "none"), tuple(product(BALLOTS, ("prepared", "aborted")))
+NONE = (-1, "none")
+VOTES = tuple(product(BALLOTS, ("prepared", "aborted")))
 
 
 class PaxosCommit(Spec):

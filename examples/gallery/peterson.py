@@ -17,7 +17,8 @@ class Peterson(Spec):
 
     @action(p=(1, 2), fair=True)
     def go_on(self, p: int) -> States:
-        at, other = self.at, 3 - p
+        at = self.at
+        other = 3 - p
         if at[p] == "ask":
             return self.replace(at=at.put(p, "yield"), wants=self.wants | {p})
         if at[p] == "yield":

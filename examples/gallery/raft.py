@@ -16,7 +16,9 @@ import msgspec
 from quorate.workbench.spec import Map, Spec, States, action, always, sometimes
 
 NOBODY = "0"
-FOLLOWER, CANDIDATE, LEADER = "StateFollower", "StateCandidate", "StateLeader"
+FOLLOWER = "StateFollower"
+CANDIDATE = "StateCandidate"
+LEADER = "StateLeader"
 
 EVENTS = {
     "InitState": "restart",
@@ -63,7 +65,8 @@ class Message(msgspec.Struct, frozen=True, cache_hash=True):
         return f"{self.type}:{self.term} {self.src}→{self.to}" if self.src else self.type or "idle"
 
 
-STARTING, IDLE = Message("starting"), Message()
+STARTING = Message("starting")
+IDLE = Message()
 
 
 class Raft(Spec):
@@ -108,7 +111,8 @@ class Raft(Spec):
 
     def next_change(self, node: str) -> int:
         """The first change of members that a node has not applied, or 0."""
-        log, later = self.log[node], range(self.applied[node], len(self.log[node]))
+        log = self.log[node]
+        later = range(self.applied[node], len(self.log[node]))
         return next((index + 1 for index in later if log[index].changes), 0)
 
     def within(self) -> bool:
@@ -143,7 +147,8 @@ class Raft(Spec):
 
     @action(node=everybody)
     def become_follower(self, node: str) -> States:
-        heard, term = self.at_work[node], self.term[node]
+        heard = self.at_work[node]
+        term = self.term[node]
         asks = heard.type in ("MsgApp", "MsgHeartbeat", "MsgSnap")
         leader = heard.src if asks else NOBODY
         others = {*self.everybody()} - {src for src, reject in self.votes[node] if reject}
@@ -160,7 +165,9 @@ class Raft(Spec):
     @action(node=everybody)
     def apply_change(self, node: str) -> States:
         """A node that begins without a snapshot has an entry for each member."""
-        heard, log, end = self.at_work[node], self.log[node], self.next_change(node)
+        heard = self.at_work[node]
+        log = self.log[node]
+        end = self.next_change(node)
         if self.term[node] == 1 and not log:
             log = tuple(Entry(1, ((peer, VOTES),)) for peer in self.everybody()[: self.nodes])
             return self.at(node, log=log, commit=self.nodes, applied=1)
@@ -202,7 +209,9 @@ class Raft(Spec):
     @action(node=everybody)
     def answer_vote(self, node: str) -> States:
         """A node votes when it writes its answer. A candidate answers itself."""
-        heard, vote, log = self.at_work[node], self.vote[node], (Entry(0), *self.log[node])
+        heard = self.at_work[node]
+        vote = self.vote[node]
+        log = (Entry(0), *self.log[node])
         if heard.type == "MsgVote" and heard.term == self.term[node]:
             may = vote == heard.src or vote == self.leader[node] == NOBODY
             grants = may and (heard.log_term, heard.index) >= (log[-1].term, len(log) - 1)
@@ -220,7 +229,8 @@ class Raft(Spec):
     @action(node=everybody, peer=everybody, kind=lambda self: KINDS if self.joining else ())
     def change_members(self, node: str, peer: str, kind: str) -> States:
         """First, the leader must commit all entries of earlier terms, and apply earlier changes."""
-        log, term = self.log[node], self.term[node]
+        log = self.log[node]
+        term = self.term[node]
         is_ready = all(entry.term == term for entry in log[self.commit[node] :])
         if self.leads(node, node) and is_ready and not self.next_change(node):
             return self.at(node, log=(*log, Entry(term, ((peer, kind),))))
@@ -228,7 +238,9 @@ class Raft(Spec):
     @action(node=everybody, peer=everybody)
     def send_append(self, node: str, peer: str) -> States:
         if self.leads(node, peer) and peer != node:
-            log, commit, known = self.log[node], self.commit[node], self.match[node, peer]
+            log = self.log[node]
+            commit = self.commit[node]
+            known = self.match[node, peer]
             yield self.say(node, "MsgHeartbeat", peer, commit=min(commit, known))
             for index in range(max(known, self.given), len(log) + 1):
                 term = log[index - 1].term if index else 0
@@ -240,7 +252,9 @@ class Raft(Spec):
 
     @action(node=everybody)
     def answer_append(self, node: str) -> States:
-        heard, log, commit = self.at_work[node], self.log[node], self.commit[node]
+        heard = self.at_work[node]
+        log = self.log[node]
+        commit = self.commit[node]
         if self.role[node] == LEADER:  # its own entries are on disk
             return self.say(node, "MsgAppResp", node, index=len(log))
         if self.role[node] == CANDIDATE or heard.term != self.term[node]:
@@ -273,7 +287,8 @@ class Raft(Spec):
 
     def hear(self, node: str, message: Message) -> Self:
         """The immediate effect of an answer. Messages may arrive late, twice, or never."""
-        src, is_new = message.src, message.term == self.term[node]
+        src = message.src
+        is_new = message.term == self.term[node]
         if message.type == "MsgVoteResp" and is_new and self.role[node] == CANDIDATE:
             return self.at(node, votes=self.votes[node] | {(src, message.reject)})
         if message.type == "MsgAppResp" and is_new and self.leads(node, src) and not message.reject:
@@ -308,7 +323,8 @@ class Raft(Spec):
 
     def from_log(self, line: dict[str, Any]) -> dict[str, Any] | None:
         event = line.get("event", {})
-        name, node = event.get("name", ""), event.get("nid")
+        name = event.get("name", "")
+        node = event.get("nid")
         if not name:
             return None
         action = "receive" if name.startswith("Receive") else EVENTS.get(name, name)

@@ -28,7 +28,8 @@ class ChangRoberts(Spec):
     def receive(self, i: int, who: int) -> States:
         if i not in self.begun or (i, who) not in self.inbox:
             return None
-        taken, passed = self.inbox - {(i, who)}, {((i + 1) % N, who)}
+        taken = self.inbox - {(i, who)}
+        passed = {((i + 1) % N, who)}
         if self.status[i] == "lost" or who < i:
             return self.replace(status=self.status.put(i, "lost"), inbox=taken | passed)
         won = self.status.put(i, "won") if who == i else self.status

@@ -4,7 +4,9 @@ from typing import Self
 
 from quorate.workbench.spec import Map, Spec, States, action, always
 
-CARS, BRIDGE, END = ("r1", "r2", "l1", "l2"), (4, 5), 8
+CARS = ("r1", "r2", "l1", "l2")
+BRIDGE = (4, 5)
+END = 8
 
 
 def is_right(car: str) -> bool:
@@ -30,7 +32,8 @@ class Bridge(Spec):
 
     @action(car=CARS)
     def drive(self, car: str) -> States:
-        there, taken = self.after(car), self.at.values()
+        there = self.after(car)
+        taken = self.at.values()
         if there not in BRIDGE:
             yield self.move(car)
         if self.at[car] in BRIDGE and there not in taken:
@@ -40,7 +43,8 @@ class Bridge(Spec):
     def enter(self) -> States:
         if self.waiting:
             car, *others = self.waiting
-            there, crossing = self.after(car), self.crossing()
+            there = self.after(car)
+            crossing = self.crossing()
             alike = all(is_right(other) == is_right(car) for other in crossing)
             if not crossing or (alike and there not in self.at.values()):
                 return self.replace(at=self.at.put(car, there), waiting=tuple(others))

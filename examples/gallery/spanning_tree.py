@@ -2,7 +2,9 @@
 
 from quorate.workbench.spec import Map, Spec, States, action, at_rest
 
-NODES, ROOT, FAR = range(1, 6), 1, 6
+NODES = range(1, 6)
+ROOT = 1
+FAR = 6
 EDGES = ((1, 2), (1, 3), (2, 3), (2, 4), (3, 4), (3, 5), (4, 5))
 
 

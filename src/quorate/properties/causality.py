@@ -52,12 +52,16 @@ class Past(Observer, frozen=True):
     def see(self, node: NodeId, output: Output) -> Past:
         if not isinstance(output, Happened) or Step(node, output.number) in self.steps:
             return self
-        here, before = Step(node, output.number), Step(node, output.number - 1)
+        here = Step(node, output.number)
+        before = Step(node, output.number - 1)
         direct = {step for step in (before, output.cause) if step is not None} & {*self.steps}
         past = frozenset(direct).union(*(self.steps[step].past for step in direct))
-        disordered, inexact, arbitrary = self.disordered, self.inexact, self.arbitrary
+        disordered = self.disordered
+        inexact = self.inexact
+        arbitrary = self.arbitrary
         for step, known in self.steps.items():  # a step observed later did not happen before these
-            caused, told = step in past, less(known.vector, output.vector)
+            caused = step in past
+            told = less(known.vector, output.vector)
             disordered |= caused and known.time >= output.time
             inexact |= told != caused or less(output.vector, known.vector)
             arbitrary |= not caused and known.time != output.time

@@ -62,7 +62,8 @@ def _ordered(view: View) -> bool:
 
 
 def _all_delivered(view: View) -> bool:
-    sent, delivered = _sent(view), _delivered(view)
+    sent = _sent(view)
+    delivered = _delivered(view)
     return bool(sent) and all(set(items) <= set(delivered.get(w, ())) for w, items in sent.items())
 
 

@@ -57,7 +57,8 @@ def _one_value(view: View) -> bool:
 
 
 def _offered(view: View) -> bool:
-    offered, decided = {b""}, []
+    offered = {b""}
+    decided = []
     for _, output in view.emitted:
         if type(output) is Decided:
             decided.append(output.value)

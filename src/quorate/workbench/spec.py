@@ -49,7 +49,8 @@ class Action:
     """
 
     def __init__(self, of: Function, over: dict[str, Any], fair: bool) -> None:
-        self.of, self.fair = of, fair
+        self.of = of
+        self.fair = fair
         self.name = of.__name__
         self.__doc__ = of.__doc__
         try:
@@ -81,7 +82,9 @@ class Property:
     """
 
     def __init__(self, kind: str, holds: Function, source: Function | None = None) -> None:
-        self.kind, self.holds, self.source = kind, holds, source
+        self.kind = kind
+        self.holds = holds
+        self.source = source
         self.name = holds.__name__.replace("_", " ")
         self.__doc__ = holds.__doc__
 

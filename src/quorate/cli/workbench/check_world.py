@@ -103,7 +103,8 @@ def _violation(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool)
 
 
 def _how(verdict: Verdict, trace: Trace, reduced: bool) -> str:
-    count, loop = len(trace.records), trace.header.loop
+    count = len(trace.records)
+    loop = trace.header.loop
     if loop is not None:
         return f", because steps {loop + 1} to {count} can repeat forever"
     if verdict.kind == Kind.EVENTUALLY.value:

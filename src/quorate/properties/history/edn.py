@@ -84,7 +84,8 @@ def read_edn(text: str) -> Iterator[tuple[int, Any]]:
                 if not opened or _CLOSING[opened[-1][0]] != token:
                     raise ValueError(f"{token!r} has no opening bracket")
                 bracket, outer, _ = opened.pop()
-                value, items = _collection(bracket, items), outer
+                value = _collection(bracket, items)
+                items = outer
             elif token[0] == ";":
                 continue
             elif token[0] == "#" and (token[1:2].isalpha() or token[1:2] in ("_", ":")):

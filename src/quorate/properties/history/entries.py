@@ -44,9 +44,11 @@ def operations_of(entries: Sequence[Entry]) -> tuple[Operation, ...]:
 
     Raises UsageError if a process ends an operation that it did not begin, or begins two at once.
     """
-    found, at = [], moments([(entry.process, entry.time) for entry in entries])
+    found = []
+    at = moments([(entry.process, entry.time) for entry in entries])
     for called, returned in pair(entries):
-        call, end = entries[called - 1], entries[returned - 1] if returned else None
+        call = entries[called - 1]
+        end = entries[returned - 1] if returned else None
         if end is None or end.type == "info":
             found.append(_operation(call, at[called - 1], None, UNKNOWN))
         elif returned and end.type == "ok":

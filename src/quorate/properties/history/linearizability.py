@@ -102,4 +102,5 @@ def _in_turns(searches: Iterable[Search]) -> Counterexample | None:
             return None
         if turn == TURN:
             unfinished = [eased for each in unfinished if (eased := each.eased())]
-        searches, turn = unfinished, 4 * turn
+        searches = unfinished
+        turn = 4 * turn

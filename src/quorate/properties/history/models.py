@@ -211,7 +211,9 @@ class TextRegister(Register):
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
         """See Model. A write that never returned matters only if a read begins with its text."""
         if name == "append":
-            state, name, argument = None, "write", state[0] + argument
+            argument = state[0] + argument
+            name = "write"
+            state = None
         if name == "write" and result is UNKNOWN and not self._is_read(argument):
             return None
         return super().step(state, name, argument, result)
@@ -229,7 +231,9 @@ class Store:
     __slots__ = ("digest", "items", "revision")
 
     def __init__(self, revision: int, items: Map[Any, Any], digest: int = 0) -> None:
-        self.revision, self.items, self.digest = revision, items, digest
+        self.revision = revision
+        self.items = items
+        self.digest = digest
 
     def __hash__(self) -> int:
         return self.digest
@@ -282,7 +286,8 @@ class KeyValue(Model):
                 changes.setdefault(revision, (key, op.result))
                 stays[key, revision] = highest[bisect_left(ends, op.called)]
         model = type(self)()
-        model._changes, model._stays = changes, stays
+        model._changes = changes
+        model._stays = stays
         return model
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:

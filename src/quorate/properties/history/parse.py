@@ -126,7 +126,8 @@ def _entries(path: Path | str, text: str) -> Iterator[Entry]:
                 for each in form if isinstance(form, tuple) else (form,):
                     yield from _of_map(each)
             return
-        in_log, opening = False, ("{", "[") if text.lstrip().startswith("[") else "{"
+        in_log = False
+        opening = ("{", "[") if text.lstrip().startswith("[") else "{"
         while at < len(text):
             end = text.index("\n", at)
             line = text[at:end]

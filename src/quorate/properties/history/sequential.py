@@ -58,7 +58,8 @@ def check_sequential(
     strange = {op.name for op in history} - set(Register.operations)
     if strange:
         raise UsageError(f"a register has no operation {min(strange)!r}")
-    budget, reason = Budget(steps_max, timeout_s), ""
+    budget = Budget(steps_max, timeout_s)
+    reason = ""
     # A linearizable history is sequentially consistent, which is usually faster to find out.
     few = min(steps_max, ALONE + 4 * len(history))
     found = check_history(history, Register(), steps_max=few, timeout_s=timeout_s)
@@ -72,7 +73,8 @@ def check_sequential(
         if wrong or not _Search(history).run(budget):
             verdict = "violated"
     except BudgetExceeded as spent:
-        verdict, reason = "unknown", str(spent)
+        verdict = "unknown"
+        reason = str(spent)
     return LinearizabilityResult(
         verdict=verdict,
         model=NAME,

@@ -95,7 +95,8 @@ def _of_register(initial: Any, operations: Sequence[Operation]) -> Sequence[Oper
             reads.setdefault(with_type(op.result), []).append(op)
     spans = []
     for value in {**writes, **reads}:
-        write, seen = writes.get(value), reads.get(value, [])
+        write = writes.get(value)
+        seen = reads.get(value, [])
         if write is None and value != initial:
             return seen[:1]
         if write is not None and write.returned is None and not seen:
@@ -122,7 +123,8 @@ def _at_one_time(
     """Pairs of spans, by number, whose order is known although their times do not show it."""
     number = {id(op): at for at, span in enumerate(spans) for op in span.operations}
     for before, op in _formers(operations):
-        one, other = number[id(before)], number[id(op)]
+        one = number[id(before)]
+        other = number[id(op)]
         if one != other or op.name == "write":
             yield one, other
 
@@ -153,7 +155,8 @@ def _in_some_order(spans: Sequence[_Span], pairs: Iterable[tuple[int, int]]) -> 
     ends = [(span.ends, at) for at, span in enumerate(spans)]
     heapq.heapify(ends)
     begins = sorted(range(len(spans)), key=lambda at: spans[at].begins, reverse=True)
-    placed, begun = set[int](), set[int]()
+    placed = set[int]()
+    begun = set[int]()
     while len(placed) < len(spans):
         while ends[0][1] in placed:
             heapq.heappop(ends)

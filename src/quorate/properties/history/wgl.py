@@ -53,8 +53,11 @@ class Budget:
     """The number of steps, and the time, that several searches may take together."""
 
     def __init__(self, steps_max: int, timeout_s: float | None) -> None:
-        self.steps, self._steps_max, self.compared = 0, steps_max, 0
-        self._timeout_s, self._began = timeout_s, time.monotonic()
+        self.steps = 0
+        self._steps_max = steps_max
+        self.compared = 0
+        self._timeout_s = timeout_s
+        self._began = time.monotonic()
 
     def spend(self) -> None:
         """Count a step. Raises BudgetExceeded if a limit is exceeded."""
@@ -92,7 +95,9 @@ class Search:
         budget: Budget,
         alone: bool = False,
     ) -> None:
-        self._model, self._key, self._budget = model.specialized(operations), key, budget
+        self._model = model.specialized(operations)
+        self._key = key
+        self._budget = budget
         self._alone = alone
         inorder = sorted(operations, key=lambda op: (op.returned is None, op.called))
         self._ops = inorder
@@ -104,7 +109,8 @@ class Search:
         marks += [(op.returned, 1, i) for i, op in enumerate(inorder) if op.returned is not None]
         marks.sort()
         self._entry = [-1, *(~i if end else i for _, end, i in marks), -1]
-        self._calls, self._returns = [0] * len(inorder), [0] * len(inorder)
+        self._calls = [0] * len(inorder)
+        self._returns = [0] * len(inorder)
         for at, (_, end, i) in enumerate(marks, start=1):
             (self._returns if end else self._calls)[i] = at
         self._next = [*range(1, len(marks) + 2), 0]
@@ -205,7 +211,9 @@ class Search:
 
     def _candidates(self) -> list[int]:
         """The operations called before any unplaced one returned."""
-        found, entry, following = [], self._next[0], self._next
+        found = []
+        entry = self._next[0]
+        following = self._next
         while entry != self._end and (i := self._entry[entry]) >= 0:
             found.append(i)
             entry = following[entry]
@@ -213,7 +221,8 @@ class Search:
 
     def _options(self, state: Any) -> list[_Option]:
         """The operations that may be placed next; the last one is tried first."""
-        step, ops = self._model.step, self._ops
+        step = self._model.step
+        ops = self._ops
         options: list[_Option] = []
         for i in self._candidates():
             twin = self._twin[i]
@@ -280,15 +289,19 @@ class Search:
             self._low += 1
 
     def _lift(self, i: int) -> None:
-        following, prev = self._next, self._prev
+        following = self._next
+        prev = self._prev
         for entry in (self._calls[i], self._returns[i]):
             if entry:
-                before, after = prev[entry], following[entry]
-                following[before], prev[after] = after, before
+                before = prev[entry]
+                after = following[entry]
+                following[before] = after
+                prev[after] = before
         self._left -= i < self._definite
 
     def _unlift(self, i: int) -> None:
-        following, prev = self._next, self._prev
+        following = self._next
+        prev = self._prev
         for entry in (self._returns[i], self._calls[i]):
             if entry:
                 following[prev[entry]] = prev[following[entry]] = entry

@@ -284,7 +284,8 @@ def _blind(world: World, noted: Collection[Noted]) -> Iterator[str]:
             name, home = _place(probe.asked[0])
             known = dict(there)
             if name in known:
-                name, other = f"{name} of {home}", Path(known[name]).name
+                other = Path(known[name]).name
+                name = f"{name} of {home}"
                 yield f"{prop.name!r} looks for {name}, but there is only that of {other}"
             else:
                 yield f"{prop.name!r} looks for {name}, but there is none{_meant(name, known)}"

@@ -102,7 +102,8 @@ def _used(world: World) -> Iterator[tuple[Place, Any, str]]:
 
 def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
     """The outside variables of a user's function, and of the functions that it calls by name."""
-    ahead, seen = [inspect.unwrap(function)], set()
+    ahead = [inspect.unwrap(function)]
+    seen = set()
     for each in ahead:
         if not isinstance(each, FunctionType) or each in seen or _is_of_library(each):
             continue

@@ -64,13 +64,16 @@ def check(
     violations, not just the first. `graph_max`: the most states for which Eventually properties are
     judged. Raises ProtocolBug for a handler that is not deterministic.
     """
-    network, crashes = network or world.network, world.crashes if crashes is None else crashes
+    network = network or world.network
+    crashes = world.crashes if crashes is None else crashes
     _refuse(world, engine, crashes, symmetry, reduce)
-    engine, header = "plain" if engine == "plain" else "numpy", header or HEADER
+    engine = "plain" if engine == "plain" else "numpy"
+    header = header or HEADER
     began = time.perf_counter()
     forget()
     model = (SymmetricModel if symmetry else Model)(world, network, crashes)
-    why_not, limits = _why_no_runs(model, reduce), Limits(states_max, depth_max, memory_max_bytes)
+    why_not = _why_no_runs(model, reduce)
+    limits = Limits(states_max, depth_max, memory_max_bytes)
     with gc_disabled(), watch_shared_state(world):
         if reduce:
             search, extent = _reduced(engine, model, keep_going, limits, progress)
@@ -167,7 +170,8 @@ def _judge_runs(
     search: Search, stop_reason: str | None, why_not: str, header: Header, progress: Progress | None
 ) -> list[Verdict]:
     """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
-    model, limited = search.views.model, not why_not
+    model = search.views.model
+    limited = not why_not
     awaited = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
     if awaited and not why_not:
         # Imported here, because scipy takes a while to load and no other property needs it.
@@ -209,7 +213,8 @@ def _verdicts(
 
 def _judge_states(search: Search, stop_reason: str | None, header: Header) -> list[Verdict]:
     """Verdicts on properties of single states, and on handlers that raised errors."""
-    judge, model = search.judge, search.views.model
+    judge = search.judge
+    model = search.views.model
     traces = {
         name: Trace(msgspec.structs.replace(header, violated=name), records_of_path(model, path))
         for name, path in ((name, search.path(state)) for name, state in judge.broken.items())

@@ -27,7 +27,8 @@ def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
     here = [LocalState(initial) for initial in model.initials]
     records: list[Record] = []
     for process, trace_event in _in_full(model, path):
-        me, before = model.initials[process].me, here[process]
+        me = model.initials[process].me
+        before = here[process]
         after, effects, _ = model.happen(process, before, trace_event)
         line = describe(before.actor, trace_event, after.actor, effects)
         if after.failure:

@@ -64,7 +64,8 @@ class _Predicate:
     """A property of outputs, with its answers for all outputs that it can distinguish."""
 
     def __init__(self, prop: Property, model: Model) -> None:
-        self.prop, self._model = prop, model
+        self.prop = prop
+        self._model = model
         self._kinds: set[type] = {object} if prop.per else set()
         self._forget()
         self._groups: dict[Emitted, bool] = {}

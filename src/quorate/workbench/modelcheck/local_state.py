@@ -116,7 +116,8 @@ def checked_step(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...],
     """The actor after an event, its effects, and the text of the error if it failed."""
     was = hash(actor)
     try:
-        first, again = _require_hashable(actor.step(event)), actor.step(event)
+        first = _require_hashable(actor.step(event))
+        again = actor.step(event)
     except UsageError:
         raise
     except Exception as error:

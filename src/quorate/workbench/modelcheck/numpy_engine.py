@@ -31,7 +31,8 @@ class NumpySearch(Search):
         return found
 
     def columns(self, numbers: Numbers) -> list[Numbers]:
-        words, fields = self._states.words.take(numbers, axis=1), self._successors.fields
+        words = self._states.words.take(numbers, axis=1)
+        fields = self._successors.fields
         return [fields.get(words, column) for column in range(len(self.views.columns))]
 
     def _prepare(self) -> None:
@@ -75,7 +76,8 @@ class NumpySearch(Search):
             targets, source, taken = self._every(targets, source, taken)
             order = source.astype(np.uint16).argsort(kind="stable")
             counts = np.bincount(source, minlength=end - start)
-            targets, taken = targets.take(order), taken.take(order)
+            targets = targets.take(order)
+            taken = taken.take(order)
             self.kept.append((counts, targets.astype(np.int32), taken.astype(np.int32)))
         return True
 
@@ -120,8 +122,10 @@ class _Shown:
     def __init__(
         self, views: Views, successors: Successors, look: Look, reads_actors: bool
     ) -> None:
-        self._views, self._successors = views, successors
-        self._look, self._reads_actors = look, reads_actors
+        self._views = views
+        self._successors = successors
+        self._look = look
+        self._reads_actors = reads_actors
         observed = reads_actors and views.observers_at is not None
         self._kinds = RowSet(Fields([1] * (views.processes + observed)))
 

@@ -17,7 +17,8 @@ from quorate.workbench.modelcheck.state_vector import Actions, Views
 
 _UNKNOWN = -2
 _NEVER = -1
-_NONE, _SEVERAL = -1, -2
+_NONE = -1
+_SEVERAL = -2
 _WORD = (1 << 64) - 1
 
 
@@ -96,10 +97,12 @@ class Successors:
         counts = [each.count.take(v) for each, v in zip(self._by_process, views, strict=True)]
         ends = np.cumsum([0, *(count.sum() for count in counts)])
         new = np.empty((self.fields.width, ends[-1]), np.uint64)
-        source, taken = np.empty(ends[-1], np.int64), np.empty(ends[-1], np.int64)
+        source = np.empty(ends[-1], np.int64)
+        taken = np.empty(ends[-1], np.int64)
         everyone = np.arange(rows.shape[1])
         for process, each in enumerate(self._by_process):
-            count, part = counts[process], slice(ends[process], ends[process + 1])
+            count = counts[process]
+            part = slice(ends[process], ends[process + 1])
             mine = source[part] = np.repeat(everyone, count)
             first = np.repeat(each.first.take(views[process]) - np.cumsum(count) + count, count)
             which = np.add(first, np.arange(first.size), out=taken[part])
@@ -108,7 +111,8 @@ class Successors:
             new[self.fields.word[process], part] += self._step.take(which)
         kept = self._act(rows, new, source, self._acts.take(taken))
         if kept is not None:
-            new, source = new.compress(kept, axis=1), source.compress(kept)
+            new = new.compress(kept, axis=1)
+            source = source.compress(kept)
             taken = taken.compress(kept)
         return new, source, taken
 
@@ -154,7 +158,8 @@ class Successors:
 
     def _changes(self, acts: Actions, columns: list[Numbers]) -> npt.NDArray[np.bool_]:
         """Whether actions are possible and change anything."""
-        changes, may = np.zeros(columns[0].size, bool), np.ones(columns[0].size, bool)
+        changes = np.zeros(columns[0].size, bool)
+        may = np.ones(columns[0].size, bool)
         for column, action in acts:
             after = self._after(column, np.full(columns[0].size, action), columns[column])
             changes |= after != columns[column]
@@ -188,7 +193,8 @@ class Successors:
 
     def _met(self, process: int) -> _Process:
         """The transitions of a process, with a place for every view."""
-        mine, values = self._by_process[process], self.views.columns[process].values
+        mine = self._by_process[process]
+        values = self.views.columns[process].values
         for view in range(mine.known, len(values)):
             local = self.views.local(process, view)
             mine.local = _put(mine.local, view, local)
@@ -199,7 +205,8 @@ class Successors:
 
     def _filled(self, rows: Words, process: int) -> Numbers:
         """The views of a process in some rows, with all of their transitions in the tables."""
-        mine, views = self._met(process), self.fields.get(rows, process)
+        mine = self._met(process)
+        views = self.fields.get(rows, process)
         unknown = mine.count.take(views) == _UNKNOWN
         if unknown.any():
             for view in np.unique(views[unknown]).tolist():
@@ -240,7 +247,8 @@ class Successors:
 
     def _after(self, column: int, action: Numbers, before: Numbers) -> Numbers:
         """The values of a column after actions."""
-        known, holder = self._after_by[column], self.views.columns[column]
+        known = self._after_by[column]
+        holder = self.views.columns[column]
         sizes = len(holder.actions), len(holder.values)
         if any(size > room for size, room in zip(sizes, known.shape, strict=True)):
             rooms = zip(sizes, known.shape, strict=True)

@@ -49,7 +49,8 @@ class Observers:
 def _after(observer: Observer, emitted: Emitted) -> Observer:
     for node, output in emitted:
         was = hash(observer)
-        after, again = observer.see(node, output), observer.see(node, output)
+        after = observer.see(node, output)
+        again = observer.see(node, output)
         if after != again or hash(observer) != was:
             raise ProtocolBug(f"{observer.me} does not see {output!r} the same way twice")
         observer = after

@@ -42,7 +42,8 @@ class PythonSearch(Search):
         targets: list[int] = []
         taken: list[int] = []
         for number in range(start, end):
-            row, before = self._states[number], len(targets)
+            row = self._states[number]
+            before = len(targets)
             for each, after in self.views.successors(row):
                 targets.append(self._add(after, number))
                 taken.append(each)

@@ -40,7 +40,8 @@ class Reduction:
     """
 
     def __init__(self, model: Model, reads_actors: bool) -> None:
-        self._model, self._reads_actors = model, reads_actors
+        self._model = model
+        self._reads_actors = reads_actors
         # By process and local state, the next ones: as of the last search, and seen in this one.
         self._next: list[dict[int, set[int]]] = [{} for _ in model.initials]
         self._seen: list[dict[int, set[int]]] = [{} for _ in model.initials]
@@ -73,7 +74,8 @@ class Reduction:
 
         Call this after each search. If the answer is False, the next search knows better.
         """
-        believed, self._dead = self._dead, {}
+        believed = self._dead
+        self._dead = {}
         self._bits = [{} for _ in self._bits]
         for known, seen in zip(self._next, self._seen, strict=True):
             for local, after in seen.items():
@@ -89,7 +91,8 @@ class Reduction:
 
     def _has_no_use(self, envelope: int, local: int) -> bool:
         following = self._next[self._model.target[envelope]]
-        todo, met = [local], {local}
+        todo = [local]
+        met = {local}
         for here in todo:
             if not self._ignores(here, envelope):
                 return False
@@ -164,7 +167,8 @@ class Invisible:
     """The `views` that a process reaches by invisible transitions from `start`, nearest first."""
 
     def __init__(self, all_views: ReducedViews, process: int, start: int) -> None:
-        self._all, self._process = all_views, process
+        self._all = all_views
+        self._process = process
         # By view, the last transition of each shortest path to it, with the view before that.
         self._last: dict[int, list[tuple[int, Transition]]] = {start: []}
         levels = {start: 0}
@@ -196,7 +200,8 @@ class Invisible:
     def followed(self) -> Iterator[Transition]:
         """Each visible transition, with the invisible ones that it needs before it."""
         for here in self.views[: self._expanded]:
-            path, last = self.path(here), self._last[here]
+            path = self.path(here)
+            last = self._last[here]
             for transition in self._all.local_transitions(self._process, here):
                 if transition.invisible or any(self._can_wait(*each, transition) for each in last):
                     continue

@@ -115,10 +115,13 @@ class Search(ABC):
     ) -> None:
         self.views = views
         self.kept: list[Kept] | None = [] if keep_max else None
-        self.judge, self.keep_max = judge, keep_max
-        self._keep_going, self._orbits = keep_going, orbits
+        self.judge = judge
+        self.keep_max = keep_max
+        self._keep_going = keep_going
+        self._orbits = orbits
         self.initials: dict[Row, Path] = {}
-        self._transitions, self._look_at = 0, EFFORT_MIN
+        self._transitions = 0
+        self._look_at = EFFORT_MIN
         self._levels: list[int] = []  # the first state of each
 
     @abstractmethod
@@ -147,7 +150,9 @@ class Search(ABC):
 
     def run(self, limits: Limits, progress: Progress | None = None) -> Extent:
         """Search until nothing new is found, a violation is found, or a limit is reached."""
-        depth, stop_reason, first = 1, None, 0
+        depth = 1
+        stop_reason = None
+        first = 0
         try:
             for row, path in self.views.starts():
                 self._transitions += 1
@@ -211,7 +216,8 @@ class Search(ABC):
             if not limits.depth_max and self._never_ends(depth):
                 return f"{len(self)} states"
             if self.kept is not None and limits.memory_is_full():
-                self.kept, self.keep_max = None, len(self)
+                self.kept = None
+                self.keep_max = len(self)
             if limits.memory_is_full():
                 return limits.memory_reason
             if progress is not None:
@@ -253,7 +259,8 @@ class Search(ABC):
 
     def _locals(self, numbers: list[int]) -> list[Any]:
         """The local states in some states."""
-        rows, locals = self.rows(numbers), self.views.model.locals
+        rows = self.rows(numbers)
+        locals = self.views.model.locals
         return [
             [of[each] for of, each in zip(locals, self.views.locals(row), strict=True)]
             for row in rows

@@ -80,7 +80,9 @@ class _Walk:
 
     def __init__(self, views: Views, numbers: dict[Row, int]) -> None:
         model = views.model
-        self._model, self._views, self._numbers = model, views, numbers
+        self._model = model
+        self._views = views
+        self._numbers = numbers
         self._index = {initial.me: process for process, initial in enumerate(model.initials)}
         self._here = [LocalState(initial) for initial in model.initials]
         self._forced: list[list[LocalState]] = [
@@ -108,17 +110,23 @@ class _Walk:
             if len(locals) == len(self._ids):
                 state = self._state(locals)
                 number = self._numbers.get(state)
-                states.add(number) if number is not None else beyond.add(state)
+                if number is None:
+                    beyond.add(state)
+                else:
+                    states.add(number)
         return Visited(frozenset(states), len(beyond))
 
     def _state(self, locals: list[int]) -> Row:
-        columns, at = self._views.columns, self._views.observers_at
+        columns = self._views.columns
+        at = self._views.observers_at
         values = zip(locals, self._inboxes, strict=True)
         row = tuple([column.number(view) for column, view in zip(columns, values, strict=False)])
         return row if at is None else (*row, columns[at].number(self._observers))
 
     def _take(self, process: int, record: Record, heard: bool) -> None:
-        model, event, before = self._model, record.event, self._here[process]
+        model = self._model
+        event = record.event
+        before = self._here[process]
         down = isinstance(event, Crash)
         if isinstance(event, Crash) and event.undone:
             before = self._forced[process][-event.undone]

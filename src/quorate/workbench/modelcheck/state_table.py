@@ -44,13 +44,18 @@ class Fields:
                 word.append(column)
         self.width = len(words)
         self.free = self.width * WORD_BITS - sum(needs)
-        self.word, self.shift, self.bits = ([0] * len(needs) for _ in range(3))
+        self.word = [0] * len(needs)
+        self.shift = [0] * len(needs)
+        self.bits = [0] * len(needs)
         for number, word in enumerate(words):
-            at, spare = 0, WORD_BITS - sum(needs[c] for c in word)
+            at = 0
+            spare = WORD_BITS - sum(needs[c] for c in word)
             for done, column in enumerate(word):
                 bits = min(needs[column] + spare // (len(word) - done), NUMBER_BITS_MAX)
                 spare -= bits - needs[column]
-                self.word[column], self.shift[column], self.bits[column] = number, at, bits
+                self.word[column] = number
+                self.shift[column] = at
+                self.bits[column] = bits
                 at += bits
         # The same as arrays; the last entry is for later columns, which are 0.
         self.words = np.array([*self.word, 0], np.int64)
@@ -124,7 +129,8 @@ class RowSet:
                 same &= word.take(at) == mine
             found[places] = at  # wrong for those that differ, which are looked up again
             rest = np.flatnonzero(~same)
-            places, rows = places.take(rest), rows.take(rest, axis=1)
+            places = places.take(rest)
+            rows = rows.take(rest, axis=1)
             slots = (slots.take(rest) + 1) & (self._table.size - 1)
         return found, np.concatenate(came)
 
@@ -143,11 +149,13 @@ class RowSet:
             part = slice(start, min(start + BLOCK, self._size))
             columns = range(min(len(self.fields.bits), len(fields.bits)))  # all others are 0
             words[:, part] = fields.pack([self.fields.get(self.words[:, part], c) for c in columns])
-        self.fields, self.words = fields, words
+        self.fields = fields
+        self.words = words
         self._make_table(_bits_for(self._size))
 
     def _append(self, rows: Words) -> None:
-        room, size = self.words.shape[1], self._size + rows.shape[1]
+        room = self.words.shape[1]
+        size = self._size + rows.shape[1]
         if size > room:
             words = np.empty((len(self.words), max(size, 2 * room)), np.uint64)
             words[:, : self._size] = self.words[:, : self._size]
@@ -167,7 +175,8 @@ class RowSet:
                 self._table[slots.take(won)] = numbers.take(won)
                 rest = np.ones(numbers.size, bool)
                 rest[won] = False
-                numbers, slots = numbers[rest], (slots[rest] + 1) & (self._table.size - 1)
+                numbers = numbers[rest]
+                slots = (slots[rest] + 1) & (self._table.size - 1)
 
     def _claim(self, slots: Numbers) -> Numbers:
         """The places of the rows that get their slot: the last of those that want the same one."""

@@ -276,7 +276,8 @@ class Views:
         return local, inbox
 
     def _arrive(self, process: int, view: View, arrival: Arrival) -> View | None:
-        (local, inbox), (sent, rounds) = view, arrival
+        (local, inbox) = view
+        (sent, rounds) = arrival
         if arrival == TIME_PASSES:
             later = self.model.later(process, local)
             return None if later is None else self._view(process, later, inbox)

@@ -103,7 +103,10 @@ def _heights(value: Any) -> tuple[int, ...]:
     number, and the greatest number in a name, such as 12 in "x12".
     """
     length = len(value) if isinstance(value, str | bytes | tuple | frozenset | Map) else 0
-    deepest = longest = number = named = 0
+    deepest = 0
+    longest = 0
+    number = 0
+    named = 0
     level: list[Any] = [value]
     while level:
         inner: list[Any] = []
@@ -121,5 +124,6 @@ def _heights(value: Any) -> tuple[int, ...]:
             elif isinstance(each, tuple | frozenset | Map):
                 longest = max(longest, len(each))
                 inner += each.items() if isinstance(each, Map) else each
-        level, deepest = inner, deepest + 1
+        level = inner
+        deepest = deepest + 1
     return length, deepest, longest, number, named

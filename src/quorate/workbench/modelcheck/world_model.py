@@ -75,8 +75,10 @@ class Model:
     """A world's processes, envelopes and moves. Independent of any search."""
 
     def __init__(self, world: World, network: Network, crashes: int) -> None:
-        self.world = world = with_traitors(world)
-        self.network, self.crashes = network, crashes
+        world = with_traitors(world)
+        self.world = world
+        self.network = network
+        self.crashes = crashes
         self.initials = world.processes
         hosts = world.hosts()
         self.traitors = {hosts[name] for name in world.byzantine}
@@ -143,7 +145,9 @@ class Model:
         """The local state of a process with a clock after a tick; None once time has ended."""
         key = (process, local)
         if key not in self._later:
-            before, clocks, after = self.locals[process][local], self.world.clocks, None
+            before = self.locals[process][local]
+            clocks = self.world.clocks
+            after = None
             if before.clock is not None and clocks is not None:
                 at_ms, pace_ms = before.clock
                 if at_ms < clocks.ticks * pace_ms:
@@ -203,7 +207,8 @@ class Model:
         known = self._crash.get((process, local))
         if known is None:
             before = self.locals[process][local]
-            cases, events = self._between(before), (*self._events(before), *self.lies[process])
+            cases = self._between(before)
+            events = (*self._events(before), *self.lies[process])
             moves = self._crashes(process, local, before, cases, *events)
             known = self._crash[process, local] = moves
         return known
@@ -232,7 +237,8 @@ class Model:
         if failure:
             dead = LocalState(after, outputs=before.outputs, up=False, failure=failure)
             return dead._replace(clock=before.clock), (), []
-        node, inner = self._node(process, before), core(trace_event)
+        node = self._node(process, before)
+        inner = core(trace_event)
         node.use(role_of(trace_event, before.actor.me), inner)
         node.actor = after
         if self.crashes and self.crashable[process]:  # otherwise it makes no difference
@@ -252,7 +258,8 @@ class Model:
     def _down(
         self, process: int, before: LocalState, crash: Crash
     ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
-        state, outputs = before, before.outputs
+        state = before
+        outputs = before.outputs
         left: tuple[Effect, ...] = ()
         sent: list[Envelope] = []
         if crash.during is not None:
@@ -264,7 +271,8 @@ class Model:
 
     def _node(self, process: int, local: LocalState) -> NodeState:
         node = NodeState(self.initials[process])
-        node.actor, node.unforced = local.actor, local.unforced
+        node.actor = local.actor
+        node.unforced = local.unforced
         node.timers = dict.fromkeys(local.timers)
         node.choices = {(role, key): options for role, key, options in local.offers}
         return node
@@ -332,7 +340,8 @@ class Model:
             sends = sum(type(unwrapped(effect)) is Send for effect in effects)
             for sent, lost in product(range(sends), range(len(after.unforced) + 1)):
                 yield from self._end(process, before, Crash(event, sent, lost), budget)
-        said, number = self.said(process, effects), self.observers.number
+        said = self.said(process, effects)
+        number = self.observers.number
         if said and forces(effects):
             later = self._end(process, after, Crash(), budget)
             heard = {(way.local, number(said + way.emitted), way.crashes) for way in later}

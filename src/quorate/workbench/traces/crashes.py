@@ -16,7 +16,8 @@ def unheard_steps(records: tuple[Record, ...]) -> set[int]:
     silent: set[int] = set()
     pending: Counter[NodeId] = Counter()
     for index in range(len(records) - 1, -1, -1):
-        node, event = records[index].node, records[index].event
+        node = records[index].node
+        event = records[index].event
         if isinstance(event, Crash):
             pending[node] = event.unheard
         elif pending[node]:

@@ -104,7 +104,8 @@ class _Retelling:
             self.pairs[*self._sent[key], "message lost"] += 1
 
     def _take(self, index: int, record: Record, heard: bool) -> None:
-        node, event = self._nodes[record.node], record.event
+        node = self._nodes[record.node]
+        event = record.event
         effects: tuple[Effect, ...] = ()
         if isinstance(event, Crash):
             self._crash(node, event)
@@ -126,7 +127,8 @@ class _Retelling:
         if arrival is None or record.cause is None:
             return
         src, to, msg = arrival
-        key, where = (record.cause, to, msg), self._where(node, to)
+        key = (record.cause, to, msg)
+        where = self._where(node, to)
         if key in self._came:
             self.pairs[*where, "message again"] += 1
         self._came.add(key)

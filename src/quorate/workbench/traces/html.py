@@ -61,7 +61,8 @@ def _data(diagram: SpaceTime) -> dict[str, Any]:
         for name, value in msgspec.structs.asdict(diagram.header).items()
         if value not in (None, {}, ()) and name != "format"
     }
-    steps, messages = diagram.steps, diagram.messages
+    steps = diagram.steps
+    messages = diagram.messages
     return {
         "header": {name: str(value) for name, value in _flat(header)},
         "violated": diagram.header.violated,

@@ -49,7 +49,8 @@ class _History:
         self.process: dict[NodeId, int] = {}
         self.processes = 0
         self.open: dict[NodeId, tuple[int, Request]] = {}
-        notes, end_us = list(diagram.notes), 0
+        notes = list(diagram.notes)
+        end_us = 0
         for step in diagram.steps:
             while notes and notes[0].at_us <= step.at_us:
                 self._add(notes[0].at_us, "info", Keyword("nemesis"), "network", notes.pop(0).note)
@@ -77,7 +78,8 @@ class _History:
             if asked is not None:
                 self._lose(role, step.at_us)
             if role not in self.process:
-                self.process[role], self.processes = self.processes, self.processes + 1
+                self.process[role] = self.processes
+                self.processes = self.processes + 1
             self.open[role] = step.node, output
             self._add(
                 step.at_us, "invoke", self.process[role], _f(output), _value(output), _key(output)

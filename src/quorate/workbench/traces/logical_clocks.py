@@ -31,7 +31,8 @@ def vector_clocks(diagram: SpaceTime) -> list[Clock]:
 
 def lamport_clocks(diagram: SpaceTime) -> list[int]:
     """A Lamport time for each step; a message carries the time of the step that sent it."""
-    here, clocks = [0] * diagram.inside, list[int]()
+    here = [0] * diagram.inside
+    clocks = list[int]()
     for step in diagram.steps:
         sent = diagram.cause(step)
         told = 0 if sent is None else clocks[sent]

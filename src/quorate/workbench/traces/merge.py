@@ -54,7 +54,8 @@ class _Part:
     """A node's recording, and how far it has been followed."""
 
     def __init__(self, number: int, initial: Actor, trace: Trace, first_us: int) -> None:
-        self.number, self.node = number, NodeState(initial)
+        self.number = number
+        self.node = NodeState(initial)
         self.records = trace.records
         self.offset_us = _began_us(trace) - first_us
         first = core(trace.records[0].event) if trace.records else None
@@ -82,7 +83,8 @@ class _Part:
     def take(self) -> tuple[str, list[Link]]:
         """Take the next step. Returns why it is impossible, or "", and the messages it sent."""
         record = self.records[self.next]
-        event, role = core(record.event), role_of(record.event, record.node)
+        event = core(record.event)
+        role = role_of(record.event, record.node)
         if isinstance(event, Start) != (self.next == 0) or isinstance(event, Crash):
             return "a recording must begin with a start, and have only one", []
         if not self.node.use(role, event):
@@ -127,7 +129,9 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
         ready = [part for part in waiting if _is_due(part, hosts, sent)]
         ready = ready or [part for part in waiting if _is_excused(part, hosts, sent)]
         part = min(ready or waiting, key=lambda each: each.at_us)
-        link, at_us, record = part.awaits(), part.at_us, part.records[part.next]
+        link = part.awaits()
+        at_us = part.at_us
+        record = part.records[part.next]
         why, messages = (
             part.take() if ready else (f"nobody had sent that to {part.node.actor.me}", [])
         )

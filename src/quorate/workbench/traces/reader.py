@@ -55,8 +55,10 @@ def message_union(messages: tuple[type, ...]) -> Any:
 
 def read_trace(path: Path, messages: tuple[type, ...]) -> Trace:
     """The trace in a file whose messages are of the given classes."""
-    header, kinds = read_header(path), message_union(messages)
-    records, notes = [], []
+    header = read_header(path)
+    kinds = message_union(messages)
+    records = []
+    notes = []
     lines = path.read_bytes().split(b"\n")[:-1]  # a full disk may cut off the last line
     for number, line in enumerate(lines[1:], start=2):
         try:

@@ -166,7 +166,8 @@ class _DiagramBuilder:
             if node is None:
                 raise UsageError(f"step {index + 1}: there is no node {record.node}")
             try:
-                event, before = record.event, node.actor
+                event = record.event
+                before = node.actor
                 effects = self._take(node, event, record.digest, record.line)
             except UsageError as error:
                 raise UsageError(f"step {index + 1}, {record.node}: {error}") from error
@@ -174,7 +175,8 @@ class _DiagramBuilder:
             changed = () if crashed else tuple(changes(before, node.actor))
             title = headline(event, record.node)
             if effects is None:
-                title, effects = record.line, ()
+                title = record.line
+                effects = ()
             if index in silent:  # a crash came before anything left the node
                 effects = tuple(e for e in effects if type(unwrapped(e)) not in LEAVING)
             self._keep(record, title, changed, effects)
@@ -211,9 +213,11 @@ class _DiagramBuilder:
     def _keep(
         self, record: Record, title: str, changed: tuple[str, ...], effects: tuple[Effect, ...]
     ) -> None:
-        event, lane = record.event, self.lanes[record.node]
+        event = record.event
+        lane = self.lanes[record.node]
         taken = handled(event)
-        role, arrival = role_of(taken, record.node), arrival_of(taken, record.node)
+        role = role_of(taken, record.node)
+        arrival = arrival_of(taken, record.node)
         received = None if arrival is None else self._receive(arrival, record.cause)
         sent = []
         for src, effect in by_role(role, effects):
@@ -231,7 +235,8 @@ class _DiagramBuilder:
         return number
 
     def _receive(self, link: Link, cause: int | None) -> int:
-        here, number = len(self.steps), self._waiting(link, cause)
+        here = len(self.steps)
+        number = self._waiting(link, cause)
         if number is not None:
             arrived = msgspec.structs.replace(self.messages[number], received=here)
             self.messages[number] = arrived

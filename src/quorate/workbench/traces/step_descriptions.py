@@ -95,7 +95,8 @@ def headline(event: TraceEvent, node: NodeId) -> str:
     """Describe an event at `node` in one line, with the time if the event has one."""
     if isinstance(event, At):
         return f"{headline(event.event, node)} at {event.at_ms} ms"
-    inner, role = core(event), role_of(event, node)
+    inner = core(event)
+    role = role_of(event, node)
     match inner:
         case Receive(src, msg):
             return f"{role} ← {src} {brief(msg)}"
@@ -117,7 +118,8 @@ def changes(before: Actor, after: Actor) -> Iterable[str]:
     for old, new in zip(roles_of(before), roles_of(after), strict=True):
         plan = plan_of(type(new))
         for field in new.__struct_fields__:
-            was, now = getattr(old, field), getattr(new, field)
+            was = getattr(old, field)
+            now = getattr(new, field)
             name = f"log {field}" if field in plan.stable else field
             if was is not now and type(now) is Map and isinstance(was, Map):
                 delta = now.delta_since(was)

@@ -15,7 +15,8 @@ from itertools import pairwise
 from quorate.kernel import Choice, Crash, Receive, Start, Timeout, brief, core
 from quorate.workbench.traces.spacetime import Sent, SpaceTime, Step
 
-COLUMN_MAX, COLUMN_MIN = 18, 4
+COLUMN_MAX = 18
+COLUMN_MIN = 4
 COLUMN_FOR_TIME = 11
 WHOLE_MAX = 24
 HEAD = 4
@@ -35,7 +36,8 @@ def _whole(message: Sent) -> str:
 
 class _Drawing:
     def __init__(self, diagram: SpaceTime, width: int) -> None:
-        self.diagram, self.width = diagram, width
+        self.diagram = diagram
+        self.width = width
         self.count = len(diagram.nodes)
         self.digits = max(4, len(str(len(diagram.steps))))
         self.times = diagram.timed
@@ -57,14 +59,16 @@ class _Drawing:
         shown = sum(len(lines) for _, lines in blocks)
         if not lines_max or shown <= lines_max:
             return [self._heading(), *(line for _, lines in blocks for line in lines)]
-        first = last = 0
+        first = 0
+        last = 0
         while sum(len(lines) for _, lines in blocks[: first + 1]) <= min(HEAD, lines_max // 2):
             first += 1
         room = lines_max - sum(len(lines) for _, lines in blocks[:first])
         while sum(len(lines) for _, lines in blocks[len(blocks) - last - 1 :]) <= room:
             last += 1
         rest = blocks[first : len(blocks) - last]
-        head, tail = blocks[:first], blocks[len(blocks) - last :]
+        head = blocks[:first]
+        tail = blocks[len(blocks) - last :]
         steps = [self.diagram.steps[index] for index, _ in rest if index is not None]
         return [
             self._heading(),
@@ -155,7 +159,8 @@ class _Drawing:
                 yield self._shaft(source, side, name, "─", "✗", whole)
 
     def _arrow(self, message: Sent) -> str:
-        source, target = message.source, message.target
+        source = message.source
+        target = message.target
         stroke = "┄" if message.again else "─"
         return self._shaft(source, {target}, message.name, stroke, "", _whole(message))
 

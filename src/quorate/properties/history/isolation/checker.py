@@ -116,7 +116,8 @@ def _cut_short(
     """Shorten a cycle: replace several edges by one of process or real-time order, if possible."""
     for skipped in range(len(cycle) - 1, 1, -1):
         for _ in cycle:
-            before, after = transactions[cycle[0].before], transactions[cycle[skipped].before]
+            before = transactions[cycle[0].before]
+            after = transactions[cycle[skipped].before]
             for kind in order:
                 if precedes(before, after, kind):
                     edge = Edge(before.number, after.number, kind)

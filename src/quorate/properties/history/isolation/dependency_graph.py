@@ -11,7 +11,11 @@ from typing import Any, NamedTuple
 from quorate.properties.history.isolation.transactions import Transaction
 from quorate.properties.history.values import format_value
 
-WW, WR, RW, PROCESS, REALTIME = "ww", "wr", "rw", "process", "realtime"
+WW = "ww"
+WR = "wr"
+RW = "rw"
+PROCESS = "process"
+REALTIME = "realtime"
 STARTS_MAX = 64
 """The most transactions of a component from which to search for its simplest cycle."""
 
@@ -115,7 +119,8 @@ def _shortest(
         for after, edge in follow[node]:
             total = weight[0] + (edge.kind == RW), weight[1] + 1
             if after in within and (after not in came or total < best[after]):
-                best[after], came[after] = total, (node, edge)
+                best[after] = total
+                came[after] = (node, edge)
                 heapq.heappush(heap, (total, after))
     cycle: deque[Edge] = deque()
     node = start

@@ -53,7 +53,8 @@ def _connect(
         following[key, order[-1] if order else None] = unseen.get(key, ())
         for value in order:
             for later in following[key, value]:
-                before, after = live[key, value].number, live[key, later].number
+                before = live[key, value].number
+                after = live[key, later].number
                 graph.add(Edge(before, after, WW, key, value, later))
     for each in committed:
         for key, read in reads_of(each):
@@ -93,7 +94,8 @@ def _judge_within(findings: Findings, each: Transaction) -> None:
         if not access.reads:
             added[key] = (*added.get(key, ()), access.value)
             continue
-        value, mine = access.value or (), added.get(key, ())
+        value = access.value or ()
+        mine = added.get(key, ())
         future = [v for v in own.get(key, ()) if v in value and v not in mine]
         if future:
             why = f"read {format_value(future[0])} in {format_value(key)} before appending it"

@@ -123,7 +123,8 @@ def _judge_within(findings: Findings, each: Transaction) -> None:
 def _judge_reads(findings: Findings, each: Transaction, writers: Writers) -> None:
     written = set()
     for access in each.accesses:
-        key, value = access.key, access.value
+        key = access.key
+        value = access.value
         if not access.reads:
             written.add((key, value))
         writer = writers.get((key, value))

@@ -65,7 +65,8 @@ def read_transactions(path: Path | str, independent: bool | None = None) -> tupl
 
 def transactions_of(entries: Sequence[Entry]) -> tuple[Transaction, ...]:
     """The transactions of a log, in order of their calls. Raises UsageError for other entries."""
-    found, at = [], moments([(entry.process, entry.time) for entry in entries])
+    found = []
+    at = moments([(entry.process, entry.time) for entry in entries])
     for number, (called, returned) in enumerate(pair(entries)):
         call = entries[called - 1]
         end = entries[returned - 1] if returned else None

@@ -33,7 +33,9 @@ class Ballots:
     """
 
     def __init__(self, views: Views, flight_max: int) -> None:
-        self._views, self._model, self._flight_max = views, views.model, flight_max
+        self._views = views
+        self._model = views.model
+        self._flight_max = flight_max
         self._fields = views.model.world.rounds
         self._folded: dict[Row, tuple[Row | None, int]] = {}
         self._ranges: dict[Any, tuple[int, int]] = {}
@@ -47,7 +49,8 @@ class Ballots:
 
     def _fold(self, row: Row) -> tuple[Row | None, int]:
         """The same, with the number that was added to every round."""
-        model, views = self._model, self._views
+        model = self._model
+        views = self._views
         values = [views.columns[p].values[row[p]] for p in range(views.processes)]
         flights = [list(views.inbox.flight(inbox)) for _, inbox in values]
         if sum(map(len, flights)) > self._flight_max:
@@ -87,13 +90,15 @@ class Ballots:
         return frozenset(graph.label_of(self.moved(classes[label], by)) for label in labels)
 
     def _range(self, values: Iterable[Any]) -> tuple[int, int]:
-        low, high = 0, 0
+        low = 0
+        high = 0
         for value in values:
             known = self._ranges.get(value)
             if known is None:
                 known = self._ranges[value] = round_range(value, self._fields)
             if known[0]:
-                low, high = min(low or known[0], known[0]), max(high, known[1])
+                low = min(low or known[0], known[0])
+                high = max(high, known[1])
         return low, high
 
     def confirm(self, before: tuple[LocalState, ...], lap: Iterable[tuple[int, Any]]) -> None:

@@ -89,7 +89,8 @@ class Runs:
     """
 
     def __init__(self, graph: Graph, ballots: Ballots | None = None) -> None:
-        self.graph, self.ballots = graph, ballots
+        self.graph = graph
+        self.ballots = ballots
         self.components = Components(graph, ballots)
         self.whole = graph.all_up()
 
@@ -146,7 +147,8 @@ class Runs:
 
     def _free(self, starts: Numbers) -> Numbers | slice:
         """The places of states whose component has a state in which no bound stops a role."""
-        world, of = self.graph.model.world, self.components.of
+        world = self.graph.model.world
+        of = self.components.of
         if not (world.bounds or world.bounded) or not starts.size:
             return slice(None)
         free = np.zeros(self.components.count, dtype=bool)

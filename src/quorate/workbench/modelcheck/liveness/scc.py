@@ -44,7 +44,8 @@ class Components:
     """
 
     def __init__(self, graph: Graph, ballots: Ballots | None = None) -> None:
-        self.graph, self._ballots = graph, ballots
+        self.graph = graph
+        self._ballots = ballots
         self.of, self.count = _components(graph)
         self.fair: Mask = np.ones(self.count, dtype=bool)
         self._resent = graph.sent_within(self.of) if graph.losable.any() else np.empty(0, np.int64)
@@ -64,16 +65,20 @@ class Components:
         return obliged
 
     def _judge_fairness(self) -> None:
-        graph, classes = self.graph, len(self.graph.classes) or 1
+        graph = self.graph
+        classes = len(self.graph.classes) or 1
         size = np.bincount(self.of, minlength=self.count)
         states, labels = graph.waiting
         owed = self._obliged(self.of.take(states), labels)
-        able, served = [states[owed] * classes + labels[owed]], [np.empty(0, np.int64)]
+        able = [states[owed] * classes + labels[owed]]
+        served = [np.empty(0, np.int64)]
         for start in range(0, len(graph), BLOCK):
             first = graph.first[start : start + BLOCK + 1]
             part = slice(first[0], first[-1])
             place = np.repeat(np.arange(first.size - 1), np.diff(first))
-            here, target, label = self.of.take(start + place), graph.target[part], graph.label[part]
+            here = self.of.take(start + place)
+            target = graph.target[part]
+            label = graph.label[part]
             obliged = self._obliged(here, label)
             stays = obliged & (target >= 0) & (self.of.take(target) == here)
             # Most components are single states that some event must leave; handle these first.
@@ -101,7 +106,8 @@ class Components:
 
     def lap(self, start: int) -> tuple[int, ...] | None:
         """Transitions from a state back to it that serve every class that is always enabled."""
-        at, obligations = start, self._able(start)
+        at = start
+        obligations = self._able(start)
         lap: list[int] = []
         while obligations:
             found = self._towards(at, obligations)
@@ -133,7 +139,8 @@ class Components:
 
     def _back(self, at: int, start: int) -> list[int] | None:
         came: dict[Any, tuple[Any, int]] = {}
-        queue, seen = deque([at]), {at}
+        queue = deque([at])
+        seen = {at}
         while queue:
             here = queue.popleft()
             if here == start:
@@ -175,7 +182,8 @@ class Components:
 def _components(graph: Graph) -> tuple[Short, int]:
     """The component of each state, and the number of components."""
     inside = graph.target >= 0
-    first, target = graph.first, graph.target[inside]
+    first = graph.first
+    target = graph.target[inside]
     if target.size < inside.size:
         first = np.concatenate([[0], np.cumsum(inside)])[first]
     links = csr_array(

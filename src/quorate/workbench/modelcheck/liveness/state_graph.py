@@ -36,7 +36,9 @@ class Graph:
 
     def __init__(self, search: Search, stop_reason: str | None) -> None:
         assert search.kept is not None
-        self.views, self.model, self.stop_reason = search.views, search.views.model, stop_reason
+        self.views = search.views
+        self.model = search.views.model
+        self.stop_reason = stop_reason
         model = self.model  # None for a specification
         self._lossy = bool(model and not (model.reliable or model.world.delivers))
         self._search = search
@@ -80,7 +82,8 @@ class Graph:
     def leaving(self, at: int) -> list[tuple[int, int, int]]:
         """The transitions of a state: their numbers, targets and labels."""
         first, end = self.first[at : at + 2].tolist()
-        targets, labels = self.target[first:end].tolist(), self.label[first:end].tolist()
+        targets = self.target[first:end].tolist()
+        labels = self.label[first:end].tolist()
         return list(zip(range(first, end), targets, labels, strict=True))
 
     def sources(self) -> Short:
@@ -164,7 +167,8 @@ class Graph:
         return locals if reads_actors else outputs.take(locals)
 
     def _waiting(self) -> tuple[Numbers, Short]:
-        states, labels = [np.empty(0, np.int64)], [np.empty(0, np.int32)]
+        states = [np.empty(0, np.int64)]
+        labels = [np.empty(0, np.int32)]
         for process, known in enumerate(self.model.locals if self.model else ()):
             if not any(local.offers for local in known):
                 continue
@@ -202,7 +206,8 @@ class Graph:
             first = self.first[start : start + BLOCK + 1]
             part = slice(first[0], first[-1])
             here = of[start + np.repeat(np.arange(first.size - 1), np.diff(first))]
-            target, taken = self.target[part], self._taken[part]
+            target = self.target[part]
+            taken = self._taken[part]
             stays = (target >= 0) & (of.take(target) == here) & sends.take(taken)
             pairs = np.unique(here[stays].astype(np.int64) * len(sends) + taken[stays])
             for component, number in (divmod(pair, len(sends)) for pair in pairs.tolist()):
@@ -214,7 +219,8 @@ class Graph:
         """The classes of deliveries of a transition's messages, if messages may be lost."""
         if not self._lossy:
             return ()
-        target, event = self.model.target, self.model.arrival
+        target = self.model.target
+        event = self.model.arrival
         return tuple(self.label_of((target[each], event(each))) for each in transition.sent)
 
     def _class_of(self, process: int, transition: Transition) -> int:

@@ -118,7 +118,8 @@ def _of_states(search: SpecSearch, prop: Property, stop_reason: str | None) -> V
 
 
 def _of_runs(search: SpecSearch, prop: Property, runs: Any) -> Verdict:
-    name, kind = prop.name, prop.kind
+    name = prop.name
+    kind = prop.kind
     begins = np.zeros(len(search), bool)
     if prop.source is None:
         begins[: len(search.initials)] = True

@@ -37,7 +37,8 @@ class Runs(Graph):
 
         Returns its states, and the index from which it repeats itself; None if it stays put.
         """
-        every, starts = self.target, np.flatnonzero(begins & ~ends)
+        every = self.target
+        starts = np.flatnonzero(begins & ~ends)
         outside = np.append(ends, True)  # BEYOND is the last
         self.target = np.where(outside.take(every), np.int32(BEYOND), every)
         try:

@@ -38,7 +38,8 @@ class Growing:
     """Arrays of equal length that grow."""
 
     def __init__(self, dtype: Any, count: int) -> None:
-        self._room, self._size = np.empty((count, 64), dtype), 0
+        self._room = np.empty((count, 64), dtype)
+        self._size = 0
 
     def __len__(self) -> int:
         return self._size
@@ -64,7 +65,8 @@ class Rows:
     """Some packed rows, and the position of each column; later columns are 0."""
 
     def __init__(self, words: Words, fields: Fields) -> None:
-        self.words, self._fields = words, fields
+        self.words = words
+        self._fields = fields
         self._flat = np.ascontiguousarray(words).reshape(-1)
         self._columns: dict[int, Numbers] = {}
 
@@ -109,7 +111,8 @@ class Narrow:
     """
 
     def __init__(self, variables: Variables, places_max: int = NARROW_MAX) -> None:
-        self._columns, self._places_max = variables.columns, places_max
+        self._columns = variables.columns
+        self._places_max = places_max
         self.reads: dict[int, None] = {}
         self._sizes: list[int] | None = None
 
@@ -162,7 +165,9 @@ class Table:
     """
 
     def __init__(self, variables: Variables, name: str, ask: Callable[[Any], int]) -> None:
-        self._variables, self.name, self._ask = variables, name, ask
+        self._variables = variables
+        self.name = name
+        self._ask = ask
         self._forget()
 
     def _forget(self) -> None:
@@ -174,8 +179,10 @@ class Table:
         # Edges of nodes with many values, by node and value.
         self._many: dict[tuple[int, int], int] = {}
         # The same as arrays.
-        self._all_nodes, self._all_edges = Growing(np.int64, 3), Growing(np.int64, 1)
-        self._all_many, self._many_edges = RowSet(Fields([1 << 31, 1 << 31])), Growing(np.int64, 1)
+        self._all_nodes = Growing(np.int64, 3)
+        self._all_edges = Growing(np.int64, 1)
+        self._all_many = RowSet(Fields([1 << 31, 1 << 31]))
+        self._many_edges = Growing(np.int64, 1)
         self._led: list[int] = [0]  # edges that have changed since
         self._narrow = Narrow(self._variables)
 
@@ -228,7 +235,8 @@ class Table:
         """The answers for some rows, by walking down the tree."""
         if len(rows) <= FEW:
             return np.array([self._answer_for(row) for row in rows.all()], np.int64)
-        places, edges = np.arange(len(rows)), np.zeros(len(rows), np.int64)
+        places = np.arange(len(rows))
+        edges = np.zeros(len(rows), np.int64)
         answers = np.empty(len(rows), np.int64)
         while places.size:
             leads = self._follow(rows, places, edges)
@@ -236,7 +244,8 @@ class Table:
             if ends.any():
                 answers[places.compress(ends)] = _ANSWERS - leads.compress(ends)
                 goes_on = ~ends
-                places, leads = places.compress(goes_on), leads.compress(goes_on)
+                places = places.compress(goes_on)
+                leads = leads.compress(goes_on)
             if places.size:
                 edges = self._edge(leads, rows.values(places, self._all_nodes.rows[0].take(leads)))
         return answers

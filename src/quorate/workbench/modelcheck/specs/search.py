@@ -33,7 +33,8 @@ class SpecViews:
     observers_at = None
 
     def __init__(self, initials: list[Spec], spec: type[Spec]) -> None:
-        self.spec, self.variables = spec, Variables(spec)
+        self.spec = spec
+        self.variables = Variables(spec)
         self._initials = [self.variables.row(state) for state in initials]
         self.actions = Actions(self.variables, self._initials)
         self.folding: Folding | None = None
@@ -121,13 +122,15 @@ class SpecSearch(NumpySearch):
     judge: Any
 
     def _prepare(self) -> None:
-        variables, spec = self.views.variables, self.views.spec
+        variables = self.views.variables
+        spec = self.views.spec
         bounded = spec.within is not Spec.within
         within = asking(variables, "within", spec.within) if bounded else None
         self._columns_at_first = len(self.views.columns)
         self._successors = Successors(self.views.actions, within)
         self._folding = self.views.folding
-        self._everywhere, self._resting = self.judge.everywhere, self.judge.resting
+        self._everywhere = self.judge.everywhere
+        self._resting = self.judge.resting
         self._everywhere.successors = self._resting.successors = self._successors
         self.blind: list[str] = []
         """The properties about runs that read no variable."""

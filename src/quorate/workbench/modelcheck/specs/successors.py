@@ -36,7 +36,8 @@ class Actions:
     """The actions of a specification, one for each choice of arguments, and their outcomes."""
 
     def __init__(self, variables: Variables, initials: list[Row]) -> None:
-        self.variables, self._initials = variables, initials
+        self.variables = variables
+        self._initials = initials
         self._given: list[Reading] = []  # what the choice of arguments read
         self.labels: list[Label] = []
         self.writes: list[Writes] = []  # by outcome
@@ -145,7 +146,8 @@ class Joint:
     """
 
     def __init__(self, actions: Actions) -> None:
-        self._actions, self._narrow = actions, Narrow(actions.variables, JOINT_MAX)
+        self._actions = actions
+        self._narrow = Narrow(actions.variables, JOINT_MAX)
         self.tables: list[Table] = []
 
     def shares(self, table: Table) -> int:
@@ -179,7 +181,8 @@ class Successors:
     """
 
     def __init__(self, actions: Actions, within: Table | None) -> None:
-        self.actions, self._within = actions, within
+        self.actions = actions
+        self._within = within
         self._generated = 0
         self._source = np.empty(0, np.int64)
         self.beyond = self._source, self._source
@@ -222,7 +225,8 @@ class Successors:
             return [table.of(rows) for table in tables]
         reads = [(len(table.reads), table.swept) for table in tables]
         if reads != self._joined:
-            self._joined, self._joints = reads, []
+            self._joined = reads
+            self._joints = []
             for table in tables:
                 self._join(table)
         return [answer for joint in self._joints for answer in joint.of(rows)]
@@ -248,10 +252,12 @@ class Successors:
         for answer in answers:
             many = count.take(answer)
             source = np.flatnonzero(many)
-            start, many = first.take(answer.take(source)), many.take(source)
+            start = first.take(answer.take(source))
+            many = many.take(source)
             if many.size and many.max() > 1:
                 begin = np.repeat(start - np.cumsum(many) + many, many)
-                source, start = np.repeat(source, many), begin + np.arange(begin.size)
+                source = np.repeat(source, many)
+                start = begin + np.arange(begin.size)
             found.append((source, start))
         source, places = (np.concatenate(each) for each in zip(*found, strict=True))
         new = np.empty((len(rows), source.size), np.uint64)
@@ -263,7 +269,8 @@ class Successors:
             stays &= new[word] == before
         self._generated = source.size
         moves = np.flatnonzero(~stays)
-        new, source = new.take(moves, axis=1), source.take(moves)
+        new = new.take(moves, axis=1)
+        source = source.take(moves)
         self._source = source
         taken = self._outcomes.rows[0].take(places.take(moves))
         return self._bounded(new, source, self._labels.rows[0].take(taken))
@@ -288,12 +295,14 @@ class Successors:
     def _learn(self) -> None:
         """Add the answers that are new since the last call. Raises Wider."""
         self.refuse_wider()
-        actions, fields = self.actions, self.fields
+        actions = self.actions
+        fields = self.fields
         new = actions.writes[len(self._labels) :]
         masks = [[0] * len(new) for _ in range(2 * fields.width)]
         for number, writes in enumerate(new):
             for column, value in writes:
-                word, shift = 2 * fields.word[column], fields.shift[column]
+                word = 2 * fields.word[column]
+                shift = fields.shift[column]
                 masks[word][number] |= ((1 << fields.bits[column]) - 1) << shift
                 masks[word + 1][number] |= value << shift
         keep = [~np.array(each, np.uint64) if i % 2 == 0 else each for i, each in enumerate(masks)]

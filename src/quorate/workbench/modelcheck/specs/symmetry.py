@@ -27,7 +27,8 @@ class Folding:
     """
 
     def __init__(self, actions: Actions, sets: Sequence[Iterable[Hashable]]) -> None:
-        self._actions, self._variables = actions, actions.variables
+        self._actions = actions
+        self._variables = actions.variables
         if any(isinstance(some, str) for some in sets):
             raise UsageError("symmetric takes groups of texts, as in symmetric = (('a', 'b'),)")
         choices = [
@@ -50,7 +51,8 @@ class Folding:
             zeros = np.zeros_like(columns[0])
             best = [*best, *[zeros] * (len(image) - len(best))]
             image += [zeros] * (len(best) - len(image))
-            less, equal = np.zeros(zeros.size, bool), np.ones(zeros.size, bool)
+            less = np.zeros(zeros.size, bool)
+            equal = np.ones(zeros.size, bool)
             for mine, other in zip(best, image, strict=True):
                 less |= equal & (other < mine)
                 equal &= other == mine

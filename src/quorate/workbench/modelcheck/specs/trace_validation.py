@@ -96,7 +96,8 @@ class _Reader:
     def __init__(self, spec: type[Spec], unlogged: frozenset[str]) -> None:
         self.actions = {action.name: action for action in declared(spec, Action)}
         self.invariants = [each for each in declared(spec, Property) if each.kind == "always"]
-        self.spec, self.unlogged = spec, unlogged
+        self.spec = spec
+        self.unlogged = unlogged
         self._others: dict[str, None] = {}
         self.read = False
         for name in unlogged - self.actions.keys():
@@ -147,7 +148,8 @@ class _Reader:
 
     def settled(self, states: dict[Spec, None], most: int) -> dict[Spec, None]:
         """The states that may come before the next line, after any number of unlogged steps."""
-        found, waiting = dict(states), list(states) if self.unlogged else []
+        found = dict(states)
+        waiting = list(states) if self.unlogged else []
         while waiting and len(found) <= most:
             state = waiting.pop()
             for name in sorted(self.unlogged):

@@ -153,7 +153,8 @@ class Reading:
     """
 
     def __init__(self, variables: Variables, row: Row) -> None:
-        self.variables, self.row = variables, row
+        self.variables = variables
+        self.row = row
         self.columns: dict[int, None] = {}
         self.swept: dict[str, int] = {}
 
@@ -176,7 +177,9 @@ class Reading:
 
     def entries(self, name: str) -> dict[Hashable, Any]:
         """All existing entries."""
-        entries, columns, row = self.variables.entries[name], self.variables.columns, self.row
+        entries = self.variables.entries[name]
+        columns = self.variables.columns
+        row = self.row
         self.swept.setdefault(name, len(entries))  # using them may add more
         self.columns |= dict.fromkeys(entries.values())
         found = {
@@ -190,7 +193,9 @@ class Entries:
     """A Map or frozenset that reads only the entries that are needed."""
 
     def __init__(self, reading: Reading, name: str, changed: dict[Hashable, Any]) -> None:
-        self._reading, self._name, self.changed = reading, name, changed
+        self._reading = reading
+        self._name = name
+        self.changed = changed
 
     def is_of(self, reading: Reading, name: str) -> bool:
         """Whether this is derived from that variable of that state."""

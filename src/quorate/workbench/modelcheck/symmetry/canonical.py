@@ -26,7 +26,8 @@ class Folding:
     """Orbits, for the columns of many rows at once."""
 
     def __init__(self, orbits: Orbits) -> None:
-        self._orbits, self._symmetry = orbits, orbits.symmetry
+        self._orbits = orbits
+        self._symmetry = orbits.symmetry
         is_small = order_of(self._symmetry.groups) <= ORDER_MAX
         self._elements = list(self._symmetry.elements()) if is_small else []
         ends = np.cumsum([0, *map(len, self._symmetry.groups)])
@@ -87,7 +88,8 @@ class Folding:
                 ascends &= (moved[1:] >= moved[:-1]).all(axis=0)
             some = np.flatnonzero(ascends)
             images = self._images(element, [values.take(some) for values in columns])
-            less, equal = np.zeros(some.size, bool), np.ones(some.size, bool)
+            less = np.zeros(some.size, bool)
+            equal = np.ones(some.size, bool)
             for image, values in zip(images, least, strict=True):
                 known = values.take(some)
                 less |= equal & (image < known)
@@ -122,7 +124,8 @@ class Folding:
 
     def _weighed(self, column: int) -> npt.NDArray[np.uint64]:
         """The weights of the values of a column, for each block."""
-        known, size = self._weights[column], len(self._orbits.views.columns[column].values)
+        known = self._weights[column]
+        size = len(self._orbits.views.columns[column].values)
         if known.shape[1] < size:
             more = [self._orbits.weights(column, value) for value in range(known.shape[1], size)]
             known = np.concatenate([known, np.array(more, np.uint64).T], axis=1)

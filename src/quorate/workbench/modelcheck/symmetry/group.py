@@ -35,7 +35,8 @@ Element = tuple[tuple[int, ...], ...]
 Component = tuple[int, int]
 """A part of a state by number: (process, local state), (ENVELOPE, envelope) or (OBSERVERS, …)."""
 
-ENVELOPE, OBSERVERS = -1, -2
+ENVELOPE = -1
+OBSERVERS = -2
 NOT_ALIKE = (
     "nodes cannot be permuted if an actor compares their names, or if their order is visible; "
     "leave them out of World.symmetry, or check without symmetry"
@@ -46,7 +47,8 @@ class Permutation:
     """One element of the group, as tables over a model's numbers that are filled on demand."""
 
     def __init__(self, model: Model, renaming: Renaming) -> None:
-        self._model, self.renaming = model, renaming
+        self._model = model
+        self.renaming = renaming
         index = {initial.me: number for number, initial in enumerate(model.initials)}
         for initial in model.initials:
             if renaming(initial.me) not in index:
@@ -177,7 +179,8 @@ class Symmetry:
     def exchange(self, group: int, one: int, other: int) -> Element:
         """The element that swaps two blocks of a group."""
         places = list(self.identity[group])
-        places[one], places[other] = other, one
+        places[one] = other
+        places[other] = one
         return (*self.identity[:group], tuple(places), *self.identity[group + 1 :])
 
     def _class_orders(
@@ -269,7 +272,8 @@ def _refuse_bad_groups(groups: tuple[tuple[tuple[NodeId, ...], ...], ...]) -> No
 def _difference(renamed: Actor, target: Actor) -> str:
     for one, other in zip(roles_of(renamed), roles_of(target), strict=False):
         for field in other.__struct_fields__:
-            mine, theirs = getattr(one, field, None), getattr(other, field)
+            mine = getattr(one, field, None)
+            theirs = getattr(other, field)
             if mine != theirs:
                 return f"{other.me} begins with {field} {brief(theirs)}, not {brief(mine)}"
     return f"{target.me} is of another kind"

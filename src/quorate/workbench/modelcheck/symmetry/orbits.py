@@ -25,7 +25,8 @@ class Orbits:
     """A symmetry acting on rows of views."""
 
     def __init__(self, views: Views, symmetry: Symmetry) -> None:
-        self.views, self.symmetry = views, symmetry
+        self.views = views
+        self.symmetry = symmetry
         self._images: dict[tuple[Element, int, int], int] = {}
         self._inboxes: dict[tuple[Element, Any], Any] = {}
         self._weights: dict[tuple[int, int], Weights] = {}
@@ -55,7 +56,8 @@ class Orbits:
         """The image of a row under a permutation."""
         if element == self.symmetry.identity:
             return row
-        process, new = self.symmetry.at(element).process, list(row)
+        process = self.symmetry.at(element).process
+        new = list(row)
         for column, value in enumerate(row):
             target = process[column] if column < len(process) else column
             new[target] = self.value(element, column, value)
@@ -96,7 +98,8 @@ class Orbits:
         raise AssertionError("a state does not follow from the one it was reached from")
 
     def _image_of(self, element: Element, column: int, number: int) -> int:
-        permutation, views = self.symmetry.at(element), self.views
+        permutation = self.symmetry.at(element)
+        views = self.views
         value = views.columns[column].values[number]
         if column == views.observers_at:
             return views.columns[column].number(permutation.observers(value))
