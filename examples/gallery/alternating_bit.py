@@ -60,5 +60,5 @@ class AlternatingBit(Spec):
             yield self.replace(answers=self.answers[:i] + self.answers[i + 1 :])
 
     @always
-    def what_is_acknowledged_was_received(self) -> bool:
+    def acknowledged_data_was_received(self) -> bool:
         return self.bit != self.acknowledged or self.heard == self.bit

@@ -15,7 +15,7 @@ class Philosophers(Spec):
     doing: Map[int, str] = Map.fromkeys(range(N), "loop")
 
     @action(p=range(N), fair=True)
-    def go_on(self, p: int) -> States:
+    def advance(self, p: int) -> States:
         left = p
         right = (p + 1) % N
         if self.doing[p] == "think":

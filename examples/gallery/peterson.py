@@ -16,7 +16,7 @@ class Peterson(Spec):
             return self.replace(at=self.at.put(p, "ask"))
 
     @action(p=(1, 2), fair=True)
-    def go_on(self, p: int) -> States:
+    def advance(self, p: int) -> States:
         at = self.at
         other = 3 - p
         if at[p] == "ask":
@@ -34,6 +34,6 @@ class Peterson(Spec):
     def one_at_a_time(self) -> bool:
         return not self.at[1] == self.at[2] == "critical"
 
-    who_asks_gets_in = leads_to(
+    no_starvation = leads_to(
         lambda self: self.at[1] == "ask", lambda self: self.at[1] == "critical"
     )

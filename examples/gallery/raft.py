@@ -312,7 +312,7 @@ class Raft(Spec):
         return len(terms) == len(set(terms))
 
     @always
-    def what_is_committed_is_the_same(self) -> bool:
+    def committed_entries_agree(self) -> bool:
         logs = [self.log[node][: self.commit[node]] for node in self.everybody()]
         longest = max(logs, key=len)
         return all(longest[: len(log)] == log for log in logs)

@@ -10,7 +10,7 @@ import pytest
 
 from quorate.kernel import Header, NodeId, Receive, Timeout, Trace, World, core
 from quorate.protocols import build_world, names
-from quorate.workbench.modelcheck.symmetry.renaming import Lists, Renaming
+from quorate.workbench.modelcheck.symmetry.renaming import ConfiguredLists, Renaming
 from quorate.workbench.sim import Faults, simulate
 
 FAULTS = Faults(unsafe_ms=2_000)
@@ -42,7 +42,7 @@ def renamed(world: World, old: NodeId, new: NodeId) -> World:
         role: ".".join(new if part == old else part for part in role.split("."))
         for role in world.hosts()
     }
-    rename = Renaming(roles, Lists(world, frozenset(roles)))
+    rename = Renaming(roles, ConfiguredLists(world, frozenset(roles)))
     return msgspec.structs.replace(
         world,
         processes=tuple(map(rename, world.processes)),

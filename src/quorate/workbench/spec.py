@@ -45,26 +45,26 @@ that may end without a return."""
 class Action:
     """A named part of the next-state relation.
 
-    `over`: for each argument, its values or a function of the specification that returns them.
+    `domains`: for each argument, its values or a function of the specification that returns them.
     """
 
-    def __init__(self, of: Function, over: dict[str, Any], fair: bool) -> None:
-        self.of = of
+    def __init__(self, function: Function, domains: dict[str, Any], fair: bool) -> None:
+        self.function = function
         self.fair = fair
-        self.name = of.__name__
-        self.__doc__ = of.__doc__
+        self.name = function.__name__
+        self.__doc__ = function.__doc__
         try:
-            signature(of).bind(self, **over)
+            signature(function).bind(self, **domains)
         except TypeError as error:
             raise UsageError(
                 f"{self.name}: {error}; @action needs each argument, with all its values"
             ) from None
-        self.over = {name: _values(name, each) for name, each in over.items()}
+        self.domains = {name: _values(name, each) for name, each in domains.items()}
 
     def choices(self, state: Spec) -> Iterator[dict[str, Any]]:
         """Every combination of arguments that the action is tried with."""
-        values = [each(state) if callable(each) else each for each in self.over.values()]
-        return (dict(zip(self.over, chosen, strict=True)) for chosen in product(*values))
+        values = [each(state) if callable(each) else each for each in self.domains.values()]
+        return (dict(zip(self.domains, chosen, strict=True)) for chosen in product(*values))
 
 
 def _values(name: str, given: Any) -> Any:
@@ -93,19 +93,19 @@ class Property:
 
 
 @overload
-def action(of: Function, /) -> Action: ...
+def action(function: Function, /) -> Action: ...
 @overload
-def action(*, fair: bool = False, **over: Any) -> Callable[[Function], Action]: ...
-def action(of: Function | None = None, /, *, fair: bool = False, **over: Any) -> Any:
+def action(*, fair: bool = False, **domains: Any) -> Callable[[Function], Action]: ...
+def action(function: Function | None = None, /, *, fair: bool = False, **domains: Any) -> Any:
     """Make a method an action: it returns the next state or yields several; None if not enabled.
 
     Give each argument of the method as a keyword, with all its values or with a function of the
     specification that returns them: `@action(node=range(3))`. `fair`: for each choice of arguments,
     an action that stays enabled is eventually taken (weak fairness).
     """
-    if of is not None:
-        return Action(of, {}, fair)
-    return lambda function: Action(function, over, fair)
+    if function is not None:
+        return Action(function, {}, fair)
+    return lambda function: Action(function, domains, fair)
 
 
 def always(holds: Function) -> Property:

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorate.properties.history.unique_writes import culprits
+from quorate.properties.history.unique_writes import find_violation
 from quorate.workbench.history import (
     UNKNOWN,
     CasRegister,
@@ -61,7 +61,7 @@ def test_a_violation_is_reduced_to_a_few_operations(model: Model, put: str, take
     for _ in range(2_000):
         history = drawn(draw, put, take)
         verdict = check_history(history, model).verdict
-        few = culprits(model, history)
+        few = find_violation(model, history)
         if few is None:
             continue
         told[verdict] += 1

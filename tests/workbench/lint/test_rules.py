@@ -116,7 +116,7 @@ def test_checker_and_simulator_report_the_same(wrong: World, said: tuple[str, ..
     assert bool(checked) == bool(said)
     forget()
     simulate(wrong, seed=0, faults=Faults())
-    assert find_warnings(wrong, noted, whole=True) == checked
+    assert find_warnings(wrong, noted, complete=True) == checked
 
 
 def test_a_property_that_gives_no_answer_is_refused() -> None:
@@ -190,7 +190,7 @@ def test_a_property_that_counts_repeated_outputs_is_named(most: int) -> None:
     found = [check(world(rarely)).warnings]
     forget()
     simulate(world(rarely), seed=0, faults=Faults())
-    found.append(find_warnings(world(rarely), noted, whole=False))
+    found.append(find_warnings(world(rarely), noted, complete=False))
     for each in found:
         assert any("'paid rarely' counts Paid" in text for text in each) == (most == 1)
 

@@ -29,14 +29,14 @@ from quorate.kernel import (
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import Verdict, check
 from quorate.workbench.modelcheck.liveness.scc import Components
-from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph
+from quorate.workbench.modelcheck.liveness.state_graph import NOT_FAIR, StateGraph
 from quorate.workbench.sim import Faults, replay, simulate
 from quorate.workbench.sim.shrinker import shrink_in
 
 # Graphs, compared with every set of states that a run could visit forever.
 
 
-class Drawn(Graph):
+class Drawn(StateGraph):
     """A graph of random transitions (source, label, target)."""
 
     def __init__(self, count: int, classes: int, steps: list[tuple[int, int, int]]) -> None:
@@ -63,7 +63,7 @@ CLASSES = 3
 def drawn_graphs(draw: st.DrawFn) -> Drawn:
     count = draw(st.integers(1, 5))
     states = st.integers(0, count - 1)
-    step = st.tuples(states, st.integers(OFF, CLASSES - 1), states)
+    step = st.tuples(states, st.integers(NOT_FAIR, CLASSES - 1), states)
     return Drawn(count, CLASSES, draw(st.lists(step, max_size=9, unique=True)))
 
 
@@ -116,7 +116,7 @@ def test_a_cycle_returns_and_takes_every_step_that_is_always_enabled(graph: Draw
         assert visited[-1] == start
         assert all(source == before for (source, _, _), before in zip(taken, visited, strict=False))
         able = [{name for source, name, _ in graph.all if source == at} for at in visited]
-        owed = set.intersection(*able) - {OFF}
+        owed = set.intersection(*able) - {NOT_FAIR}
         assert owed <= {name for _, name, _ in taken}
 
 

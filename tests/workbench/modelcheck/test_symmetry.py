@@ -30,7 +30,7 @@ from quorate.kernel import (
 )
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
-from quorate.workbench.modelcheck.symmetry.renaming import Lists, Renaming
+from quorate.workbench.modelcheck.symmetry.renaming import ConfiguredLists, Renaming
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import replay
 from workbench.modelcheck.naive import Global, Naive, Node
@@ -70,7 +70,7 @@ def orbits(world: World, network: Network) -> tuple[int, int]:
     naive = Naive(world, network)
     levels = naive.levels()
     names = frozenset(name for group in world.symmetry for block in group for name in block)
-    lists = Lists(world, names)
+    lists = ConfiguredLists(world, names)
     index = {process.me: number for number, process in enumerate(world.processes)}
     group = []
     for images in product(*(permutations(blocks) for blocks in world.symmetry)):

@@ -65,7 +65,7 @@ def check_command(
     With --mutants, the exit code is 0 if each is caught by the expected property, 1 if one survives
     or breaks another property first, and 2 if a limit leaves one unknown.
     """
-    how: dict[str, Any] = {
+    options: dict[str, Any] = {
         "engine": engine,
         "reduce": reduce,
         "states_max": states_max,
@@ -79,12 +79,17 @@ def check_command(
             raise UsageError("--mutants checks each mutant in its own world: leave out the others")
         from quorate.cli.workbench.check_mutants import check_mutants
 
-        return check_mutants((find(protocol).name,) if protocol else names(), how, json)
+        return check_mutants((find(protocol).name,) if protocol else names(), options, json)
     if protocol is None:
         raise UsageError("name a protocol; quorate protocols lists them")
-    how |= {"network": network, "crashes": crashes, "keep_going": keep_going, "symmetry": symmetry}
+    options |= {
+        "network": network,
+        "crashes": crashes,
+        "keep_going": keep_going,
+        "symmetry": symmetry,
+    }
     if (spec := spec_in(protocol)) is not None:
-        return check_file(protocol, spec, given, how, any((world, mutant, trace)), json)
+        return check_file(protocol, spec, given, options, any((world, mutant, trace)), json)
     from quorate.cli.workbench.check_world import check_world, header_of  # these load the simulator
 
-    return check_world(header_of(protocol, world, mutant, given), how, trace, json)
+    return check_world(header_of(protocol, world, mutant, given), options, trace, json)

@@ -29,11 +29,11 @@ from quorate.properties.history.isolation import (
     report_isolation,
     transactions_of,
 )
-from quorate.properties.history.isolation import MODELS as TRANSACTIONS
-from quorate.properties.history.parse import of_their_keys, read_entries
+from quorate.properties.history.isolation import MODELS as TRANSACTION_MODELS
+from quorate.properties.history.parse import read_entries, split_keys
 from quorate.properties.history.report import LAST
 from quorate.properties.history.sequential import check_sequential
-from quorate.properties.history.timestamps import moments, passed_over
+from quorate.properties.history.timestamps import positions, why_times_are_ignored
 from quorate.properties.history.values import to_json_value, with_type
 from quorate.protocols import load_module, unknown
 from quorate.workbench.history import (
@@ -50,7 +50,7 @@ from quorate.workbench.history import (
 
 EXIT_CODES = {"holds": 0, "violated": 1, "unknown": 2}
 ADVICE_MAX = 100_000  # steps
-ALSO_CALLED = {"get": "read", "put": "write", "set": "write"}
+SYNONYMS = {"get": "read", "put": "write", "set": "write"}
 
 File = Annotated[
     Path,
@@ -61,7 +61,8 @@ File = Annotated[
 ModelName = Annotated[
     str | None,
     typer.Option(
-        metavar="NAME", help=", ".join([*MODELS, *TRANSACTIONS]) + ", or your own as FILE.py:Name."
+        metavar="NAME",
+        help=", ".join([*MODELS, *TRANSACTION_MODELS]) + ", or your own as FILE.py:Name.",
     ),
 ]
 Isolation = Annotated[
@@ -102,39 +103,39 @@ def history_command(
     (unknown), and the result as "value". If there are several objects, "key" names one.
     """
     began = time.perf_counter()
-    if model in TRANSACTIONS:
+    if model in TRANSACTION_MODELS:
         if sequential or initial is not None:
             raise UsageError("--sequential and --initial are for registers")
         transactions = transactions_of(_read(history, independent))
-        return _judge_transactions(transactions, model, isolation or STRICTEST, everything, json)
+        return _check_isolation(transactions, model, isolation or STRICTEST, everything, json)
     if isolation is not None:
-        raise UsageError(f"--isolation is for --model {' or '.join(TRANSACTIONS)}")
+        raise UsageError(f"--isolation is for --model {' or '.join(TRANSACTION_MODELS)}")
     known = find_model(model, initial) if model else None
     entries = _read(history, independent)  # once: it may be a pipe
-    known, operations = _fitting(known, recorded := operations_of(entries))
+    known, operations = _adapted(known, recorded := operations_of(entries))
     if sequential:
         if model != Register.name or initial is not None:
             raise UsageError("--sequential is for --model register, without --initial")
-        outcome = check_sequential(operations, steps_max, timeout_s)
+        result = check_sequential(operations, steps_max, timeout_s)
     else:
-        outcome = check_history(operations, known, steps_max=steps_max, timeout_s=timeout_s)
-    outcome = _of_something(outcome)
+        result = check_history(operations, known, steps_max=steps_max, timeout_s=timeout_s)
+    result = _unknown_if_vacuous(result)
     if json:
-        _print_json(outcome, began)
+        _print_json(result, began)
     else:
-        print(report(outcome, terminal.width(), None if everything else LAST))
+        print(report(result, terminal.width(), None if everything else LAST))
         ends = None if timeout_s is None else began + timeout_s
-        _advise(outcome, known, recorded, initial, () if independent is not None else entries, ends)
-    return EXIT_CODES[outcome.verdict]
+        _advise(result, known, recorded, initial, () if independent is not None else entries, ends)
+    return EXIT_CODES[result.verdict]
 
 
 def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
     """The entries of a file. Warns if the order of their times differs from that of the lines."""
     entries = read_entries(history, independent)
     timed = [(entry.process, entry.time) for entry in entries]
-    if why := passed_over(timed):
+    if why := why_times_are_ignored(timed):
         terminal.warn(f"quorate: the order of lines counts, not that of their times, because {why}")
-    elif not isinstance(moments(timed), range):
+    elif not isinstance(positions(timed), range):
         terminal.warn(
             "quorate: the order of times counts, not that of lines: if clients ran on several "
             "hosts, the verdict is only as reliable as their clocks"
@@ -142,24 +143,24 @@ def _read(history: Path, independent: bool | None) -> Sequence[Entry]:
     return entries
 
 
-def _fitting(
+def _adapted(
     model: Model | None, recorded: Sequence[Operation]
 ) -> tuple[Model, Sequence[Operation]]:
     """The model, and the operations under its names. Raises UsageError if it lacks some."""
-    operations = _in_words_of(model, recorded)
+    operations = _translated(model, recorded)
     if model is None or not {op.name for op in operations} <= set(model.operations):
-        raise _misfit(model, recorded)
+        raise _wrong_model_error(model, recorded)
     if model.name in MODELS:
-        _refuse_late(recorded)
+        _require_arguments(recorded)
     return model, operations
 
 
-def _in_words_of(model: Model | None, operations: Sequence[Operation]) -> Sequence[Operation]:
+def _translated(model: Model | None, operations: Sequence[Operation]) -> Sequence[Operation]:
     """The same operations, under the names that the model has for them. Deleting a key means to
     write the initial value of its register."""
     names = {
         other: name
-        for other, name in ALSO_CALLED.items()
+        for other, name in SYNONYMS.items()
         if model and name in model.operations and other not in model.operations
     }
     renamed = [
@@ -177,7 +178,7 @@ def _in_words_of(model: Model | None, operations: Sequence[Operation]) -> Sequen
     ]
 
 
-def _refuse_late(operations: Sequence[Operation]) -> None:
+def _require_arguments(operations: Sequence[Operation]) -> None:
     """Raise UsageError if only the ends of calls have the written values: then the calls would seem
     to write nothing, and reads of the values would seem wrong."""
     for name in ("write", "put", "set", "enqueue"):
@@ -189,31 +190,31 @@ def _refuse_late(operations: Sequence[Operation]) -> None:
             )
 
 
-def _of_something(outcome: LinearizabilityResult) -> LinearizabilityResult:
+def _unknown_if_vacuous(result: LinearizabilityResult) -> LinearizabilityResult:
     """The outcome, which is "unknown" if there was nothing to check."""
-    if outcome.verdict != "holds" or outcome.indefinite < outcome.operations:
-        return outcome
+    if result.verdict != "holds" or result.indefinite < result.operations:
+        return result
     why = "no operation is known to have happened"
-    return msgspec.structs.replace(outcome, verdict="unknown", reason=why)
+    return msgspec.structs.replace(result, verdict="unknown", reason=why)
 
 
-def _judge_transactions(
+def _check_isolation(
     transactions: Sequence[Transaction], model: str, isolation: str, everything: bool, json: bool
 ) -> int:
     if isolation not in LEVELS:
         raise unknown("level of isolation", isolation, LEVELS)
     began = time.perf_counter()
-    judged = check_transactions(transactions, model, isolation)
+    result = check_transactions(transactions, model, isolation)
     if json:
-        _print_json(judged, began)
+        _print_json(result, began)
     else:
-        print(report_isolation(judged, terminal.width(), None if everything else SHOWN_MAX))
-    return EXIT_CODES[judged.verdict]
+        print(report_isolation(result, terminal.width(), None if everything else SHOWN_MAX))
+    return EXIT_CODES[result.verdict]
 
 
-def _print_json(outcome: LinearizabilityResult | IsolationResult, began: float) -> None:
+def _print_json(result: LinearizabilityResult | IsolationResult, began: float) -> None:
     seconds = time.perf_counter() - began
-    data = to_json_value(_with_sets_in_order(msgspec.to_builtins(outcome)))
+    data = to_json_value(_with_sets_in_order(msgspec.to_builtins(result)))
     terminal.print_json(data | {"seconds": seconds})
 
 
@@ -232,8 +233,8 @@ def find_model(name: str, initial: str | None = None) -> Model:
     Raises UsageError, with the known names, for any other.
     """
     if name not in MODELS and ".py:" not in name:
-        raise unknown("model", name, [*MODELS, *TRANSACTIONS])
-    found = MODELS[name] if name in MODELS else _own_model(*name.rsplit(":", 1))
+        raise unknown("model", name, [*MODELS, *TRANSACTION_MODELS])
+    found = MODELS[name] if name in MODELS else _load_model(*name.rsplit(":", 1))
     if initial is None:
         return found
     if not isinstance(found, Register):
@@ -256,7 +257,7 @@ def _as_typed(value: Any) -> str:
     return brief(value)
 
 
-def _own_model(file: str, name: str) -> Model:
+def _load_model(file: str, name: str) -> Model:
     """A subclass of Model in a file, or an instance of one."""
     module = load_module(Path(file).resolve())
     found = getattr(module, name, None)
@@ -269,39 +270,39 @@ def _own_model(file: str, name: str) -> Model:
     if isinstance(found, Model) and lacking:
         raise UsageError(f"{file}:{name} has no {' and no '.join(lacking)}")
     if not isinstance(found, Model):
-        models = [key for key, value in vars(module).items() if _is_own(value)]
+        models = [key for key, value in vars(module).items() if _is_model_class(value)]
         raise UsageError(
             f"{file} has no model {name}; it has: {', '.join(models) or 'none'} "
-            "(a model is a subclass of quorate.properties.history.Model)"
+            "(a model is a subclass of quorate.workbench.history.Model)"
         )
     return found
 
 
-def _is_own(value: object) -> bool:
+def _is_model_class(value: object) -> bool:
     return isinstance(value, type) and issubclass(value, Model) and value is not Model
 
 
-def _misfit(model: Model | None, operations: Sequence[Operation]) -> UsageError:
+def _wrong_model_error(model: Model | None, operations: Sequence[Operation]) -> UsageError:
     """The error for a model that lacks operations of the history, or is missing. Names others."""
     names = {operation.name for operation in operations}
     fitting = [
         name
         for name, other in MODELS.items()
-        if {op.name for op in _in_words_of(other, operations)} <= set(other.operations)
+        if {op.name for op in _translated(other, operations)} <= set(other.operations)
     ]
     if names & {"txn", ""}:
-        fitting += TRANSACTIONS
+        fitting += TRANSACTION_MODELS
     hint = " or ".join(fitting) or "FILE.py:Name, a model of your own"
     if model is None:
         return UsageError(f"--model is missing; try --model {hint}")
-    lacking = min({op.name for op in _in_words_of(model, operations)} - set(model.operations))
+    lacking = min({op.name for op in _translated(model, operations)} - set(model.operations))
     if not lacking:
         return UsageError(f'a call has no "f", which names the operation; try --model {hint}')
     return UsageError(f"{model.name} has no operation {lacking!r}; try --model {hint}")
 
 
 def _advise(
-    outcome: LinearizabilityResult,
+    result: LinearizabilityResult,
     model: Model,
     operations: Sequence[Operation],
     initial: str | None,
@@ -311,19 +312,19 @@ def _advise(
     """Suggest an option if a violated history would hold with it: with another initial value, with
     values read as [key value], or if calls that failed may have happened. The search stops when the
     time `ends`."""
-    if outcome.verdict != "violated":
+    if result.verdict != "violated":
         return
 
     def would_hold(operations: Sequence[Operation], model: Model = model) -> bool:
         steps_max = len(operations) + ADVICE_MAX
         left_s = None if ends is None else max(0.0, ends - time.perf_counter())
-        operations = _in_words_of(model, operations)
+        operations = _translated(model, operations)
         found = check_history(operations, model, steps_max=steps_max, timeout_s=left_s)
         return found.verdict == "holds"
 
     if initial is None and isinstance(model, Register):
         needed: dict[Any, None] = {}  # in order
-        for op in outcome.counterexample.next if outcome.counterexample else ():
+        for op in result.counterexample.next if result.counterexample else ():
             if op.name in ("read", "cas"):
                 needed[op.result if op.name == "read" else cast("Any", op.argument)[0]] = None
         for value in needed:
@@ -332,7 +333,7 @@ def _advise(
                     text = _as_typed(value)
                     print(f"\nIt holds if registers begin with {text}: see --initial")
     with contextlib.suppress(UsageError):  # the values are not such pairs
-        apart = operations_of(of_their_keys(entries))
+        apart = operations_of(split_keys(entries))
         if apart and would_hold(apart):
             print("\nIt holds if each value is [key value]: see --independent")
     unsure = [msgspec.structs.replace(e, type="info") if e.type == "fail" else e for e in entries]

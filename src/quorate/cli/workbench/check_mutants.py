@@ -15,7 +15,7 @@ from quorate.workbench.sim import Task, campaign
 SEEDS_MAX = 1_000
 
 
-class Catch(msgspec.Struct, frozen=True, kw_only=True):
+class MutantResult(msgspec.Struct, frozen=True, kw_only=True):
     """The result of the search for one mutant; `violated` is the first property that it broke.
 
     `by` is the search method: an engine of the checker, or random seeds. The checker reports the
@@ -52,41 +52,41 @@ class Catch(msgspec.Struct, frozen=True, kw_only=True):
         return "no state" if self.trace_length is None else f"{self.trace_length} steps"
 
 
-def check_mutants(protocols: Iterable[str], how: Mapping[str, Any], json: bool) -> int:
+def check_mutants(protocols: Iterable[str], options: Mapping[str, Any], json: bool) -> int:
     """Search for the mutants of some protocols, print the results, and return the exit code."""
-    caught: list[Catch] = []
+    results: list[MutantResult] = []
     with terminal.ticker() as tick:
         for mutant in (mutant for protocol in protocols for mutant in find_mutants(protocol)):
             if tick:
                 tick.show(f"{mutant.protocol}: {mutant.name}")
             by_seeds = mutant.found_by == "seeds"
-            caught.append(_by_seeds(mutant) if by_seeds else _by_checker(mutant, how))
-    codes = [catch.exit_code for catch in caught]
+            results.append(_by_seeds(mutant) if by_seeds else _by_checker(mutant, options))
+    codes = [result.exit_code for result in results]
     if json:
-        terminal.print_json([msgspec.structs.asdict(catch) for catch in caught])
+        terminal.print_json([msgspec.structs.asdict(result) for result in results])
     else:
-        _report(caught, codes)
+        _report(results, codes)
     return 1 if 1 in codes else max(codes, default=0)
 
 
-def _by_checker(mutant: Mutant, how: Mapping[str, Any]) -> Catch:
-    result = check(mutant.trial(), **how)
-    broken = result.violation
-    return _catch(
+def _by_checker(mutant: Mutant, options: Mapping[str, Any]) -> MutantResult:
+    result = check(mutant.trial(), **options)
+    violation = result.violation
+    return _result(
         mutant,
         by=f"engine {result.engine}",
-        violated=broken.name if broken else None,
-        trace_length=len(broken.trace.records) if broken and broken.trace else None,
+        violated=violation.name if violation else None,
+        trace_length=len(violation.trace.records) if violation and violation.trace else None,
         distinct=result.distinct,
-        stop_reason=None if broken else result.stop_reason,
+        stop_reason=None if violation else result.stop_reason,
     )
 
 
-def _by_seeds(mutant: Mutant) -> Catch:
+def _by_seeds(mutant: Mutant) -> MutantResult:
     task = Task(protocol=mutant.protocol, mutant=mutant.name)
     result = campaign(task, first=0, count=SEEDS_MAX, stop_at_failure=True)
     first = result.failures[0] if result.failures else None
-    return _catch(
+    return _result(
         mutant,
         by="seeds of the simulator",
         violated=first.violated if first else None,
@@ -95,8 +95,8 @@ def _by_seeds(mutant: Mutant) -> Catch:
     )
 
 
-def _catch(mutant: Mutant, **found: Any) -> Catch:
-    return Catch(
+def _result(mutant: Mutant, **found: Any) -> MutantResult:
+    return MutantResult(
         protocol=mutant.protocol,
         mutant=mutant.name,
         summary=mutant.summary,
@@ -105,22 +105,22 @@ def _catch(mutant: Mutant, **found: Any) -> Catch:
     )
 
 
-def _report(caught: list[Catch], codes: list[int]) -> None:
-    for protocol in dict.fromkeys(catch.protocol for catch in caught):
-        mine = [catch for catch in caught if catch.protocol == protocol]
-        print(f"{protocol}, by {' or '.join(sorted({catch.by for catch in mine}))}")
+def _report(results: list[MutantResult], codes: list[int]) -> None:
+    for protocol in dict.fromkeys(result.protocol for result in results):
+        mine = [result for result in results if result.protocol == protocol]
+        print(f"{protocol}, by {' or '.join(sorted({result.by for result in mine}))}")
         terminal.table(
             ("mutant", "what is wrong", "caught by", "shown by", "states"),
             [
                 (
-                    catch.mutant,
-                    catch.summary,
-                    catch.violated
-                    or (f"unknown: {catch.stop_reason}" if catch.stop_reason else "nothing"),
-                    catch.shown_by,
-                    "–" if catch.distinct is None else f"{catch.distinct:,}",
+                    result.mutant,
+                    result.summary,
+                    result.violated
+                    or (f"unknown: {result.stop_reason}" if result.stop_reason else "nothing"),
+                    result.shown_by,
+                    "–" if result.distinct is None else f"{result.distinct:,}",
                 )
-                for catch in mine
+                for result in mine
             ],
         )
         print()

@@ -51,33 +51,34 @@ def check_file(
     target: str,
     spec: type[Spec],
     settings: Mapping[str, str],
-    how: dict[str, Any],
-    is_of_actors: bool,
+    options: dict[str, Any],
+    has_world_options: bool,
     json: bool,
 ) -> int:
     """Check a specification, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown.
 
-    `is_of_actors`: whether there are options that only make sense for actors. This is an error.
+    `has_world_options`: whether there are options that only make sense for actors. This is an
+    error.
     """
-    others = [how.get(name) for name in ("network", "crashes", "reduce")]
-    if is_of_actors or any(others) or how["engine"] != "auto":
+    others = [options.get(name) for name in ("network", "crashes", "reduce")]
+    if has_world_options or any(others) or options["engine"] != "auto":
         raise UsageError(
             "a specification takes only --set, --keep-going, --symmetry and the limits"
         )
-    how = {
-        name: how[name]
+    options = {
+        name: options[name]
         for name in ("states_max", "depth_max", "memory_max_bytes", "keep_going", "symmetry")
     }
     from quorate.workbench.modelcheck.specs.checker import check_spec  # which loads numpy
 
     state: Any = configured(spec, settings)  # type: ignore[arg-type]
     with terminal.ticker() as tick:
-        result = check_spec(state, progress=progress_on(tick) if tick else None, **how)
+        result = check_spec(state, progress=progress_on(tick) if tick else None, **options)
     if json:
         terminal.print_json(result.to_json())
         return result.exit_code
     path = target.removesuffix(f":{spec.__name__}")
-    folded = " up to symmetry" if how["symmetry"] else ""
+    folded = " up to symmetry" if options["symmetry"] else ""
     constants = (f"; {name}={value}" for name, value in settings.items())
     terminal.say(f"{path}, {spec.__name__}" + "".join(constants))
     terminal.say(
@@ -90,23 +91,23 @@ def check_file(
         rows = [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts]
         terminal.table(("property", "kind", "verdict", ""), rows)
     print_warnings(result)
-    broken = result.violation
-    if broken is not None and broken.steps:
-        _show(broken, result)
+    violation = result.violation
+    if violation is not None and violation.steps:
+        _print_counterexample(violation, result)
     return result.exit_code
 
 
-def _show(broken: Verdict, result: Result) -> None:
-    count = len(broken.steps) - 1
-    how = f" in as few as {count} steps"
-    if broken.loop is not None:
-        how = f", because steps {broken.loop} to {count} can repeat forever"
-    elif broken.kind in ("eventually", "leads to"):
-        how = f", because nothing has to happen after step {count}"
-    print(f"\n{broken.name} is violated{how}:\n")
+def _print_counterexample(violation: Verdict, result: Result) -> None:
+    count = len(violation.steps) - 1
+    detail = f" in as few as {count} steps"
+    if violation.loop is not None:
+        detail = f", because steps {violation.loop} to {count} can repeat forever"
+    elif violation.kind in ("eventually", "leads to"):
+        detail = f", because nothing has to happen after step {count}"
+    print(f"\n{violation.name} is violated{detail}:\n")
     before: Any = None
-    for number, step in enumerate(broken.steps):
-        if number and number == broken.loop:
+    for number, step in enumerate(violation.steps):
+        if number and number == violation.loop:
             print("   ↻  from here on, forever")
         changed = " | ".join(changes(before, step.state))
         display.print_step(number, f"{step.action} | {changed}" if step.action else changed)
@@ -117,7 +118,7 @@ def changes(before: Spec | None, after: Spec) -> Iterator[str]:
     """The differences between two states, entry by entry; all of `after` if it is the first."""
     for name, now in vars(after).items():
         if before is None:
-            yield f"{name} {_told(now)}"
+            yield f"{name} {_format(now)}"
             continue
         was = getattr(before, name)
         if was == now:
@@ -134,16 +135,16 @@ def changes(before: Spec | None, after: Spec) -> Iterator[str]:
         elif type(was) is type(now) is tuple and len(was) == len(now):
             for place, (old, new) in enumerate(zip(was, now, strict=True)):
                 if old != new:
-                    yield f"{name}[{place}] {_told(old)}→{_told(new)}"
+                    yield f"{name}[{place}] {_format(old)}→{_format(new)}"
         else:
-            yield f"{name} {_told(was)}→{_told(now)}"
+            yield f"{name} {_format(was)}→{_format(now)}"
 
 
 def _entry(entries: Map[Any, Any], key: Any) -> str:
-    return _told(entries[key]) if key in entries else "gone"
+    return _format(entries[key]) if key in entries else "gone"
 
 
-def _told(value: Any) -> str:
+def _format(value: Any) -> str:
     if isinstance(value, Map):
         entries = (f"{brief(key)}:{brief(item)}" for key, item in value.items())
         return "{" + " ".join(entries) + "}"

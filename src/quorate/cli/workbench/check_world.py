@@ -33,22 +33,24 @@ def header_of(
     )
 
 
-def check_world(header: Header, how: Mapping[str, Any], path: Path | None, json: bool) -> int:
+def check_world(header: Header, options: Mapping[str, Any], path: Path | None, json: bool) -> int:
     """Check a world, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
     with checking_determinism(Task.of(header)), terminal.ticker() as tick:
-        result = check(world, header=header, progress=progress_on(tick) if tick else None, **how)
-    broken = result.violation
-    if path is not None and broken is not None and broken.trace is not None:
-        display.write_trace(broken.trace, path)
+        result = check(
+            world, header=header, progress=progress_on(tick) if tick else None, **options
+        )
+    violation = result.violation
+    if path is not None and violation is not None and violation.trace is not None:
+        display.write_trace(violation.trace, path)
     elif path is not None:
         terminal.warn(f"{path} is not written, because no run was found that violates anything")
     if json:
         terminal.print_json(result.to_json())
     else:
         _report(header, result)
-        if broken is not None and broken.trace is not None:
-            _violation(broken, broken.trace, path, result.reduced)
+        if violation is not None and violation.trace is not None:
+            _print_counterexample(violation, violation.trace, path, result.reduced)
     return result.exit_code
 
 
@@ -74,7 +76,9 @@ def _report(header: Header, result: Result) -> None:
     print_warnings(result)
     if _is_too_large(result):
         print()
-        terminal.say("There are too many states: make the world smaller" + _or_reduce(result) + ".")
+        terminal.say(
+            "There are too many states: make the world smaller" + _reduce_advice(result) + "."
+        )
 
 
 def _is_too_large(result: Result) -> bool:
@@ -84,15 +88,15 @@ def _is_too_large(result: Result) -> bool:
     return stop_reason and result.exit_code == 2 and not result.growing
 
 
-def _or_reduce(result: Result) -> str:
+def _reduce_advice(result: Result) -> str:
     """The advice to use --reduce, unless it cannot help: properties of whole runs do not profit."""
     is_open = any(v.verdict == "unknown" and v.kind != "eventually" for v in result.verdicts)
     helps = is_open and not (result.reduced or result.symmetry)
     return ", or add --reduce, which leaves out what nobody can observe" if helps else ""
 
 
-def _violation(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
-    print(f"\n{verdict.name} is violated{_how(verdict, trace, reduced)}:\n")
+def _print_counterexample(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool) -> None:
+    print(f"\n{verdict.name} is violated{_detail(verdict, trace, reduced)}:\n")
     display.print_diagram(trace)
     print()
     display.print_steps(display.lines_of(trace), None, "", trace.header.loop)
@@ -102,7 +106,7 @@ def _violation(verdict: Verdict, trace: Trace, path: Path | None, reduced: bool)
         print(f"\nRun it again: quorate replay {shlex.quote(str(path))}")
 
 
-def _how(verdict: Verdict, trace: Trace, reduced: bool) -> str:
+def _detail(verdict: Verdict, trace: Trace, reduced: bool) -> str:
     count = len(trace.records)
     loop = trace.header.loop
     if loop is not None:

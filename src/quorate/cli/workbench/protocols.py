@@ -9,7 +9,7 @@ import typer
 
 from quorate._util import terminal
 from quorate.errors import UsageError
-from quorate.kernel import Kind, WorldMaker
+from quorate.kernel import Kind
 from quorate.kernel.cost import QUANTITIES, formulas, sentence
 from quorate.protocols import (
     Protocol,
@@ -108,10 +108,6 @@ def _entries(heading: str, entries: dict[str, str]) -> None:
 
 def _described(kinds: Iterable[type]) -> dict[str, str]:
     return {kind.__name__: paragraphs(kind)[0] for kind in kinds}
-
-
-def _settings(maker: WorldMaker) -> str:
-    return " ".join(f"{name}={value}" for name, value in settings_of(maker).items())
 
 
 def _properties(protocol: Protocol) -> dict[str, str]:

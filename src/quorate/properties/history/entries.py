@@ -20,7 +20,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Operation
-from quorate.properties.history.timestamps import moments
+from quorate.properties.history.timestamps import positions
 from quorate.properties.history.values import freeze
 
 
@@ -45,8 +45,8 @@ def operations_of(entries: Sequence[Entry]) -> tuple[Operation, ...]:
     Raises UsageError if a process ends an operation that it did not begin, or begins two at once.
     """
     found = []
-    at = moments([(entry.process, entry.time) for entry in entries])
-    for called, returned in pair(entries):
+    at = positions([(entry.process, entry.time) for entry in entries])
+    for called, returned in pair_entries(entries):
         call = entries[called - 1]
         end = entries[returned - 1] if returned else None
         if end is None or end.type == "info":
@@ -56,7 +56,7 @@ def operations_of(entries: Sequence[Entry]) -> tuple[Operation, ...]:
     return tuple(sorted(found, key=lambda operation: operation.called))
 
 
-def pair(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
+def pair_entries(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
     """The call and the end of each operation, as positions counted from 1, in order of the calls.
 
     Raises UsageError as `operations_of` does.
@@ -75,7 +75,7 @@ def pair(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
             open_at[entry.process] = at
             ends[at] = None
         elif begun is not None:
-            _refuse_other(entries[begun - 1], entry, at)
+            _require_same_operation(entries[begun - 1], entry, at)
             ends[begun] = at
         elif entry.type != "info":  # an info may be about a fault instead
             raise UsageError(
@@ -85,7 +85,7 @@ def pair(entries: Sequence[Entry]) -> Iterable[tuple[int, int | None]]:
     return ends.items()
 
 
-def _refuse_other(call: Entry, end: Entry, at: int) -> None:
+def _require_same_operation(call: Entry, end: Entry, at: int) -> None:
     """Raise UsageError if a process ends another operation than it called."""
     for began, ended in ((call.f, end.f), (call.key, end.key)):
         if ended not in ("", None, began) and end.type != "info":

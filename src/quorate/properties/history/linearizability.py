@@ -19,7 +19,7 @@ from quorate.properties.history.models import (
     Model,
     Operation,
     fields_of,
-    refuse_model,
+    validate_model,
 )
 from quorate.properties.history.wgl import Budget, BudgetExceeded, Counterexample, Search
 
@@ -60,14 +60,16 @@ def check_history(
                 f"{model.name} has no operation {operation.name!r}; it has: "
                 + ", ".join(model.operations)
             )
-    refuse_model(model)
+    validate_model(model)
     before = fields_of(model)
     budget = Budget(steps_max, timeout_s)
     parts = model.partition(history)
     counterexample: Counterexample | None = None
     reason = ""
     try:
-        counterexample = _in_turns(Search(model, key, part, budget) for key, part in parts.items())
+        counterexample = _round_robin(
+            Search(model, key, part, budget) for key, part in parts.items()
+        )
     except BudgetExceeded as spent:
         reason = str(spent)
     if fields_of(model) != before:
@@ -84,7 +86,7 @@ def check_history(
     )
 
 
-def _in_turns(searches: Iterable[Search]) -> Counterexample | None:
+def _round_robin(searches: Iterable[Search]) -> Counterexample | None:
     """The first violation found, if any. Raises BudgetExceeded.
 
     Each search has a turn. Those that have not ended get longer turns, and are simplified first if
@@ -101,6 +103,6 @@ def _in_turns(searches: Iterable[Search]) -> Counterexample | None:
         if not unfinished:
             return None
         if turn == TURN:
-            unfinished = [eased for each in unfinished if (eased := each.eased())]
+            unfinished = [simplified for each in unfinished if (simplified := each.simplified())]
         searches = unfinished
         turn = 4 * turn

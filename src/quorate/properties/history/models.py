@@ -126,7 +126,7 @@ def _revision(op: Operation) -> int:
     return named if type(named) is int else 0
 
 
-def refuse_model(model: Model) -> None:
+def validate_model(model: Model) -> None:
     """Raise UsageError for a model that lacks a field, or whose states are not values."""
     try:
         first = model.initial
@@ -222,7 +222,7 @@ class TextRegister(Register):
         return self._read is None or any(read.startswith(text) for read in self._read)
 
 
-class Store:
+class VersionedMap:
     """A map with a revision, which counts its changes.
 
     For a KeyValue, it holds (value, created, modified, version) for each key.
@@ -238,15 +238,15 @@ class Store:
     def __hash__(self) -> int:
         return self.digest
 
-    def bind(self, key: Any, item: Any) -> Store:
+    def bind(self, key: Any, item: Any) -> VersionedMap:
         """The store after one more change, which sets a key to `item` or, if None, removes it."""
         # Hashing all items each time would take time proportional to the size of the map.
         digest = self.digest ^ hash((key, self.items.get(key))) ^ hash((key, item))
         items = self.items.drop([key]) if item is None else self.items.put(key, item)
-        return Store(self.revision + 1, items, digest)
+        return VersionedMap(self.revision + 1, items, digest)
 
     def __eq__(self, other: object) -> bool:
-        same = isinstance(other, Store) and self.revision == other.revision
+        same = isinstance(other, VersionedMap) and self.revision == other.revision
         return same and self.items == other.items  # type: ignore[attr-defined]
 
 
@@ -261,7 +261,7 @@ class KeyValue(Model):
 
     name = "key-value"
     operations = ("get", "put", "delete", "cas")
-    initial = Store(0, Map())
+    initial = VersionedMap(0, Map())
     _results = MappingProxyType(
         {"get": (tuple, NoneType), "put": (int,), "delete": (int,), "cas": (int,)}
     )
@@ -412,7 +412,7 @@ class Mutex(Model):
 
 COLLECTIONS = (tuple, frozenset)
 
-EMPTY = Store(0, Map())
+EMPTY = VersionedMap(0, Map())
 
 
 class FifoQueue(Model):
@@ -556,7 +556,7 @@ def _narrowed(op: Operation) -> Operation:
     return replace(op, returned=op.called)
 
 
-def _counted(values: Store, value: Any, more: int) -> Store:
+def _counted(values: VersionedMap, value: Any, more: int) -> VersionedMap:
     value = with_type(value)
     return values.bind(value, (values.items.get(value) or 0) + more or None)
 

@@ -19,9 +19,9 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.properties.history.edn import NotEdn, Symbol, Tagged, read_edn
-from quorate.properties.history.entries import Entry, operations_of, pair
+from quorate.properties.history.entries import Entry, operations_of, pair_entries
 from quorate.properties.history.models import Operation
-from quorate.properties.history.timestamps import seconds
+from quorate.properties.history.timestamps import to_number
 from quorate.properties.history.values import to_json_value
 
 NEMESIS = ":nemesis"
@@ -50,10 +50,10 @@ def read_entries(path: Path | str, independent: bool | None = None) -> list[Entr
     ]
     if not entries:
         raise UsageError(f"{path} holds no history")
-    _refuse_misnamed(path, text, entries)
+    _check_field_names(path, text, entries)
     entries = _by_client(entries)
     if _looks_independent(entries) if independent is None else independent:
-        return of_their_keys(entries)
+        return split_keys(entries)
     return entries
 
 
@@ -63,17 +63,17 @@ _MISNAMED = {
     ("invoke", "key"): "kye|keys|obj|object",
 }
 
-_TELLS = r'(?!\s|null|true|"ok"|""|\[\s*\]|\{\s*\})'  # a value that says something
+_MEANINGFUL = r'(?!\s|null|true|"ok"|""|\[\s*\]|\{\s*\})'  # a value that says something
 
 
-def _refuse_misnamed(path: Path | str, text: str, entries: Sequence[Entry]) -> None:
+def _check_field_names(path: Path | str, text: str, entries: Sequence[Entry]) -> None:
     """Raise UsageError if values or keys have another name in JSON.
 
     Without them, the verdict on the history would mean nothing.
     """
     for (kind, name), others in _MISNAMED.items():
         if not any(getattr(each, name) is not None for each in entries if each.type == kind):
-            other = re.search(rf'"({others})"\s*:\s*{_TELLS}', text, re.IGNORECASE)
+            other = re.search(rf'"({others})"\s*:\s*{_MEANINGFUL}', text, re.IGNORECASE)
             if other and repr(other[1]) not in repr([each.value for each in entries]):
                 raise UsageError(f'{path}: no {kind} has a "{name}": rename "{other[1]}" to that')
 
@@ -85,9 +85,9 @@ def _by_client(entries: list[Entry]) -> list[Entry]:
     they are.
     """
     try:
-        pair(entries)
+        pair_entries(entries)
     except UsageError:
-        times = [seconds(entry.time) for entry in entries]
+        times = [to_number(entry.time) for entry in entries]
         if None not in times:
             timed = list(zip(entries, times, strict=True))
             if times == sorted(times, reverse=True):
@@ -218,12 +218,12 @@ def _is_pair(value: Any) -> bool:
     return isinstance(value, tuple | list) and len(value) == 2
 
 
-def of_their_keys(entries: Sequence[Entry]) -> list[Entry]:
+def split_keys(entries: Sequence[Entry]) -> list[Entry]:
     """Split each value, [key value], into key and value. Raises UsageError for another value."""
-    return [_of_its_key(entry, at) for at, entry in enumerate(entries, start=1)]
+    return [_split_key(entry, at) for at, entry in enumerate(entries, start=1)]
 
 
-def _of_its_key(entry: Entry, at: int) -> Entry:
+def _split_key(entry: Entry, at: int) -> Entry:
     if entry.type not in ("invoke", "ok") or (entry.type == "ok" and entry.value is None):
         return entry
     if not _is_pair(entry.value):

@@ -1,4 +1,4 @@
-"""Reports the outcome of a check as text."""
+"""Reports the result of a linearizability check as text."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ from quorate.properties.history.wgl import Counterexample
 LAST = 12
 
 
-def report(outcome: LinearizabilityResult, width: int = 80, last: int | None = LAST) -> str:
+def report(result: LinearizabilityResult, width: int = 80, last: int | None = LAST) -> str:
     """Describe an outcome, with the `last` operations of the longest order (None: all).
 
     Lines have at most `width` columns, unless a word is longer.
     """
-    apart = f" on {outcome.parts:,} objects" if outcome.parts > 1 else ""
+    apart = f" on {result.parts:,} objects" if result.parts > 1 else ""
     lines = [
-        f"{outcome.model}: {outcome.verdict}; {outcome.operations:,} operations{apart}, "
-        f"{outcome.indefinite:,} with unknown outcome, {outcome.steps:,} steps"
+        f"{result.model}: {result.verdict}; {result.operations:,} operations{apart}, "
+        f"{result.indefinite:,} with unknown outcome, {result.steps:,} steps"
     ]
-    if outcome.reason:
-        lines.append(f"unknown, because {outcome.reason}")
-    if outcome.counterexample is not None:
-        lines += ["", *_explain(outcome.counterexample, last)]
+    if result.reason:
+        lines.append(f"unknown, because {result.reason}")
+    if result.counterexample is not None:
+        lines += ["", *_explain(result.counterexample, last)]
     return wrapped(lines, width, 12)
 
 

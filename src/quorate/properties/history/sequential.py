@@ -126,9 +126,9 @@ class _Search:
         """Whether there is an order; None after more than `steps_max` steps. Raises
         BudgetExceeded."""
         ends = tuple(map(len, self._lines))
-        way = [self._begin]
-        while way:
-            point = self._read(way.pop())
+        stack = [self._begin]
+        while stack:
+            point = self._read(stack.pop())
             if point.done == ends:
                 return True
             if len(self.seen) > steps_max:
@@ -136,7 +136,7 @@ class _Search:
             budget.spend()
             fresh = [after for after in self._after(point) if after not in self.seen]
             self.seen.update(fresh)
-            way += fresh
+            stack += fresh
         return False
 
     def _read(self, point: _Point) -> _Point:

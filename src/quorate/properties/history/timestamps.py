@@ -10,24 +10,24 @@ from typing import Any
 from quorate.properties.history.edn import Tagged
 
 
-def moments(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
-    """The moment of each entry, given as (process, time): its position in the log, from 1 on.
+def positions(entries: Sequence[tuple[Any, Any]]) -> Sequence[int]:
+    """When each entry happened, given as (process, time): its position in the log, from 1 on.
 
     If all entries have times that are in order only for each process, it is the position by time.
     Entries with equal times then have the same position, because their order is unknown.
     """
-    times = [seconds(time) for _, time in entries]
-    if None in times or passed_over(entries) or (inorder := sorted(times)) == times:
+    times = [to_number(time) for _, time in entries]
+    if None in times or why_times_are_ignored(entries) or (inorder := sorted(times)) == times:
         return range(1, len(entries) + 1)
     return [bisect_left(inorder, time) + 1 for time in times]
 
 
-def passed_over(entries: Sequence[tuple[Any, Any]]) -> str:
-    """Why the times of entries are ignored although they are out of order; "" if they are not."""
-    times = [seconds(time) for _, time in entries]
+def why_times_are_ignored(entries: Sequence[tuple[Any, Any]]) -> str | None:
+    """Why the times of entries are ignored although they are out of order; otherwise None."""
+    times = [to_number(time) for _, time in entries]
     known = [time for time in times if time is not None]
     if sorted(known) == known:
-        return ""
+        return None
     latest: dict[Any, float] = {}
     for at, ((process, _), time) in enumerate(zip(entries, times, strict=True), start=1):
         if time is None:
@@ -38,10 +38,10 @@ def passed_over(entries: Sequence[tuple[Any, Any]]) -> str:
                 "these are two clients, give each its own name"
             )
         latest[process] = time
-    return ""
+    return None
 
 
-def seconds(time: Any) -> Any:
+def to_number(time: Any) -> Any:
     """A time as a number in any unit; None if `time` is not a time."""
     if isinstance(time, Tagged):
         time = time.value  # #inst "…"

@@ -26,13 +26,13 @@ from quorate.properties.history.values import with_type
 REGISTERS = (Register, CasRegister, TextRegister)
 
 
-def culprits(model: Model, operations: Sequence[Operation]) -> Sequence[Operation] | None:
+def find_violation(model: Model, operations: Sequence[Operation]) -> Sequence[Operation] | None:
     """A few operations that no order explains, whatever the others did.
 
     Returns an empty sequence if some order explains all operations, and None if only a search can
     tell.
     """
-    if type(model) in REGISTERS and (wrong := _too_early(model.initial, operations)):
+    if type(model) in REGISTERS and (wrong := _read_before_write(model.initial, operations)):
         return wrong
     puts = [op for op in operations if op.name in ("write", "enqueue")]
     written = {with_type(op.argument) for op in puts}
@@ -47,7 +47,7 @@ def culprits(model: Model, operations: Sequence[Operation]) -> Sequence[Operatio
     return _of_register(model.initial, operations)
 
 
-def _too_early(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation]:
+def _read_before_write(initial: Any, operations: Sequence[Operation]) -> Sequence[Operation]:
     """A read of a value that no call had tried to write yet, with the later writes of it."""
     sources: dict[Any, list[Operation]] = {}
     for op in operations:
@@ -61,7 +61,7 @@ def _too_early(initial: Any, operations: Sequence[Operation]) -> Sequence[Operat
     for op in operations:
         value = with_type(op.result)
         if op.name == "read" and value != initial and _ends(op) < since.get(value, math.inf):
-            return _inorder([op, *sources.get(value, ())])
+            return _by_call_time([op, *sources.get(value, ())])
     return ()
 
 
@@ -69,7 +69,7 @@ def _ends(op: Operation) -> float:
     return math.inf if op.returned is None else op.returned
 
 
-class _Span(NamedTuple):
+class _Zone(NamedTuple):
     """The operations on one value of a register; no others can come between them.
 
     The `first` one returned before all others; the `last` one was called after all others.
@@ -83,7 +83,7 @@ class _Span(NamedTuple):
     operations: Sequence[Operation]
 
     @property
-    def shown_by(self) -> list[Operation]:
+    def evidence(self) -> list[Operation]:
         return [*self.write, self.first, self.last]
 
 
@@ -107,29 +107,29 @@ def _of_register(initial: Any, operations: Sequence[Operation]) -> Sequence[Oper
         if write and _ends(first) < write.called:
             return [write, first]
         ends = _ends(first) if write else -math.inf
-        spans.append(_Span(ends, last.called, own, first, last, [*own, *seen]))
+        spans.append(_Zone(ends, last.called, own, first, last, [*own, *seen]))
     longest = None  # of the earlier spans, the one that begins last
     for span in sorted(spans, key=lambda span: span.ends):
         if longest and span.ends < longest.begins and longest.ends < span.begins:
-            return _inorder([*longest.shown_by, *span.shown_by])
+            return _by_call_time([*longest.evidence, *span.evidence])
         if longest is None or span.begins > longest.begins:
             longest = span
-    return () if _in_some_order(spans, _at_one_time(operations, spans)) else None
+    return () if _in_some_order(spans, _process_order(operations, spans)) else None
 
 
-def _at_one_time(
-    operations: Sequence[Operation], spans: Sequence[_Span]
+def _process_order(
+    operations: Sequence[Operation], spans: Sequence[_Zone]
 ) -> Iterator[tuple[int, int]]:
     """Pairs of spans, by number, whose order is known although their times do not show it."""
     number = {id(op): at for at, span in enumerate(spans) for op in span.operations}
-    for before, op in _formers(operations):
+    for before, op in _back_to_back(operations):
         one = number[id(before)]
         other = number[id(op)]
         if one != other or op.name == "write":
             yield one, other
 
 
-def _formers(operations: Sequence[Operation]) -> Iterator[tuple[Operation, Operation]]:
+def _back_to_back(operations: Sequence[Operation]) -> Iterator[tuple[Operation, Operation]]:
     """Pairs of operations of one process, the second called just when the first returned."""
     former: dict[Any, Operation] = {}
     for op in operations:
@@ -140,7 +140,7 @@ def _formers(operations: Sequence[Operation]) -> Iterator[tuple[Operation, Opera
             former[op.process] = op
 
 
-def _in_some_order(spans: Sequence[_Span], pairs: Iterable[tuple[int, int]]) -> bool:
+def _in_some_order(spans: Sequence[_Zone], pairs: Iterable[tuple[int, int]]) -> bool:
     """Whether the spans can be put in an order that respects their times and these pairs.
 
     No span may begin after a later one ends. Source: Kahn, CACM 5(11) 1962.
@@ -180,7 +180,7 @@ def _in_some_order(spans: Sequence[_Span], pairs: Iterable[tuple[int, int]]) -> 
 
 
 def _of_queue(operations: Sequence[Operation]) -> Sequence[Operation] | None:
-    """See culprits. If a dequeue never returned, the result is never an empty sequence."""
+    """See `find_violation`. If a dequeue never returned, the result is never an empty sequence."""
     entered = {with_type(op.argument): op for op in operations if op.name == "enqueue"}
     left: dict[Any, Operation] = {}
     took = [op for op in operations if op.name == "dequeue"]
@@ -191,18 +191,18 @@ def _of_queue(operations: Sequence[Operation]) -> Sequence[Operation] | None:
         if value not in entered:
             return [op]
         if value in left or op.returned < entered[value].called:
-            return _inorder([entered[value], op, left.get(value, op)])
+            return _by_call_time([entered[value], op, left.get(value, op)])
         left[value] = op
-    all_told = all(op.returned is not None for op in took)
+    all_returned = all(op.returned is not None for op in took)
     stays = [
         op
         for value, op in entered.items()
-        if all_told and value not in left and op.returned is not None
+        if all_returned and value not in left and op.returned is not None
     ]
     through = [_Stay(entered[value], op) for value, op in left.items()]
     through += [_Stay(op, None) for op in stays]
     wrong = _overtaken(through) or _not_empty(through, [op for op in took if op.result is None])
-    return wrong or (() if all_told and not any(_formers(operations)) else None)
+    return wrong or (() if all_returned and not any(_back_to_back(operations)) else None)
 
 
 class _Stay(NamedTuple):
@@ -217,7 +217,7 @@ class _Stay(NamedTuple):
         return self.take.called if self.take else math.inf
 
     @property
-    def shown_by(self) -> Sequence[Operation]:
+    def evidence(self) -> Sequence[Operation]:
         return [self.put, self.take] if self.take else [self.put]
 
 
@@ -229,7 +229,7 @@ def _overtaken(through: Sequence[_Stay]) -> Sequence[Operation]:
         while waiting and _ends(waiting[-1].put) < stay.put.called:
             latest = max(filter(None, (latest, waiting.pop())), key=lambda each: each.until)
         if latest and stay.take and latest.until > _ends(stay.take):
-            return _inorder([*latest.shown_by, *stay.shown_by])
+            return _by_call_time([*latest.evidence, *stay.evidence])
     return ()
 
 
@@ -250,10 +250,10 @@ def _not_empty(through: Sequence[_Stay], empty: Sequence[Operation]) -> Sequence
         if at >= 0 and chains[at][-1].until > _ends(op):
             there = [stay for stay in chains[at] if stay.until >= op.called]
             there = [stay for stay in there if _ends(stay.put) <= _ends(op)]
-            return _inorder([op, *(each for stay in there for each in stay.shown_by)])
+            return _by_call_time([op, *(each for stay in there for each in stay.evidence)])
     return ()
 
 
-def _inorder(operations: Iterable[Operation]) -> Sequence[Operation]:
+def _by_call_time(operations: Iterable[Operation]) -> Sequence[Operation]:
     """The operations in order of their calls, without duplicates."""
     return sorted({id(op): op for op in operations}.values(), key=lambda op: op.called)

@@ -21,7 +21,7 @@ import msgspec
 from quorate.errors import UsageError
 from quorate.kernel import brief
 from quorate.properties.history.models import UNKNOWN, Model, Operation
-from quorate.properties.history.unique_writes import culprits
+from quorate.properties.history.unique_writes import find_violation
 from quorate.properties.history.values import with_type
 
 CLOCK_EVERY = 1_024
@@ -127,12 +127,12 @@ class Search:
         self.counterexample: Counterexample | None = None
         self._point: _Point = model.initial, self._options(model.initial), []
 
-    def eased(self) -> Search | None:
+    def simplified(self) -> Search | None:
         """A simpler search: among a few operations that are surely wrong, or with a pruned model.
 
         Returns None if there surely is an order, and this search if it cannot be simplified.
         """
-        few = culprits(self._model, self._ops)
+        few = find_violation(self._model, self._ops)
         if few is not None:
             return Search(self._model, self._key, few, self._budget, alone=True) if few else None
         pruned = self._model.pruned(self._ops)
@@ -166,7 +166,7 @@ class Search:
         It ends with an order, or with the longest one found in `counterexample`. Raises
         BudgetExceeded.
         """
-        state, options, way = self._point
+        state, options, stack = self._point
         while self._left:
             while options:
                 i, after = options.pop()
@@ -176,22 +176,22 @@ class Search:
                     self._low, self._bits, self._open = before
                     continue
                 self._budget.spend()
-                way.append((i, state, before, options))
+                stack.append((i, state, before, options))
                 self._lift(i)
                 state = after
                 options = self._options(state)
                 break
             else:
-                self._note(way, state)
-                if not way:
+                self._note(stack, state)
+                if not stack:
                     self.counterexample = self._explained()
                     return True
-                i, state, (self._low, self._bits, self._open), options = way.pop()
-                self._shared = min(self._shared, len(way))
+                i, state, (self._low, self._bits, self._open), options = stack.pop()
+                self._shared = min(self._shared, len(stack))
                 self._unlift(i)
             steps -= 1
             if steps < 0:
-                self._point = state, options, way
+                self._point = state, options, stack
                 return False
         return True
 
@@ -233,7 +233,7 @@ class Search:
                 after = step(state, op.name, op.argument, op.result)
                 hash(after)
             except Exception as error:
-                raise self._misfit(op, state, error) from error
+                raise self._step_error(op, state, error) from error
             if after is None:
                 continue
             same = after == state
@@ -263,10 +263,10 @@ class Search:
                 if self._model.step(state, op.name, op.argument, op.result) is not None:
                     return True
             except Exception as error:
-                raise self._misfit(op, state, error) from error
+                raise self._step_error(op, state, error) from error
         return False
 
-    def _misfit(self, op: Operation, state: Any, error: Exception) -> UsageError:
+    def _step_error(self, op: Operation, state: Any, error: Exception) -> UsageError:
         result = "an unknown result" if op.result is UNKNOWN else f"result {brief(op.result)}"
         return UsageError(
             f"{self._model.name} cannot take {op.name} {brief(op.argument)} of process "
@@ -307,11 +307,11 @@ class Search:
                 following[prev[entry]] = prev[following[entry]] = entry
         self._left += i < self._definite
 
-    def _note(self, way: Sequence[_Placed], state: Any) -> None:
+    def _note(self, stack: Sequence[_Placed], state: Any) -> None:
         """Keep the order found if it is the longest. Only the changed part is copied."""
         if self._longest is None or self._left < self._longest[0]:
-            self._order[self._shared :] = [step[0] for step in way[self._shared :]]
-            self._shared = len(way)
+            self._order[self._shared :] = [step[0] for step in stack[self._shared :]]
+            self._shared = len(stack)
             waiting = [i for i in self._candidates() if i < self._definite]
             self._longest = self._left, state, waiting
 

@@ -29,13 +29,13 @@ class ActorsRead(BaseException):
 class HiddenActors(Mapping[NodeId, Actor | Observer]):
     """Replaces the actors of a View: any access is counted and raises ActorsRead."""
 
-    looks = 0
+    accesses = 0
 
     def __init__(self, reader: str) -> None:
         self._reader = reader
 
     def __getitem__(self, name: NodeId) -> NoReturn:
-        HiddenActors.looks += 1
+        HiddenActors.accesses += 1
         raise ActorsRead(self._reader)
 
     def __iter__(self) -> Iterator[NodeId]:
@@ -70,11 +70,11 @@ def guard_predicates(properties: Iterable[Property]) -> tuple[Property, ...]:
 def _guarded(prop: Property) -> Property:
     @functools.wraps(prop.holds)
     def holds(view: View) -> bool:
-        looks = HiddenActors.looks
-        said = prop.holds(view)
-        if HiddenActors.looks != looks:
+        accesses = HiddenActors.accesses
+        answer = prop.holds(view)
+        if HiddenActors.accesses != accesses:
             raise ActorsRead(prop.name)
-        return said
+        return answer
 
     return msgspec.structs.replace(prop, holds=holds)
 

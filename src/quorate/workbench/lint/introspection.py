@@ -38,7 +38,7 @@ def first_arguments(code: CodeType, method: str) -> Iterator[str | None]:
 def is_user_module(module: str | None) -> bool:
     """Whether a module is the user's own.
 
-    Files are loaded under names with a colon. Worlds of this package are not judged for warnings,
+    Files are loaded under names with a colon. Worlds of this package are not judged for mistakes,
     because they leave out parts of some protocols on purpose.
     """
     return module is not None and (not module.startswith("quorate.") or ":" in module)

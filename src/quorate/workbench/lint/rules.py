@@ -46,21 +46,27 @@ _CLOCKS = (
 )  # fmt: skip
 
 
-def find_warnings(world: World, noted: Collection[Noted], whole: bool) -> tuple[str, ...]:
+def find_warnings(world: World, noted: Collection[Noted], complete: bool) -> tuple[str, ...]:
     """Warnings about a world, based on what was noted while it ran.
 
-    `whole`: enough was run to say what never happens. Raises UsageError if a property gives no
+    `complete`: enough was run to say what never happens. Raises UsageError if a property gives no
     answer.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
     own = sorted((r for r in roles if is_user_module(r.__module__)), key=lambda role: role.__name__)
-    found = [*_lost(world, noted), *_refused(own, noted), *_counted(world, noted)]
-    found += [*shared_state_warnings(world), *_alike(world), *_clocks(own)]
+    found = [
+        *_unknown_receivers(world, noted),
+        *_missing_handlers(own, noted),
+        *_counted_outputs(world, noted),
+    ]
+    found += [*shared_state_warnings(world), *_duplicate_predicates(world), *_clock_reads(own)]
     if not world.properties and own:
         found.append("the world has no properties: the only check is that no step fails")
-    blind = [*_blind(world, noted)]  # always, because this refuses properties that give no answer
-    if whole:
-        found += [*_never_called(own, noted), *_timers(own, noted), *blind]
+    vacuous = [
+        *_vacuous_properties(world, noted)
+    ]  # always, because this refuses properties that give no answer
+    if complete:
+        found += [*_unused_handlers(own, noted), *_timer_mistakes(own, noted), *vacuous]
     return tuple(dict.fromkeys(found))
 
 
@@ -87,7 +93,7 @@ def note_repeated_output(world: World, output: tuple[NodeId, Output]) -> None:
             noted.add(("counts", prop.name, kind))
 
 
-def _counted(world: World, noted: Collection[Noted]) -> Iterator[str]:
+def _counted_outputs(world: World, noted: Collection[Noted]) -> Iterator[str]:
     own = {
         prop.name
         for prop in world.properties
@@ -101,7 +107,7 @@ def _counted(world: World, noted: Collection[Noted]) -> Iterator[str]:
             )
 
 
-def _clocks(roles: Iterable[type[Actor]]) -> Iterator[str]:
+def _clock_reads(roles: Iterable[type[Actor]]) -> Iterator[str]:
     for role in roles:
         methods = dict(inspect.getmembers(role, inspect.isfunction))
         called = [name for name in methods if name.startswith("on_")]
@@ -129,13 +135,13 @@ def _reads_clock(function: FunctionType) -> bool:
     return False
 
 
-def _alike(world: World) -> Iterator[str]:
+def _duplicate_predicates(world: World) -> Iterator[str]:
     """Find properties with equal predicates, such as functions made in a loop.
 
     Each of those sees the last value of the loop's variable.
     """
     for one, other in combinations(world.properties, 2):
-        if one.kind is other.kind and _asked(one) == _asked(other) is not None:
+        if one.kind is other.kind and _fingerprint(one) == _fingerprint(other) is not None:
             yield (
                 f"{one.name!r} and {other.name!r} ask the same: a function made in a loop sees the "
                 "last value of its variable, unless it is bound, as in lambda view, node=node: …"
@@ -143,7 +149,7 @@ def _alike(world: World) -> Iterator[str]:
             return  # one warning is enough
 
 
-def _asked(prop: Property) -> tuple[object, ...] | None:
+def _fingerprint(prop: Property) -> tuple[object, ...] | None:
     """The code and variables of a predicate; None if unknown, or if it is not the user's own."""
     holds: Any = inspect.unwrap(
         prop.holds,
@@ -156,73 +162,76 @@ def _asked(prop: Property) -> tuple[object, ...] | None:
     return holds.__code__, *map(id, (*around, getattr(holds, "__self__", None), prop.per))
 
 
-def _meant(name: str | None, known: Iterable[str]) -> str:
+def _did_you_mean(name: str | None, known: Iterable[str]) -> str:
     others = [each for each in known if each != name]
     near = difflib.get_close_matches(name, others, 1, 0.5) if isinstance(name, str) else ()
     return f"; did you mean {near[0]}?" if near else ""
 
 
-def _lost(world: World, noted: Collection[Noted]) -> Iterator[str]:
+def _unknown_receivers(world: World, noted: Collection[Noted]) -> Iterator[str]:
     nodes = {*world.hosts(), *(process.me for process in world.processes)}
     for _, sender, to, message in sorted((n for n in noted if n[0] == "lost"), key=str):
         if to not in nodes:  # as traitors are
-            yield f"{sender} sends {message} to {to!r}, which does not exist{_meant(to, nodes)}"
+            yield (
+                f"{sender} sends {message} to {to!r}, which does not "
+                f"exist{_did_you_mean(to, nodes)}"
+            )
 
 
-def _refused(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
+def _missing_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
     for role in roles:
         handled = {kind.__name__ for kind in plan_of(role).handlers}
         for kind, owner, message in sorted(each for each in noted if len(each) == 3):
             if kind == "refused" and owner == role.__name__:
                 unused = {name for name in handled if ("took", owner, name) not in noted}
-                meant = _meant(message, unused)
+                meant = _did_you_mean(message, unused)
                 yield f"{owner} has no handler for {message}, which it receives{meant}"
 
 
-def _never_called(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
-    astray = {each[-1] for each in noted if each[0] == "lost"}
+def _unused_handlers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
+    misaddressed = {each[-1] for each in noted if each[0] == "lost"}
     for role in roles:
         for kind, function in plan_of(role).handlers.items():
             name = kind.__name__
-            if name not in astray and ("took", role.__name__, name) not in noted:
+            if name not in misaddressed and ("took", role.__name__, name) not in noted:
                 yield f"{role.__name__}.{function.__name__} is never called: no {name} arrives"
 
 
-def _timers(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
+def _timer_mistakes(roles: Iterable[type[Actor]], noted: Collection[Noted]) -> Iterator[str]:
     for role in roles:
-        yield from _called_off(role)
-        rang = {each[2] for each in noted if each[:2] == ("rang", role.__name__)}
+        yield from _misspelled_cancels(role)
+        fired = {each[2] for each in noted if each[:2] == ("rang", role.__name__)}
         if role.on_timer is Actor.on_timer:
             yield from (
-                f"{role.__name__} has no on_timer for its timer {n!r}" for n in sorted(rang)
+                f"{role.__name__} has no on_timer for its timer {n!r}" for n in sorted(fired)
             )
             continue
         on_timer = cast("Any", role.on_timer)
-        if not rang and on_timer not in plan_of(role).handlers.values():
+        if not fired and on_timer not in plan_of(role).handlers.values():
             yield f"{role.__name__}.on_timer is never called: no timer expires"
             continue
-        words = _words(on_timer.__code__)
-        for name in sorted(rang - words):
-            near = difflib.get_close_matches(name, words - rang, 1, 0.7)
+        words = _string_constants(on_timer.__code__)
+        for name in sorted(fired - words):
+            near = difflib.get_close_matches(name, words - fired, 1, 0.7)
             if near:
                 handler = f"{role.__name__}.on_timer"
                 yield f"{handler} knows {near[0]!r}, but the timer is called {name!r}"
 
 
-def _called_off(role: type[Actor]) -> Iterator[str]:
+def _misspelled_cancels(role: type[Actor]) -> Iterator[str]:
     """Find timers that are cancelled by a name that no timer has, if all names are known."""
     codes = [each.__code__ for _, each in inspect.getmembers(role, inspect.isfunction)]
-    armed, called_off = (
+    armed, cancelled = (
         {name for code in codes for name in first_arguments(code, method)}
         for method in ("set_timer", "cancel_timer")
     )
-    names = {name for name in armed - called_off if name}
-    for name in sorted(name for name in called_off - armed if name and None not in armed):
+    names = {name for name in armed - cancelled if name}
+    for name in sorted(name for name in cancelled - armed if name and None not in armed):
         if near := difflib.get_close_matches(name, names, 1, 0.7):
             yield f"{role.__name__} cancels {name!r}, but the timer is called {near[0]!r}"
 
 
-def _words(code: CodeType) -> set[str]:
+def _string_constants(code: CodeType) -> set[str]:
     """The texts that a function mentions."""
     found: set[str] = set()
     for each in code.co_consts:
@@ -238,11 +247,11 @@ class _Probe:
         live = {role.me: role for process in world.processes for role in roles_of(process)}
         self.view = View({**live, **{one.me: one for one in world.observers}}, there)
         self.asked: list[type] = []
-        self.sees = False
+        self.reads_state = False
         self._there = there
 
     def __getattr__(self, name: str) -> Any:
-        self.sees = True
+        self.reads_state = True
         return getattr(self.view, name)
 
     def outputs(self, kind: type) -> list[tuple[NodeId, Any]]:
@@ -252,17 +261,19 @@ class _Probe:
     def roles(self, kind: type) -> list[Any]:
         found: list[Any] = [*self.view.roles(kind)]
         self.asked.append(kind)
-        self.sees |= bool(found)
+        self.reads_state |= bool(found)
         return found
 
 
-def _blind(world: World, noted: Collection[Noted]) -> Iterator[str]:
+def _vacuous_properties(world: World, noted: Collection[Noted]) -> Iterator[str]:
     """Find properties that hold because what they read does not exist.
 
     Properties that require just that are left out.
     """
     roles = {type(role) for process in world.processes for role in roles_of(process)}
-    there = {(each[1], each[2]) for each in noted if each[0] == "output"} | {*map(_place, roles)}
+    there = {(each[1], each[2]) for each in noted if each[0] == "output"} | {
+        *map(_class_name, roles)
+    }
     of_user = any(is_user_module(role.__module__) for role in roles)
     for prop in world.properties:
         own = is_user_module(getattr(prop.holds, "__module__", ""))
@@ -273,22 +284,24 @@ def _blind(world: World, noted: Collection[Noted]) -> Iterator[str]:
                 yield f"{prop.name!r} judges nothing: its `per` returns None for all outputs"
             continue
         probe = _Probe(world)
-        if prop.kind is Kind.SOMETIMES or _answer(prop, probe) is None or probe.sees:
+        if prop.kind is Kind.SOMETIMES or _answer(prop, probe) is None or probe.reads_state:
             continue
         if not probe.asked:
             yield f"{prop.name!r} reads nothing"
-        elif not any(_places(kind) & there for kind in probe.asked) and (
+        elif not any(_class_names(kind) & there for kind in probe.asked) and (
             not issubclass(probe.asked[0], Output | Actor | Observer)  # such a thing cannot exist
             or not _forbids(prop, world)
         ):
-            name, home = _place(probe.asked[0])
+            name, home = _class_name(probe.asked[0])
             known = dict(there)
             if name in known:
                 other = Path(known[name]).name
                 name = f"{name} of {home}"
                 yield f"{prop.name!r} looks for {name}, but there is only that of {other}"
             else:
-                yield f"{prop.name!r} looks for {name}, but there is none{_meant(name, known)}"
+                yield (
+                    f"{prop.name!r} looks for {name}, but there is none{_did_you_mean(name, known)}"
+                )
 
 
 def _forbids(prop: Property, world: World) -> bool:
@@ -305,10 +318,10 @@ def _answer(prop: Property, probe: _Probe | View) -> bool | None:
     return truth(prop.name, answer)
 
 
-def _place(kind: type) -> tuple[str, str]:
+def _class_name(kind: type) -> tuple[str, str]:
     return kind.__name__, kind.__module__
 
 
-def _places(kind: type) -> set[tuple[str, str]]:
+def _class_names(kind: type) -> set[tuple[str, str]]:
     """The names of a class and of all its subclasses, each with that of its module."""
-    return {_place(kind)}.union(*map(_places, kind.__subclasses__()))
+    return {_class_name(kind)}.union(*map(_class_names, kind.__subclasses__()))

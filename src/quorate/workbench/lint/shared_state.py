@@ -27,11 +27,11 @@ _NO_FIELD = (
     "{}: tuple[int, ...] = (), frozenset[str] = frozenset() or Map[str, int] = Map(); "
     "a mere cache can be a ClassVar"
 )
-_AROUND_ROLES = (
+_SHARED_BY_ROLES = (
     "{} uses {}, which changes and is shared by all nodes and runs: keep what a node knows in its "
     "fields, and use functools.cache for a mere cache"
 )
-_AROUND_PROPERTIES = (
+_SHARED_BY_PROPERTIES = (
     "{!r} remembers {} from other states and runs: it may judge only the state that it is given; "
     "use functools.cache for a mere cache"
 )
@@ -44,7 +44,7 @@ def watch_shared_state(world: World) -> Iterator[None]:
     Raises UsageError if a class attribute without a type changes: it looks like a field, but is
     not.
     """
-    before = {place: _shown(value) for place, value, _ in _used(world)}
+    before = {place: _snapshot(value) for place, value, _ in _outside_state(world)}
     try:
         yield
     except ProtocolBug:  # shared state may be the reason
@@ -54,14 +54,14 @@ def watch_shared_state(world: World) -> Iterator[None]:
 
 
 def _compare(world: World, before: dict[Place, str]) -> None:
-    for place, value, said in _used(world):
-        if before.get(place) != _shown(value):
+    for place, value, warning in _outside_state(world):
+        if before.get(place) != _snapshot(value):
             _changed.add(place)
         if place in _changed and isinstance(place[0], type) and not _is_typed(*place):
-            raise UsageError(said)
+            raise UsageError(warning)
 
 
-def _shown(value: Any) -> str:
+def _snapshot(value: Any) -> str:
     """The content of a value as text, as far as possible."""
     if isinstance(value, dict | list | set | tuple | frozenset) and len(value) > LARGE:
         return str(len(value))
@@ -78,10 +78,10 @@ def _is_typed(kind: Any, name: str) -> bool:
 
 def shared_state_warnings(world: World) -> Iterator[str]:
     """Warnings about changed state outside of fields that a world uses."""
-    return (said for place, _, said in _used(world) if place in _changed)
+    return (warning for place, _, warning in _outside_state(world) if place in _changed)
 
 
-def _used(world: World) -> Iterator[tuple[Place, Any, str]]:
+def _outside_state(world: World) -> Iterator[tuple[Place, Any, str]]:
     """State outside of fields that the user's roles and properties use, each with a warning."""
     roles = {type(role): None for process in world.processes for role in roles_of(process)}
     for kind in dict.fromkeys(kind for role in roles for kind in role.__mro__):
@@ -89,33 +89,33 @@ def _used(world: World) -> Iterator[tuple[Place, Any, str]]:
             member = f"{kind.__name__}.{name}"
             if isinstance(value, FunctionType):
                 for place, each in _variables(value):
-                    yield place, each, _AROUND_ROLES.format(member, place[1])
+                    yield place, each, _SHARED_BY_ROLES.format(member, place[1])
             elif not name.startswith("__"):
-                said = _NO_FIELD.format(member, name)
+                warning = _NO_FIELD.format(member, name)
                 if _is_typed(kind, name):
-                    said = _AROUND_ROLES.format(kind.__name__, name)
-                yield (kind, name), value, said
+                    warning = _SHARED_BY_ROLES.format(kind.__name__, name)
+                yield (kind, name), value, warning
     for prop in world.properties:
         for place, each in _variables(prop.holds):
-            yield place, each, _AROUND_PROPERTIES.format(prop.name, place[1])
+            yield place, each, _SHARED_BY_PROPERTIES.format(prop.name, place[1])
 
 
 def _variables(function: Any) -> Iterator[tuple[Place, Any]]:
     """The outside variables of a user's function, and of the functions that it calls by name."""
-    ahead = [inspect.unwrap(function)]
+    pending = [inspect.unwrap(function)]
     seen = set()
-    for each in ahead:
+    for each in pending:
         if not isinstance(each, FunctionType) or each in seen or _is_of_library(each):
             continue
         seen.add(each)
         names = looked_up(each.__code__, "LOAD_GLOBAL")
-        around = {name: each.__globals__[name] for name in names if name in each.__globals__}
+        variables = {name: each.__globals__[name] for name in names if name in each.__globals__}
         for name, cell in zip(each.__code__.co_freevars, each.__closure__ or (), strict=True):
             with suppress(ValueError):  # it has no value yet
-                around[name] = cell.cell_contents
-        for name, value in around.items():
+                variables[name] = cell.cell_contents
+        for name, value in variables.items():
             if callable(value):
-                ahead.append(value)
+                pending.append(value)
             elif not isinstance(value, ModuleType):
                 yield (each.__code__, name), value
 

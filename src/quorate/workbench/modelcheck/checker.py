@@ -21,10 +21,10 @@ from quorate.workbench.modelcheck.result import Result, Verdict
 from quorate.workbench.modelcheck.search import (
     GRAPH_MAX,
     STATES_MAX,
-    Extent,
     Limits,
     Progress,
     Search,
+    SearchStats,
     gc_disabled,
 )
 from quorate.workbench.modelcheck.state_vector import Views
@@ -32,7 +32,7 @@ from quorate.workbench.modelcheck.symmetry.orbits import Orbits
 from quorate.workbench.modelcheck.symmetry.soundness import OrbitEvaluator, SymmetricModel
 from quorate.workbench.modelcheck.world_model import Model
 
-FIRST_LOOK = 4_096
+FIRST_REDUCED_STATES = 4_096
 """The size of the first reduced search, in states; each further one is four times as large."""
 ENGINES = ("auto", "numpy", "plain")
 HEADER = Header(protocol="", executor="check")
@@ -66,22 +66,22 @@ def check(
     """
     network = network or world.network
     crashes = world.crashes if crashes is None else crashes
-    _refuse(world, engine, crashes, symmetry, reduce)
-    engine = "plain" if engine == "plain" else "numpy"
+    _validate(world, engine, crashes, symmetry, reduce)
+    engine = "numpy" if engine == "auto" else engine
     header = header or HEADER
     began = time.perf_counter()
-    forget()
+    forget()  # the warnings are about this world only
     model = (SymmetricModel if symmetry else Model)(world, network, crashes)
-    why_not = _why_no_runs(model, reduce)
+    obstacle = _liveness_obstacle(model, reduce)
     limits = Limits(states_max, depth_max, memory_max_bytes)
     with gc_disabled(), watch_shared_state(world):
         if reduce:
-            search, extent = _reduced(engine, model, keep_going, limits, progress)
+            search, stats = _reduced_search(engine, model, keep_going, limits, progress)
         else:
-            search = _whole(engine, model, keep_going, 0 if why_not else graph_max)
-            extent = search.run(limits, progress)
+            search = _full_search(engine, model, keep_going, 0 if obstacle else graph_max)
+            stats = search.run(limits, progress)
     return Result(
-        **msgspec.structs.asdict(extent),
+        **msgspec.structs.asdict(stats),
         seconds=time.perf_counter() - began,
         steps=model.steps,  # before the traces are made, which takes more steps
         engine=engine,
@@ -90,12 +90,12 @@ def check(
         symmetry=symmetry,
         reduced=reduce,
         bounds=_bounds(world),
-        verdicts=_verdicts(search, extent.stop_reason, why_not, header, progress),
-        warnings=find_warnings(world, noted, whole=extent.stop_reason is None),
+        verdicts=_verdicts(search, stats.stop_reason, obstacle, header, progress),
+        warnings=find_warnings(world, noted, complete=stats.stop_reason is None),
     )
 
 
-def _refuse(world: World, engine: str, crashes: int, symmetry: bool, reduce: bool) -> None:
+def _validate(world: World, engine: str, crashes: int, symmetry: bool, reduce: bool) -> None:
     messages_of(tuple(world.processes))  # refuses invalid classes of actors and messages
     if engine not in ENGINES:
         raise UsageError(f"there is no engine {engine!r}; there is: {', '.join(ENGINES)}")
@@ -114,7 +114,7 @@ def _engine(name: str) -> type[Search]:
     return NumpySearch
 
 
-def _whole(engine: str, model: Model, keep_going: bool, keep_max: int) -> Search:
+def _full_search(engine: str, model: Model, keep_going: bool, keep_max: int) -> Search:
     """A search of all states, or of one state for each orbit."""
     views = Views(model, by_event=keep_max > 0)
     if isinstance(model, SymmetricModel):
@@ -123,36 +123,36 @@ def _whole(engine: str, model: Model, keep_going: bool, keep_max: int) -> Search
     return _engine(engine)(views, Evaluator(model), keep_going, keep_max=keep_max)
 
 
-def _reduced(
+def _reduced_search(
     engine: str,
     model: Model,
     keep_going: bool,
     limits: Limits,
     progress: Progress | None,
-) -> tuple[Search, Extent]:
+) -> tuple[Search, SearchStats]:
     """Repeat a growing search until everything that it left out is known not to matter.
 
     Any violation found is real, but only then is the result complete, and its path shortest.
     """
     reduction = Reduction(model, Evaluator(model).reads_actors)
-    states_max = FIRST_LOOK
+    states_max = FIRST_REDUCED_STATES
     while True:
         short = msgspec.structs.replace(limits, states_max=min(states_max, limits.states_max))
         search = _engine(engine)(ReducedViews(model, reduction), Evaluator(model), keep_going)
-        extent = search.run(short, progress)
-        hopeless = (
-            extent.stop_reason in (limits.states_reason, limits.memory_reason) or extent.growing
+        stats = search.run(short, progress)
+        is_final = (
+            stats.stop_reason in (limits.states_reason, limits.memory_reason) or stats.growing
         )
-        if hopeless or (reduction.is_settled() and extent.stop_reason != short.states_reason):
-            return search, extent
+        if is_final or (reduction.is_settled() and stats.stop_reason != short.states_reason):
+            return search, stats
         states_max *= 4
         del search
-        if extent.distinct > FIRST_LOOK:  # the next search needs the memory
+        if stats.distinct > FIRST_REDUCED_STATES:  # the next search needs the memory
             gc.collect()
 
 
-def _why_no_runs(model: Model, reduced: bool) -> str:
-    """Why Eventually properties cannot be judged; "" if they can."""
+def _liveness_obstacle(model: Model, reduced: bool) -> str | None:
+    """Why Eventually properties cannot be checked; None if they can."""
     if isinstance(model, SymmetricModel):
         return "runs are not judged under symmetry: check without it"
     if model.timed:
@@ -163,34 +163,39 @@ def _why_no_runs(model: Model, reduced: bool) -> str:
         return "there is no such property"
     if find_spec("scipy") is None:
         return "this needs scipy: pip install 'quorate[lab]'"
-    return ""
+    return None
 
 
-def _judge_runs(
-    search: Search, stop_reason: str | None, why_not: str, header: Header, progress: Progress | None
+def _liveness_verdicts(
+    search: Search,
+    stop_reason: str | None,
+    obstacle: str | None,
+    header: Header,
+    progress: Progress | None,
 ) -> list[Verdict]:
     """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
     model = search.views.model
-    limited = not why_not
-    awaited = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
-    if awaited and not why_not:
+    limited = not obstacle
+    eventual = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
+    if eventual and not obstacle:
         # Imported here, because scipy takes a while to load and no other property needs it.
         from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
         from quorate.workbench.modelcheck.liveness.fairness import (
+            check_liveness,
             explore_folded,
-            judge_runs,
             runs_of,
         )
 
         with gc_disabled():
             if stop_reason is None and search.kept is not None:
-                return judge_runs(runs_of(search), awaited, header)
+                return check_liveness(runs_of(search), eventual, header)
             if ballots_grow(model):
-                return judge_runs(explore_folded(model, progress), awaited, header)
-        why_not = f"this needs the graph of over {search.keep_max:,} states"
-        why_not = why_not if stop_reason is None else f"the search ended at {stop_reason}"
+                return check_liveness(explore_folded(model, progress), eventual, header)
+        obstacle = f"this needs the graph of over {search.keep_max:,} states"
+        obstacle = obstacle if stop_reason is None else f"the search ended at {stop_reason}"
     return [
-        Verdict(prop.name, prop.kind.value, "unknown", why_not, limited=limited) for prop in awaited
+        Verdict(prop.name, prop.kind.value, "unknown", obstacle or "", limited=limited)
+        for prop in eventual
     ]
 
 
@@ -202,27 +207,33 @@ def _bounds(world: World) -> tuple[str, ...]:
 
 
 def _verdicts(
-    search: Search, stop_reason: str | None, why_not: str, header: Header, progress: Progress | None
+    search: Search,
+    stop_reason: str | None,
+    obstacle: str | None,
+    header: Header,
+    progress: Progress | None,
 ) -> tuple[Verdict, ...]:
     """All verdicts, in the order of their properties; handlers that raised come first."""
     order = {prop.name: number for number, prop in enumerate(search.views.model.world.properties)}
-    found = _judge_states(search, stop_reason, header)
-    found += _judge_runs(search, stop_reason, why_not, header, progress)
+    found = _state_verdicts(search, stop_reason, header)
+    found += _liveness_verdicts(search, stop_reason, obstacle, header, progress)
     return tuple(sorted(found, key=lambda verdict: order.get(verdict.name, -1)))
 
 
-def _judge_states(search: Search, stop_reason: str | None, header: Header) -> list[Verdict]:
+def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> list[Verdict]:
     """Verdicts on properties of single states, and on handlers that raised errors."""
-    judge = search.judge
+    evaluator = search.evaluator
     model = search.views.model
     traces = {
         name: Trace(msgspec.structs.replace(header, violated=name), records_of_path(model, path))
-        for name, path in ((name, search.path(state)) for name, state in judge.broken.items())
+        for name, path in (
+            (name, search.path(state)) for name, state in evaluator.violations.items()
+        )
     }
     properties = [prop for prop in model.world.properties if prop.kind is not Kind.EVENTUALLY]
     failures = sorted(traces.keys() - {prop.name for prop in properties})
     found = [Verdict(name, Kind.ALWAYS.value, "violated", trace=traces[name]) for name in failures]
     for prop in properties:
-        verdict, reason = state_verdict(prop.name, prop.kind, judge, stop_reason)
+        verdict, reason = state_verdict(prop.name, prop.kind, evaluator, stop_reason)
         found.append(Verdict(prop.name, prop.kind.value, verdict, reason, traces.get(prop.name)))
     return found

@@ -29,7 +29,7 @@ def records_of_path(model: Model, path: Path) -> tuple[Record, ...]:
     for process, trace_event in _in_full(model, path):
         me = model.initials[process].me
         before = here[process]
-        after, effects, _ = model.happen(process, before, trace_event)
+        after, effects, _ = model.apply(process, before, trace_event)
         line = describe(before.actor, trace_event, after.actor, effects)
         if after.failure:
             line += f" | raised {after.failure}{_line(before, trace_event)}"

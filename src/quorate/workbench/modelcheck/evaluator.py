@@ -1,4 +1,4 @@
-"""Judges states: each predicate is evaluated once for each distinct view that it can see."""
+"""Evaluates properties on states, once for all states that a predicate cannot tell apart."""
 
 from __future__ import annotations
 
@@ -18,20 +18,22 @@ Locals = tuple[int, ...]
 A = TypeVar("A")
 
 
-def state_verdict(name: str, kind: Kind, judge: Any, stop_reason: str | None) -> tuple[str, str]:
+def state_verdict(
+    name: str, kind: Kind, evaluator: Any, stop_reason: str | None
+) -> tuple[str, str]:
     """The verdict on a property of single states, with the reason.
 
     `stop_reason`: what ended the search early, if anything.
     """
-    if name in judge.broken:
+    if name in evaluator.violations:
         return "violated", ""
-    if name in judge.reached:
+    if name in evaluator.witnesses:
         return "holds", ""
     if stop_reason is not None:
         return "unknown", f"the search ended at {stop_reason}"
     if kind is Kind.SOMETIMES:
         return "violated", "no state shows it"
-    never_rests = kind is Kind.AT_REST and not judge.has_rested
+    never_rests = kind is Kind.AT_REST and not evaluator.has_rested
     return "holds", "no state is at rest" if never_rests else ""
 
 
@@ -141,22 +143,22 @@ class Evaluator:
         properties = model.world.properties if properties is None else properties
         self._everywhere = _PropertyGroup(model, properties, Kind.ALWAYS, Kind.SOMETIMES)
         self._resting = _PropertyGroup(model, properties, Kind.AT_REST)
-        self.broken: dict[str, Any] = {}
-        self.reached: dict[str, Any] = {}
+        self.violations: dict[str, Any] = {}
+        self.witnesses: dict[str, Any] = {}
         self.reads_actors = self._everywhere.reads_actors
         self.rest_reads_states = self._resting.reads_actors
-        self.judges_rest = bool(self._resting.on_outputs or self._resting.on_states)
+        self.checks_rest = bool(self._resting.on_outputs or self._resting.on_states)
 
     @property
     def has_rested(self) -> bool:
         """Whether any state at rest was reached."""
         return bool(self._resting.outputs)
 
-    def see(self, state: Any, locals: Locals, observers: int = 0) -> None:
+    def check_state(self, state: Any, locals: Locals, observers: int = 0) -> None:
         """Judge Always and Sometimes in a state. `observers`: their number in the model."""
         self._look(self._everywhere, state, locals, observers)
 
-    def rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
+    def check_at_rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
         """Judge AtRest in a state in which nothing more can happen."""
         self._look(self._resting, state, locals, observers)
 
@@ -164,7 +166,7 @@ class Evaluator:
         outputs = tuple([self._model.outputs[p][local] for p, local in enumerate(locals)])
         if outputs not in watch.outputs:
             watch.outputs.add(outputs)
-            self._notice_failures(locals, state)
+            self._record_failures(locals, state)
             for predicate in tuple(watch.on_outputs):
                 if self._settles(predicate.prop, predicate.holds(outputs, locals), state):
                     watch.on_outputs.remove(predicate)
@@ -179,15 +181,15 @@ class Evaluator:
         """Record a predicate's answer. Returns whether that settles the property."""
         if holds != (prop.kind is Kind.SOMETIMES):
             return False
-        (self.reached if holds else self.broken)[prop.name] = state
+        (self.witnesses if holds else self.violations)[prop.name] = state
         return True
 
-    def _notice_failures(self, locals: Locals, state: Any) -> None:
+    def _record_failures(self, locals: Locals, state: Any) -> None:
         for process, local in enumerate(locals):
             failure = self._model.locals[process][local].failure
             if failure:
                 me = self._model.initials[process].me
-                self.broken.setdefault(f"no step fails ({me}: {failure})", state)
+                self.violations.setdefault(f"no step fails ({me}: {failure})", state)
 
 
 def view_of(model: Model, locals: Locals, observers: int) -> View:

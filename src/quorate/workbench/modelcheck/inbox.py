@@ -16,7 +16,7 @@ from quorate.workbench.modelcheck.world_model import Model
 COPIES_MAX = 128
 
 
-class Full(Exception):
+class CapacityExceeded(Exception):
     """A search has hit a limit of its data structures; the text says which."""
 
 
@@ -27,7 +27,7 @@ class Inbox(Protocol):
 
     def __init__(self, model: Model) -> None: ...
 
-    def waiting(self, inbox: Any) -> Iterator[int]:
+    def deliverable(self, inbox: Any) -> Iterator[int]:
         """Envelopes that can be delivered."""
         ...
 
@@ -47,11 +47,11 @@ class Inbox(Protocol):
         """The inbox after these were sent to it, in order."""
         ...
 
-    def flight(self, inbox: Any) -> Iterator[int]:
+    def in_flight(self, inbox: Any) -> Iterator[int]:
         """All envelopes in it, copy by copy; those of one link are in order."""
         ...
 
-    def sorted(self, sent: tuple[int, ...]) -> tuple[int, ...]:
+    def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
         """A canonical order of sending, the same for all equivalent orders."""
         ...
 
@@ -64,7 +64,7 @@ class SetInbox:
     def __init__(self, model: Model) -> None:
         pass
 
-    def waiting(self, inbox: int) -> Iterator[int]:
+    def deliverable(self, inbox: int) -> Iterator[int]:
         """Envelopes that can be delivered."""
         return bits_of(inbox)
 
@@ -86,11 +86,11 @@ class SetInbox:
             inbox |= 1 << envelope
         return inbox
 
-    def flight(self, inbox: int) -> Iterator[int]:
+    def in_flight(self, inbox: int) -> Iterator[int]:
         """All envelopes that were ever sent to it."""
-        return self.waiting(inbox)
+        return self.deliverable(inbox)
 
-    def sorted(self, sent: tuple[int, ...]) -> tuple[int, ...]:
+    def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
         """Neither the order nor the number of copies matters."""
         return tuple(sorted(set(sent)))
 
@@ -107,10 +107,10 @@ class MultisetInbox:
     def __init__(self, model: Model) -> None:
         self._model = model
 
-    def waiting(self, inbox: Copies) -> Iterator[int]:
+    def deliverable(self, inbox: Copies) -> Iterator[int]:
         """Envelopes that can be delivered."""
         for envelope, copies in inbox:
-            self._refuse_many(copies, envelope)
+            self._check_copies(copies, envelope)
             yield envelope
 
     def take(self, inbox: Copies, envelope: int) -> Copies:
@@ -121,7 +121,7 @@ class MultisetInbox:
 
     def bits(self, inbox: Copies) -> int:
         """The envelopes in it, as a set of bits."""
-        return _bits(self.flight(inbox))
+        return _bits(self.in_flight(inbox))
 
     def drop(self, inbox: Copies, bits: int) -> Copies:
         """Remove all copies of these."""
@@ -132,21 +132,21 @@ class MultisetInbox:
         counts = dict(inbox)
         for envelope in sent:
             counts[envelope] = counts.get(envelope, 0) + 1
-            self._refuse_many(sent.count(envelope), envelope)
+            self._check_copies(sent.count(envelope), envelope)
         return tuple(sorted(counts.items()))
 
-    def flight(self, inbox: Copies) -> Iterator[int]:
+    def in_flight(self, inbox: Copies) -> Iterator[int]:
         """All envelopes in it, each copy."""
         return (envelope for envelope, copies in inbox for _ in range(copies))
 
-    def sorted(self, sent: tuple[int, ...]) -> tuple[int, ...]:
+    def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
         """Order does not matter."""
         return tuple(sorted(sent))
 
-    def _refuse_many(self, copies: int, envelope: int) -> None:
+    def _check_copies(self, copies: int, envelope: int) -> None:
         if copies >= COPIES_MAX:
             src, to, _ = self._model.envelopes[envelope]
-            raise Full(f"{copies} copies of one message from {src} to {to}")
+            raise CapacityExceeded(f"{copies} copies of one message from {src} to {to}")
 
 
 Queues = tuple[tuple[tuple[NodeId, NodeId], tuple[int, ...]], ...]
@@ -161,7 +161,7 @@ class FifoInbox:
     def __init__(self, model: Model) -> None:
         self._model = model
 
-    def waiting(self, inbox: Queues) -> Iterator[int]:
+    def deliverable(self, inbox: Queues) -> Iterator[int]:
         """Envelopes that can be delivered: the oldest of each link."""
         for _, queue in inbox:
             yield queue[0]
@@ -174,7 +174,7 @@ class FifoInbox:
 
     def bits(self, inbox: Queues) -> int:
         """The envelopes in it, as a set of bits."""
-        return _bits(self.flight(inbox))
+        return _bits(self.in_flight(inbox))
 
     def drop(self, inbox: Queues, bits: int) -> Queues:
         """Remove these from their queues; messages that are never delivered block no others."""
@@ -189,11 +189,11 @@ class FifoInbox:
             queues[link] = (*queues.get(link, ()), envelope)
         return tuple(sorted(queues.items()))
 
-    def flight(self, inbox: Queues) -> Iterator[int]:
+    def in_flight(self, inbox: Queues) -> Iterator[int]:
         """All envelopes in it, queue by queue."""
         return (envelope for _, queue in inbox for envelope in queue)
 
-    def sorted(self, sent: tuple[int, ...]) -> tuple[int, ...]:
+    def canonical_order(self, sent: tuple[int, ...]) -> tuple[int, ...]:
         """Order matters within each link."""
         return tuple(sorted(sent, key=lambda envelope: self._model.envelopes[envelope][:2]))
 

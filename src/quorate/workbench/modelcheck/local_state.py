@@ -1,4 +1,4 @@
-"""The parts of a model: processes between two steps, and their possible moves."""
+"""The local state of a process, its moves, and how one step of its actor is checked."""
 
 from __future__ import annotations
 

@@ -9,17 +9,17 @@ from typing import Any
 import numpy as np
 
 from quorate.workbench.modelcheck.evaluator import Locals
-from quorate.workbench.modelcheck.numpy_successors import Successors, Wider
-from quorate.workbench.modelcheck.search import Reached, Search
-from quorate.workbench.modelcheck.state_table import Fields, Numbers, RowSet, Words
+from quorate.workbench.modelcheck.numpy_successors import ColumnOverflow, Successors
+from quorate.workbench.modelcheck.search import Search, StateRef
+from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet, Words
 from quorate.workbench.modelcheck.state_vector import Row, Views
-from quorate.workbench.modelcheck.symmetry.canonical import Folding
+from quorate.workbench.modelcheck.symmetry.canonical import Canonicalizer
 
-Look = Callable[[Reached, Locals, int], None]
+Look = Callable[[StateRef, Locals, int], None]
 
 
 class NumpySearch(Search):
-    """One search."""
+    """A search that keeps its states packed in a `RowSet`, and expands them chunk by chunk."""
 
     chunk = 1 << 15  # few enough for the processor's cache
 
@@ -37,11 +37,11 @@ class NumpySearch(Search):
 
     def _prepare(self) -> None:
         """Set up the transitions, and the views of new states and of states at rest."""
-        self._successors: Any = Successors(self.views, self.judge.judges_rest)
-        self._folding = None if self._orbits is None else Folding(self._orbits)
-        shown = partial(_Shown, self.views, self._successors)
-        self._everywhere: Any = shown(self.judge.see, self.judge.reads_actors)
-        self._resting: Any = shown(self.judge.rest, self.judge.rest_reads_states)
+        self._successors: Any = Successors(self.views, self.evaluator.checks_rest)
+        self._folding = None if self._orbits is None else Canonicalizer(self._orbits)
+        shown = partial(_DistinctStates, self.views, self._successors)
+        self._everywhere: Any = shown(self.evaluator.check_state, self.evaluator.reads_actors)
+        self._resting: Any = shown(self.evaluator.check_at_rest, self.evaluator.rest_reads_states)
 
     def _start(self) -> None:
         self._prepare()
@@ -55,25 +55,25 @@ class NumpySearch(Search):
         self._parents[: len(self)] = np.arange(len(self))  # numbers are not in this order
 
     def _expand(self, start: int, end: int) -> None:
-        while not self._fits(start, end):
+        while not self._try_expand(start, end):
             self._states.lay_out(self._successors.lay_out())
 
-    def _fits(self, start: int, end: int) -> bool:
+    def _try_expand(self, start: int, end: int) -> bool:
         """Expand some states. Returns False, and does nothing, if a new value needs more bits."""
         rows = self._states.words[:, start:end]
         try:
             new, source, taken = self._successors.of(rows)
             new = self._folded(new)
-            if self.judge.judges_rest:
+            if self.evaluator.checks_rest:
                 resting, places = self._successors.resting(rows)
-        except Wider:
+        except ColumnOverflow:
             return False
-        if self.judge.judges_rest:
+        if self.evaluator.checks_rest:
             self._resting.show(resting, start + places)
         self._transitions += self._successors.count(taken)
         targets = self._add(new, start + source)
         if self.kept is not None:
-            targets, source, taken = self._every(targets, source, taken)
+            targets, source, taken = self._with_unexplored(targets, source, taken)
             order = source.astype(np.uint16).argsort(kind="stable")
             counts = np.bincount(source, minlength=end - start)
             targets = targets.take(order)
@@ -81,24 +81,26 @@ class NumpySearch(Search):
             self.kept.append((counts, targets.astype(np.int32), taken.astype(np.int32)))
         return True
 
-    def _every(self, targets: Numbers, source: Numbers, taken: Numbers) -> tuple[Numbers, ...]:
-        """All transitions of the states just expanded, including any that lead BEYOND."""
+    def _with_unexplored(
+        self, targets: Numbers, source: Numbers, taken: Numbers
+    ) -> tuple[Numbers, ...]:
+        """All transitions of the states just expanded, including any that lead UNEXPLORED."""
         return targets, source, taken
 
     def _folded(self, rows: Words) -> Words:
-        """The representatives of the rows' orbits. Raises Wider."""
+        """The representatives of the rows' orbits. Raises ColumnOverflow."""
         if self._folding is None:
             return rows
         fields = self._successors.fields
         columns = [fields.get(rows, column) for column in range(len(self.views.columns))]
         columns = self._folding.canonical(columns)
-        self._refuse_wider()
+        self._check_overflow()
         packed: Words = fields.pack(columns)
         return packed
 
-    def _refuse_wider(self) -> None:
-        if not self._successors.fields.hold(self.views.sizes()):
-            raise Wider
+    def _check_overflow(self) -> None:
+        if not self._successors.fields.fits(self.views.sizes()):
+            raise ColumnOverflow
 
     def parent(self, number: int) -> int:
         return int(self._parents[number])
@@ -116,8 +118,8 @@ class NumpySearch(Search):
         return found
 
 
-class _Shown:
-    """Shows states to the judge, but only one of each set that it cannot distinguish."""
+class _DistinctStates:
+    """Shows states to the evaluator, but only one of each set that it cannot distinguish."""
 
     def __init__(
         self, views: Views, successors: Successors, look: Look, reads_actors: bool
@@ -127,13 +129,13 @@ class _Shown:
         self._look = look
         self._reads_actors = reads_actors
         observed = reads_actors and views.observers_at is not None
-        self._kinds = RowSet(Fields([1] * (views.processes + observed)))
+        self._kinds = RowSet(RowLayout([1] * (views.processes + observed)))
 
     def show(self, rows: Words, numbers: Numbers) -> None:
-        """Show some states to the judge, each named by a number and its row."""
+        """Show some states to the evaluator, each named by a number and its row."""
         if not numbers.size:
             return
         _, places = self._kinds.add_columns(self._successors.kinds(rows, self._reads_actors))
         new = self._successors.fields.rows(rows.take(places, axis=1))
         for number, row in zip(numbers.take(places).tolist(), new, strict=True):
-            self._look(Reached(number, row), self._views.locals(row), self._views.observers(row))
+            self._look(StateRef(number, row), self._views.locals(row), self._views.observers(row))

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
-from quorate.workbench.modelcheck.state_table import Fields, Numbers, Words
+from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, Words
 from quorate.workbench.modelcheck.state_vector import Actions, Views
 
 _UNKNOWN = -2
@@ -22,7 +22,7 @@ _SEVERAL = -2
 _WORD = (1 << 64) - 1
 
 
-class Wider(Exception):
+class ColumnOverflow(Exception):
     """A column has more values than its bits can represent."""
 
 
@@ -43,13 +43,13 @@ class _Process:
 class Successors:
     """The transitions and actions of a world that have been needed so far, and the fields of rows.
 
-    `judges_rest`: whether `resting` will be called.
+    `checks_rest`: whether `resting` will be called.
     """
 
-    def __init__(self, views: Views, judges_rest: bool) -> None:
+    def __init__(self, views: Views, checks_rest: bool) -> None:
         self.views = views
-        self.fields = Fields(views.sizes())
-        self._judges_rest = judges_rest
+        self.fields = RowLayout(views.sizes())
+        self._checks_rest = checks_rest
         self._by_process = [_Process() for _ in range(views.processes)]
         # By number of a transition:
         self._process = np.zeros(1, np.int64)
@@ -62,9 +62,9 @@ class Successors:
         self._acts_ids: dict[Actions, int] = {(): 0}
         self._after_by = [np.full((1, 1), _UNKNOWN, np.int32) for _ in views.columns]
 
-    def lay_out(self) -> Fields:
+    def lay_out(self) -> RowLayout:
         """Lay out the columns again for their current number of values."""
-        self.fields = Fields(self.views.sizes())
+        self.fields = RowLayout(self.views.sizes())
         shifts = np.array(self.fields.shift, np.uint64)
         self._step = self._change.view(np.uint64) << shifts.take(self._process)
         return self.fields
@@ -91,7 +91,7 @@ class Successors:
     def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
         """Every successor of every row, with the place of its source row and its transition.
 
-        Raises Wider if a new value does not fit its column.
+        Raises ColumnOverflow if a new value does not fit its column.
         """
         views = [self._filled(rows, process) for process in range(self.views.processes)]
         counts = [each.count.take(v) for each, v in zip(self._by_process, views, strict=True)]
@@ -211,7 +211,7 @@ class Successors:
         if unknown.any():
             for view in np.unique(views[unknown]).tolist():
                 self._fill(process, mine, view)
-            self._refuse_wider()
+            self._check_overflow()
         return views
 
     def _fill(self, process: int, mine: _Process, view: int) -> None:
@@ -228,7 +228,7 @@ class Successors:
                 self._again.append(number)
         mine.first = _put(mine.first, view, numbers.start)
         mine.count = _put(mine.count, view, len(numbers))
-        if self._judges_rest:
+        if self._checks_rest:
             ends = mine.ends[view] = self.views.ends(process, view)
             end = _NONE if not ends else _SEVERAL if ends[1:] else ends[0]
             mine.end = _put(mine.end, view, end)
@@ -263,13 +263,13 @@ class Successors:
         if unknown.any():
             for place in np.unique(places[unknown]).tolist():
                 flat[place] = holder.act(*divmod(place, known.shape[1]))
-            self._refuse_wider()
+            self._check_overflow()
             after = flat.take(places)
         return after.astype(np.int64)
 
-    def _refuse_wider(self) -> None:
-        if not self.fields.hold(self.views.sizes()):
-            raise Wider
+    def _check_overflow(self) -> None:
+        if not self.fields.fits(self.views.sizes()):
+            raise ColumnOverflow
 
 
 def _put(array: Any, place: int, value: Any) -> Any:

@@ -6,12 +6,15 @@ from collections.abc import Callable
 from itertools import product
 from typing import Any
 
-from quorate.workbench.modelcheck.search import BEYOND, Reached, Search
+from quorate.workbench.modelcheck.search import UNEXPLORED, Search, StateRef
 from quorate.workbench.modelcheck.state_vector import Row
 
 
 class PythonSearch(Search):
-    """One search. `fold` may replace each state found by another one, or by None."""
+    """A search that keeps its states as tuples. It is the reference for the numpy engine.
+
+    `fold` may replace each state found by another one, or leave it out by returning None.
+    """
 
     chunk = 1_024
     fold: Callable[[Row], Row | None] | None = None
@@ -49,8 +52,8 @@ class PythonSearch(Search):
                 taken.append(each)
                 self._transitions += not self.views.taken[each][1].again
             counts.append(len(targets) - before)
-            if self.judge.judges_rest:
-                self._judge_rest(number, row)
+            if self.evaluator.checks_rest:
+                self._check_rest(number, row)
         if self.kept is not None:
             self.kept.append((counts, targets, taken))
 
@@ -60,19 +63,21 @@ class PythonSearch(Search):
     def _add(self, found: Row, parent: int) -> int:
         row = found if self.fold is None else self.fold(found)
         if row is None:
-            return BEYOND
+            return UNEXPLORED
         number = self._numbers.setdefault(row, len(self._states))
         if number == len(self._states):
             self._states.append(row)
             self._parents.append(parent)
-            name = Reached(number, row)
-            self.judge.see(name, self.views.locals(row), self.views.observers(row))
+            name = StateRef(number, row)
+            self.evaluator.check_state(name, self.views.locals(row), self.views.observers(row))
         return number
 
-    def _judge_rest(self, number: int, row: Row) -> None:
+    def _check_rest(self, number: int, row: Row) -> None:
         count = self.views.processes
         for views in product(*(self.views.ends(p, view) for p, view in enumerate(row[:count]))):
             rest = (*views, *row[count:])
             if self.views.rests(rest):
-                name = Reached(number, rest)
-                self.judge.rest(name, self.views.locals(rest), self.views.observers(rest))
+                name = StateRef(number, rest)
+                self.evaluator.check_at_rest(
+                    name, self.views.locals(rest), self.views.observers(rest)
+                )

@@ -86,10 +86,10 @@ class Reduction:
         key = (envelope, local)
         known = self._dead.get(key)
         if known is None:
-            known = self._dead[key] = self._has_no_use(envelope, local)
+            known = self._dead[key] = self._is_always_ignored(envelope, local)
         return known
 
-    def _has_no_use(self, envelope: int, local: int) -> bool:
+    def _is_always_ignored(self, envelope: int, local: int) -> bool:
         following = self._next[self._model.target[envelope]]
         todo = [local]
         met = {local}
@@ -104,12 +104,12 @@ class Reduction:
     def _ignores(self, local: int, envelope: int) -> bool:
         model = self._model
         process = model.target[envelope]
-        if model.take(envelope, local) is not None:
+        if model.delivery_move(envelope, local) is not None:
             return False
         if not (model.crashes and model.crashable[process]):
             return True
-        crashes = {move[:4] for move in model.crash(process, local)}
-        return all(move[:4] in crashes for move in model.crash_taking(envelope, local))
+        crashes = {move[:4] for move in model.crash_moves(process, local)}
+        return all(move[:4] in crashes for move in model.delivery_crash_moves(envelope, local))
 
 
 class ReducedViews(Views):

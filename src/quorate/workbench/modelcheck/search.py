@@ -1,6 +1,6 @@
 """Breadth-first search over rows of views, level by level: the part that both engines share.
 
-plain.py expands rows one by one, arrays.py many at a time.
+python_engine.py expands rows one by one, numpy_engine.py many at a time.
 
 Counts are like those of TLC. `distinct` counts states. `transitions` counts the initial states and
 every successor generated, including known ones but not no-ops. `depth` counts the levels; the
@@ -25,11 +25,17 @@ from quorate.kernel import (
     TraceEvent,
 )
 from quorate.workbench.modelcheck.evaluator import Evaluator
-from quorate.workbench.modelcheck.inbox import Full
+from quorate.workbench.modelcheck.inbox import CapacityExceeded
 from quorate.workbench.modelcheck.state_vector import Path, Row, Views
 from quorate.workbench.modelcheck.symmetry.group import Element
 from quorate.workbench.modelcheck.symmetry.orbits import Orbits
-from quorate.workbench.modelcheck.unbounded_growth import PARTS, SAMPLED, growing, of_locals, risen
+from quorate.workbench.modelcheck.unbounded_growth import (
+    PARTS,
+    SAMPLED,
+    growing_fields,
+    rising_across,
+    sizes_of_locals,
+)
 
 FIRST_VIOLATION = "the first violation"
 EFFORT_MIN = 10_000
@@ -41,10 +47,10 @@ LEVELS_MIN = 10
 Progress = Callable[[int, int, int, int], None]
 """Called now and then with the distinct states, transitions, depth, and size of that level."""
 
-Kept = tuple[Any, Any, Any]
+KeptTransitions = tuple[Any, Any, Any]
 """The transitions from some states, as three arrays or lists: how many each state has; the states
-that they lead to, or BEYOND; and their numbers in `Views.taken`."""
-BEYOND = -1
+that they lead to, or UNEXPLORED; and their numbers in `Views.taken`."""
+UNEXPLORED = -1
 
 _STATM = FilePath("/proc/self/statm")
 
@@ -71,11 +77,11 @@ class Limits(msgspec.Struct, frozen=True):
         return bool(self.memory_max_bytes) and resident_bytes() >= self.memory_max_bytes
 
 
-class Extent(msgspec.Struct, frozen=True):
+class SearchStats(msgspec.Struct, frozen=True):
     """The size of a searched state space.
 
-    `stop_reason`: what ended the search early, if anything. `growing`: what kept growing until
-    then.
+    `stop_reason`: what ended the search early, if anything. `growing_fields`: what kept growing
+    until then.
     """
 
     distinct: int
@@ -85,7 +91,7 @@ class Extent(msgspec.Struct, frozen=True):
     growing: tuple[str, ...] = ()
 
 
-class Reached(NamedTuple):
+class StateRef(NamedTuple):
     """Identifies a state: the number of one that was reached, and the state's own row.
 
     The row of a state at rest may differ from that of the numbered one by invisible transitions.
@@ -96,7 +102,7 @@ class Reached(NamedTuple):
 
 
 class Search(ABC):
-    """One search of a state space; `judge` sees every state.
+    """One search of a state space; `evaluator` sees every state.
 
     `keep_going`: a violation does not end the search. `orbits`: search one state of each orbit.
     `keep_max`: keep all transitions, in `kept`, up to this many states.
@@ -108,20 +114,20 @@ class Search(ABC):
     def __init__(
         self,
         views: Views,
-        judge: Evaluator,
+        evaluator: Evaluator,
         keep_going: bool = False,
         orbits: Orbits | None = None,
         keep_max: int = 0,
     ) -> None:
         self.views = views
-        self.kept: list[Kept] | None = [] if keep_max else None
-        self.judge = judge
+        self.kept: list[KeptTransitions] | None = [] if keep_max else None
+        self.evaluator = evaluator
         self.keep_max = keep_max
         self._keep_going = keep_going
         self._orbits = orbits
         self.initials: dict[Row, Path] = {}
         self._transitions = 0
-        self._look_at = EFFORT_MIN
+        self._next_growth_check = EFFORT_MIN
         self._levels: list[int] = []  # the first state of each
 
     @abstractmethod
@@ -148,17 +154,17 @@ class Search(ABC):
     def columns(self, numbers: Any) -> list[Any]:
         """The columns of some states, whose numbers are given as an array."""
 
-    def run(self, limits: Limits, progress: Progress | None = None) -> Extent:
+    def run(self, limits: Limits, progress: Progress | None = None) -> SearchStats:
         """Search until nothing new is found, a violation is found, or a limit is reached."""
         depth = 1
         stop_reason = None
         first = 0
         try:
-            for row, path in self.views.starts():
+            for row, path in self.views.initial_states():
                 self._transitions += 1
                 self.initials.setdefault(row, path)
             if self._orbits is not None:
-                self._orbits.refuse_open(self.initials)
+                self._orbits.require_closed(self.initials)
             self._start()
             while first < len(self) and stop_reason is None:
                 end = len(self)
@@ -171,16 +177,18 @@ class Search(ABC):
                     stop_reason = self._level(first, end, depth, limits, progress)
                     depth += len(self) > end
                     first = end
-        except Full as full:
+        except CapacityExceeded as full:
             stop_reason = str(full)
         grows: tuple[str, ...] = ()
         if stop_reason not in (None, FIRST_VIOLATION):
-            grows = (*self.grows(), *(() if limits.depth_max else self.deepens()))
-        return Extent(len(self), self._transitions, depth, stop_reason, tuple(dict.fromkeys(grows)))
+            grows = (*self.growing_fields(), *(() if limits.depth_max else self.growing_by_level()))
+        return SearchStats(
+            len(self), self._transitions, depth, stop_reason, tuple(dict.fromkeys(grows))
+        )
 
-    def path(self, state: Reached | tuple[Reached, Element]) -> Path:
+    def path(self, state: StateRef | tuple[StateRef, Element]) -> Path:
         """A shortest path from an initial state to `state`, or to its image under a permutation."""
-        reached, element = (state, None) if isinstance(state, Reached) else state
+        reached, element = (state, None) if isinstance(state, StateRef) else state
         rows = self.rows(self.ancestry(reached.number))
         if element is not None and self._orbits is not None:
             rows = self._orbits.run_through(rows, element)
@@ -213,7 +221,7 @@ class Search(ABC):
                 return FIRST_VIOLATION
             if len(self) >= limits.states_max:
                 return limits.states_reason
-            if not limits.depth_max and self._never_ends(depth):
+            if not limits.depth_max and self._is_unbounded(depth):
                 return f"{len(self)} states"
             if self.kept is not None and limits.memory_is_full():
                 self.kept = None
@@ -224,32 +232,34 @@ class Search(ABC):
                 progress(len(self), self._transitions, depth, end - first)
         return None
 
-    def _never_ends(self, depth: int) -> bool:
+    def _is_unbounded(self, depth: int) -> bool:
         """Whether something grows endlessly; this is tested now and then.
 
         Endless growth shows with depth. Within a few levels, it may also come from the invisible
         transitions of a reduced search.
         """
         effort = self.effort() + 10 * depth
-        if depth < PARTS or effort < self._look_at:
+        if depth < PARTS or effort < self._next_growth_check:
             return False
-        self._look_at = 2 * effort
-        return bool(self.grows())
+        self._next_growth_check = 2 * effort
+        return bool(self.growing_fields())
 
     def effort(self) -> int:
         """The work done so far: handler runs plus views."""
         return self.views.model.steps + sum(self.views.sizes())
 
-    def grows(self) -> tuple[str, ...]:
+    def growing_fields(self) -> tuple[str, ...]:
         """The names of what keeps growing, if anything does."""
-        return growing(self.views)
+        return growing_fields(self.views)
 
-    def deepens(self) -> tuple[str, ...]:
+    def growing_by_level(self) -> tuple[str, ...]:
         """The names of what is greater on each level than on the one before.
 
-        `grows` misses these if most states are on the last levels.
+        `growing_fields` misses these if most states are on the last levels.
         """
-        return tuple(dict.fromkeys(risen(map(self._locals, self.latest()), of_locals)))
+        return tuple(
+            dict.fromkeys(rising_across(map(self._locals, self.latest()), sizes_of_locals))
+        )
 
     def latest(self) -> Iterator[list[int]]:
         """Some states of each of the latest levels; nothing if there are too few levels."""
@@ -267,7 +277,7 @@ class Search(ABC):
         ]
 
     def _stopped(self) -> bool:
-        return bool(self.judge.broken) and not self._keep_going
+        return bool(self.evaluator.violations) and not self._keep_going
 
     def _between(self, before: Row, after: Row) -> tuple[int, tuple[TraceEvent, ...]]:
         for number, successor in self.views.successors(before):

@@ -130,7 +130,7 @@ class _Walk:
         down = isinstance(event, Crash)
         if isinstance(event, Crash) and event.undone:
             before = self._forced[process][-event.undone]
-        after, effects, sent = model.happen(process, before, event)
+        after, effects, sent = model.apply(process, before, event)
         if down:
             self._forced[process] = []
         elif forces(effects):
@@ -147,7 +147,7 @@ class _Walk:
         for envelope in map(model.envelope, sent):
             target = model.target[envelope]
             self._inboxes[target] = self._views.inbox.put(self._inboxes[target], (envelope,))
-        emitted = model.observers.number(model.said(process, effects))
+        emitted = model.observers.number(model.outputs_of(process, effects))
         self._observers = model.observers.after(self._observers, emitted)
 
     def _number(self, process: int, local: LocalState, down: bool) -> int | None:

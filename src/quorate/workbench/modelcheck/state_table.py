@@ -26,7 +26,7 @@ _FREE = -1
 _MIX = tuple(np.uint64(c) for c in (0x9E3779B97F4A7C15, 0xBF58476D1CE4E5B9))
 
 
-class Fields:
+class RowLayout:
     """The position of each column in the words of a row.
 
     `sizes`: how many values each column has so far. The `free` bits are shared among the columns.
@@ -62,7 +62,7 @@ class Fields:
         self.shifts = np.array([*self.shift, 0], np.uint64)
         self.masks = np.array([*((1 << bits) - 1 for bits in self.bits), 0], np.uint64)
 
-    def hold(self, sizes: list[int]) -> bool:
+    def fits(self, sizes: list[int]) -> bool:
         """Whether each column has enough bits for so many values."""
         return all(size <= 1 << bits for size, bits in zip(sizes, self.bits, strict=True))
 
@@ -95,7 +95,7 @@ class Fields:
 class RowSet:
     """A set of rows that grows; `words[:, : len(self)]` holds them by number."""
 
-    def __init__(self, fields: Fields) -> None:
+    def __init__(self, fields: RowLayout) -> None:
         self.fields = fields
         self.words: Words = np.empty((fields.width, 1 << BITS_MIN), np.uint64)
         self._size = 0
@@ -107,7 +107,7 @@ class RowSet:
     def add(self, rows: Words) -> tuple[Numbers, Numbers]:
         """The number of each row, and the places in `rows` of the new ones, in order of number."""
         found = np.empty(rows.shape[1], np.int64)
-        came = [np.empty(0, np.int64)]
+        added = [np.empty(0, np.int64)]
         places = np.arange(rows.shape[1])
         slots = self._slots(rows)
         while places.size:
@@ -123,7 +123,7 @@ class RowSet:
                 self._append(rows.take(won, axis=1))
                 self._table[slots.take(won)] = at.take(won)
                 at[free] = self._table.take(slots.take(free))
-                came.append(places.take(won))
+                added.append(places.take(won))
             same = self.words[0].take(at) == rows[0]
             for word, mine in zip(self.words[1:], rows[1:], strict=True):
                 same &= word.take(at) == mine
@@ -132,17 +132,17 @@ class RowSet:
             places = places.take(rest)
             rows = rows.take(rest, axis=1)
             slots = (slots.take(rest) + 1) & (self._table.size - 1)
-        return found, np.concatenate(came)
+        return found, np.concatenate(added)
 
     def add_columns(self, columns: list[Numbers]) -> tuple[Numbers, Numbers]:
         """The same for rows given as columns. Columns get more bits if they need them."""
         sizes = [int(column.max()) + 1 for column in columns]
-        if not self.fields.hold(sizes):
+        if not self.fields.fits(sizes):
             held = (1 << bits for bits in self.fields.bits)
-            self.lay_out(Fields([max(pair) for pair in zip(sizes, held, strict=True)]))
+            self.lay_out(RowLayout([max(pair) for pair in zip(sizes, held, strict=True)]))
         return self.add(self.fields.pack(columns))
 
-    def lay_out(self, fields: Fields) -> None:
+    def lay_out(self, fields: RowLayout) -> None:
         """Rewrite all rows with new fields, because a column needs more bits."""
         words = np.empty((fields.width, self.words.shape[1]), np.uint64)
         for start in range(0, self._size, BLOCK):

@@ -120,9 +120,9 @@ class Views:
         """How many values each column has so far."""
         return [len(column.values) for column in self.columns]
 
-    def starts(self) -> Iterator[tuple[Row, Path]]:
+    def initial_states(self) -> Iterator[tuple[Row, Path]]:
         """The initial states: every process has started, in each way that it can."""
-        for moves in product(*map(self.model.starts, range(self.processes))):
+        for moves in product(*map(self.model.initial_moves, range(self.processes))):
             crashes = sum(move.crashes for move in moves)
             if crashes > self.model.crashes:
                 continue
@@ -218,24 +218,24 @@ class Views:
             yield from self._later(process, view)
         local, inbox = self.columns[process].values[view]
         transition = partial(self._transition, process, view)
-        for envelope in self.inbox.waiting(inbox):
-            move = model.take(envelope, local)
+        for envelope in self.inbox.deliverable(inbox):
+            move = model.delivery_move(envelope, local)
             if move is not None:
                 yield transition(self.inbox.take(inbox, envelope), move)
-        counted = model.own(process, local)
-        events = model.each(process, local) if self._by_event else ((None, counted),)
+        counted = model.internal_moves(process, local)
+        events = model.moves_by_event(process, local) if self._by_event else ((None, counted),)
         for move in (move for _, moves in events for move in moves):
             if not (move.tick and inbox):
                 yield transition(inbox, move)._replace(again=move not in counted)
-        for move in model.hear(process, local):
+        for move in model.byzantine_moves(process, local):
             yield transition(inbox, move)._replace(due=False)
         if not (model.crashes and model.crashable[process]):
             return
-        for move in model.crash(process, local):
+        for move in model.crash_moves(process, local):
             if not (move.tick and inbox):
                 yield transition(inbox, move)
-        for envelope in self.inbox.waiting(inbox):
-            for move in model.crash_taking(envelope, local):
+        for envelope in self.inbox.deliverable(inbox):
+            for move in model.delivery_crash_moves(envelope, local):
                 yield transition(self.inbox.take(inbox, envelope), move)
 
     def _transition(self, process: int, view: int, inbox: Any, move: Move) -> Transition:
@@ -244,7 +244,7 @@ class Views:
         for envelope in move.sent:
             target = self.model.target[envelope]
             sent[target] = (*sent.get(target, ()), envelope)
-        sent = {target: self.inbox.sorted(envelopes) for target, envelopes in sent.items()}
+        sent = {target: self.inbox.canonical_order(envelopes) for target, envelopes in sent.items()}
         own = self.inbox.put(inbox, sent.pop(process, ()))
         rounds = self.model.locals[process][local].rounds if move.tick else -1
         others = set(range(self.processes)) - {process} if move.tick else set(sent)
@@ -279,7 +279,7 @@ class Views:
         (local, inbox) = view
         (sent, rounds) = arrival
         if arrival == TIME_PASSES:
-            later = self.model.later(process, local)
+            later = self.model.after_tick(process, local)
             return None if later is None else self._view(process, later, inbox)
         if rounds >= 0:  # has the round ended here?
             waiting = inbox and self.model.locals[process][local].up

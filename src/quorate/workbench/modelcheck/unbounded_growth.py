@@ -28,32 +28,34 @@ SAMPLED = 64
 _NUMBER = re.compile(r"[0-9]{1,18}")
 
 
-def growing(views: Views) -> tuple[str, ...]:
+def growing_fields(views: Views) -> tuple[str, ...]:
     """What keeps growing: fields of roles or messages, or the messages on their way to a node."""
     model = views.model
-    found = [*chain(*(rising(local, _of_local) for local in model.locals))]
-    found += rising([message for _, _, message in model.envelopes], fields_of)
+    found = [*chain(*(rising_along(local, _sizes_of_local) for local in model.locals))]
+    found += rising_along([message for _, _, message in model.envelopes], sizes_of_fields)
     for process, column in enumerate(views.columns[: views.processes]):
         name = f"the messages on their way to {model.initials[process].me}"
-        if model.reliable and any(rising(column.values, partial(_flight, views, name))):
+        if model.reliable and any(rising_along(column.values, partial(_flight, views, name))):
             found.append(name)
     return tuple(dict.fromkeys(found))
 
 
 def _flight(views: Views, name: str, view: View) -> Iterator[Measure]:
-    yield (name, 0), sum(1 for _ in views.inbox.flight(view[1]))
+    yield (name, 0), sum(1 for _ in views.inbox.in_flight(view[1]))
 
 
-def rising(values: Sequence[Any], measures: Callable[[Any], Iterator[Measure]]) -> Iterator[str]:
+def rising_along(
+    values: Sequence[Any], measures: Callable[[Any], Iterator[Measure]]
+) -> Iterator[str]:
     """The names of measures that keep rising along a list of values, in the order found."""
     if len(values) < PARTS * 2:
         return
     size = len(values) // PARTS
     parts = (values[part * size : (part + 1) * size] for part in range(PARTS))
-    yield from risen((some[-1 :: -max(1, size // SAMPLED)] for some in parts), measures)
+    yield from rising_across((some[-1 :: -max(1, size // SAMPLED)] for some in parts), measures)
 
 
-def risen(
+def rising_across(
     parts: Iterable[Iterable[Any]], measures: Callable[[Any], Iterator[Measure]]
 ) -> Iterator[str]:
     """The names of measures whose maximum is greater in each part than in the one before."""
@@ -71,32 +73,32 @@ def risen(
             yield name[0]
 
 
-def of_locals(locals: Iterable[LocalState]) -> Iterator[Measure]:
+def sizes_of_locals(locals: Iterable[LocalState]) -> Iterator[Measure]:
     """The fields of all roles in a state, each with its size."""
-    return chain.from_iterable(map(_of_local, locals))
+    return chain.from_iterable(map(_sizes_of_local, locals))
 
 
-def _of_local(local: LocalState) -> Iterator[Measure]:
+def _sizes_of_local(local: LocalState) -> Iterator[Measure]:
     for role in roles_of(local.actor):
-        yield from fields_of(role)
+        yield from sizes_of_fields(role)
     yield (f"the outputs of {local.actor.me}", 0), len(local.outputs)
     yield (f"the timers of {local.actor.me}", 0), len(local.timers)
     name = f"the name of a timer of {local.actor.me}"
-    yield (name, 0), _heights(tuple(timer for _, timer in local.timers))[-1]
+    yield (name, 0), _sizes(tuple(timer for _, timer in local.timers))[-1]
 
 
-def fields_of(value: Any) -> Iterator[Measure]:
+def sizes_of_fields(value: Any) -> Iterator[Measure]:
     """The fields of an object, each with its size."""
     kind = type(value).__name__
     fields: Iterable[str] = getattr(value, "__struct_fields__", ()) or getattr(
         value, "__dict__", ()
     )
     for field in fields:
-        for number, height in enumerate(_heights(getattr(value, field))):
+        for number, height in enumerate(_sizes(getattr(value, field))):
             yield (f"{kind}.{field}", number), height
 
 
-def _heights(value: Any) -> tuple[int, ...]:
+def _sizes(value: Any) -> tuple[int, ...]:
     """Measures of the size of a value.
 
     They are its length, its nesting depth, the greatest length within it, the greatest absolute

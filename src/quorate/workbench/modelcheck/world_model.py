@@ -116,17 +116,17 @@ class Model:
         self._local_ids: list[dict[LocalState, int]] = [{} for _ in self.initials]
         self._output_ids: list[dict[Any, int]] = [{} for _ in self.initials]
         self._envelope_ids: dict[Envelope, int] = {}
-        self._later: dict[tuple[int, int], int | None] = {}
-        self._each: dict[tuple[int, int], tuple[tuple[Event, tuple[Move, ...]], ...]] = {}
-        self._own: dict[tuple[int, int], tuple[Move, ...]] = {}
-        self._hear: dict[tuple[int, int], tuple[Move, ...]] = {}
-        self._taken: dict[tuple[int, int], Move | None] = {}
-        self._crash: dict[tuple[int, int], tuple[Move, ...]] = {}
-        self._crash_taking: dict[tuple[int, int], tuple[Move, ...]] = {}
+        self._after_tick: dict[tuple[int, int], int | None] = {}
+        self._moves_by_event: dict[tuple[int, int], tuple[tuple[Event, tuple[Move, ...]], ...]] = {}
+        self._internal_moves: dict[tuple[int, int], tuple[Move, ...]] = {}
+        self._byzantine_moves: dict[tuple[int, int], tuple[Move, ...]] = {}
+        self._delivery_moves: dict[tuple[int, int], Move | None] = {}
+        self._crash_moves: dict[tuple[int, int], tuple[Move, ...]] = {}
+        self._delivery_crash_moves: dict[tuple[int, int], tuple[Move, ...]] = {}
 
-    # What may happen, by number.
+    # The moves that are possible in a local state. Each is computed once, and cached by number.
 
-    def starts(self, process: int) -> tuple[Move, ...]:
+    def initial_moves(self, process: int) -> tuple[Move, ...]:
         """The ways in which a process can begin."""
         initial = LocalState(self.initials[process])
         if process in self.traitors:
@@ -136,15 +136,17 @@ class Model:
             initials = [
                 initial._replace(clock=Clock(0, pace)) for pace in self.world.clocks.paces_ms
             ]
-        ways = (
-            way for each in initials for way in self._begin(process, each, Start(), self.crashes)
+        raw_moves = (
+            raw
+            for each in initials
+            for raw in self._start_moves(process, each, Start(), self.crashes)
         )
-        return self._moves(process, None, ways)
+        return self._numbered(process, None, raw_moves)
 
-    def later(self, process: int, local: int) -> int | None:
+    def after_tick(self, process: int, local: int) -> int | None:
         """The local state of a process with a clock after a tick; None once time has ended."""
         key = (process, local)
-        if key not in self._later:
+        if key not in self._after_tick:
             before = self.locals[process][local]
             clocks = self.world.clocks
             after = None
@@ -153,86 +155,90 @@ class Model:
                 if at_ms < clocks.ticks * pace_ms:
                     clock = Clock(at_ms + pace_ms, pace_ms)
                     after = self.intern(process, before._replace(clock=clock))
-            self._later[key] = after
-        return self._later[key]
+            self._after_tick[key] = after
+        return self._after_tick[key]
 
-    def each(self, process: int, local: int) -> tuple[tuple[Event, tuple[Move, ...]], ...]:
+    def moves_by_event(
+        self, process: int, local: int
+    ) -> tuple[tuple[Event, tuple[Move, ...]], ...]:
         """What a process may do by itself, for each event: timers, by name, then choices."""
-        known = self._each.get((process, local))
+        known = self._moves_by_event.get((process, local))
         if known is None:
             before = self.locals[process][local]
-            known = self._each[process, local] = tuple(
-                (event, self._moves(process, local, (self._step_way(process, before, event),)))
-                for event in self._events(before)
+            known = self._moves_by_event[process, local] = tuple(
+                (event, self._numbered(process, local, (self._step_move(process, before, event),)))
+                for event in self._internal_events(before)
             )
         return known
 
-    def own(self, process: int, local: int) -> tuple[Move, ...]:
+    def internal_moves(self, process: int, local: int) -> tuple[Move, ...]:
         """The same moves, without duplicates from different events."""
-        known = self._own.get((process, local))
+        known = self._internal_moves.get((process, local))
         if known is None:
             found: dict[Any, Move] = {}
-            for _, moves in self.each(process, local):
+            for _, moves in self.moves_by_event(process, local):
                 for move in moves:
                     found.setdefault(move[:4], move)
-            known = self._own[process, local] = tuple(found.values())
+            known = self._internal_moves[process, local] = tuple(found.values())
         return known
 
-    def hear(self, process: int, local: int) -> tuple[Move, ...]:
+    def byzantine_moves(self, process: int, local: int) -> tuple[Move, ...]:
         """The moves of a process that messages from Byzantine ones can cause."""
-        known = self._hear.get((process, local))
+        known = self._byzantine_moves.get((process, local))
         if known is None:
             before = self.locals[process][local]
             lies = filter(before.takes, self.lies[process])
-            ways = (self._step_way(process, before, lie) for lie in lies)
-            known = self._hear[process, local] = self._moves(process, local, ways)
+            raw_moves = (self._step_move(process, before, lie) for lie in lies)
+            known = self._byzantine_moves[process, local] = self._numbered(
+                process, local, raw_moves
+            )
         return known
 
-    def take(self, envelope: int, local: int) -> Move | None:
+    def delivery_move(self, envelope: int, local: int) -> Move | None:
         """The move of the receiver when an envelope is delivered; None if nothing changes."""
         key = (envelope, local)
-        if key not in self._taken:
+        if key not in self._delivery_moves:
             process = self.target[envelope]
             before = self.locals[process][local]
-            event = self.arrival(envelope)
+            event = self.delivery_event(envelope)
             found: tuple[Move, ...] = ()
             if before.takes(event):
-                way = self._step_way(process, before, event)
-                found = self._moves(process, None if self.queues else local, (way,))
-            self._taken[key] = found[0] if found else None
-        return self._taken[key]
+                raw = self._step_move(process, before, event)
+                found = self._numbered(process, None if self.queues else local, (raw,))
+            self._delivery_moves[key] = found[0] if found else None
+        return self._delivery_moves[key]
 
-    def crash(self, process: int, local: int) -> tuple[Move, ...]:
+    def crash_moves(self, process: int, local: int) -> tuple[Move, ...]:
         """The moves for crashes between steps, and within steps that need no message."""
-        known = self._crash.get((process, local))
+        known = self._crash_moves.get((process, local))
         if known is None:
             before = self.locals[process][local]
-            cases = self._between(before)
-            events = (*self._events(before), *self.lies[process])
-            moves = self._crashes(process, local, before, cases, *events)
-            known = self._crash[process, local] = moves
+            cases = self._crashes_between_steps(before)
+            events = (*self._internal_events(before), *self.lies[process])
+            moves = self._all_crashes(process, local, before, cases, *events)
+            known = self._crash_moves[process, local] = moves
         return known
 
-    def crash_taking(self, envelope: int, local: int) -> tuple[Move, ...]:
+    def delivery_crash_moves(self, envelope: int, local: int) -> tuple[Move, ...]:
         """The moves for crashes that take an envelope off its link."""
         key = (envelope, local)
-        known = self._crash_taking.get(key)
+        known = self._delivery_crash_moves.get(key)
         if known is None:
             process = self.target[envelope]
             before = self.locals[process][local]
-            cases = self._between(before) if self.reliable else []
-            moves = self._crashes(process, None, before, cases, self.arrival(envelope))
-            known = self._crash_taking[key] = moves
+            cases = self._crashes_between_steps(before) if self.reliable else []
+            moves = self._all_crashes(process, None, before, cases, self.delivery_event(envelope))
+            known = self._delivery_crash_moves[key] = moves
         return known
 
-    # What happens, by value.
+    # The effect of one event. These work on values, so that traces can use them, too.
 
-    def happen(
+    def apply(
         self, process: int, before: LocalState, trace_event: TraceEvent
     ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
         """A process after an event, with the effects that left it and the messages it sent."""
         if isinstance(trace_event, Crash):
-            return self._down(process, before, trace_event)
+            return self._apply_crash(process, before, trace_event)
         after, effects, failure = self._step(before.actor, trace_event)
         if failure:
             dead = LocalState(after, outputs=before.outputs, up=False, failure=failure)
@@ -255,7 +261,7 @@ class Model:
         )
         return local, effects, sent
 
-    def _down(
+    def _apply_crash(
         self, process: int, before: LocalState, crash: Crash
     ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
         state = before
@@ -263,7 +269,7 @@ class Model:
         left: tuple[Effect, ...] = ()
         sent: list[Envelope] = []
         if crash.during is not None:
-            state, effects, _ = self.happen(process, before, crash.during)
+            state, effects, _ = self.apply(process, before, crash.during)
             left = until_send(effects, crash.sent)
             outputs, sent = self._perform(self._node(process, before), outputs, left)
         actor = self._node(process, state).remains(0, crash.forgets)
@@ -295,85 +301,87 @@ class Model:
         self.steps += 1
         return checked_step(actor, event)
 
-    # Ways to go on.
+    # Enumerating the moves, before they are numbered.
 
-    def arrival(self, envelope: int) -> Event:
+    def delivery_event(self, envelope: int) -> Event:
         """The event that delivers an envelope."""
         src, to, msg = self.envelopes[envelope]
         return address(self.initials[self.target[envelope]], to, Receive(src, msg))
 
-    def _events(self, local: LocalState) -> list[Event]:
+    def _internal_events(self, local: LocalState) -> list[Event]:
         events = [address(local.actor, role, Timeout(t)) for role, t in local.armed()]
         for role, key, options in local.offers:
             events += [address(local.actor, role, Choice(key, option)) for option in options]
         return [event for event in events if local.takes(event)]
 
-    def _between(self, local: LocalState) -> list[Crash]:
+    def _crashes_between_steps(self, local: LocalState) -> list[Crash]:
         return [Crash(forgets=n) for n in range(len(local.unforced) + 1)]
 
-    def _step_way(self, process: int, before: LocalState, event: Event) -> RawMove:
+    def _step_move(self, process: int, before: LocalState, event: Event) -> RawMove:
         event = before.dated(event)
-        after, effects, sent = self.happen(process, before, event)
-        return RawMove((event,), after, sent, self.said(process, effects), 0)
+        after, effects, sent = self.apply(process, before, event)
+        return RawMove((event,), after, sent, self.outputs_of(process, effects), 0)
 
-    def said(self, process: int, effects: tuple[Effect, ...]) -> Emitted:
+    def outputs_of(self, process: int, effects: tuple[Effect, ...]) -> Emitted:
         """The outputs among effects, each with the role that emitted it."""
         each = by_role(self.initials[process].me, effects)
         return tuple((role, effect.output) for role, effect in each if type(effect) is Emit)
 
-    def _begin(
+    def _start_moves(
         self, process: int, before: LocalState, start: Start, budget: int
     ) -> Iterator[RawMove]:
         """A node starts, and may crash in its first step."""
-        yield self._step_way(process, before, start)
+        yield self._step_move(process, before, start)
         if budget and self.crashable[process]:
             # Its first step can be cut short like any other.
-            yield from self._within(process, before, start, budget)
+            yield from self._crashes_within_step(process, before, start, budget)
 
-    def _within(
+    def _crashes_within_step(
         self, process: int, before: LocalState, event: Event, budget: int
     ) -> Iterator[RawMove]:
         """A node crashes within a step, with results that a crash between steps does not have."""
         event = before.dated(event)
-        after, effects, _ = self.happen(process, before, event)
+        after, effects, _ = self.apply(process, before, event)
         if self.reliable or self.stops:
             sends = sum(type(unwrapped(effect)) is Send for effect in effects)
             for sent, lost in product(range(sends), range(len(after.unforced) + 1)):
-                yield from self._end(process, before, Crash(event, sent, lost), budget)
-        said = self.said(process, effects)
+                yield from self.moves_after_crash(process, before, Crash(event, sent, lost), budget)
+        new_outputs = self.outputs_of(process, effects)
         number = self.observers.number
-        if said and forces(effects):
-            later = self._end(process, after, Crash(), budget)
-            heard = {(way.local, number(said + way.emitted), way.crashes) for way in later}
+        if new_outputs and forces(effects):
+            later = self.moves_after_crash(process, after, Crash(), budget)
+            heard = {(raw.local, number(new_outputs + raw.emitted), raw.crashes) for raw in later}
             silent = after._replace(outputs=before.outputs)
-            for way in self._end(process, silent, Crash(unheard=1), budget):
+            for raw in self.moves_after_crash(process, silent, Crash(unheard=1), budget):
                 # Often this equals a crash after the step, because the node repeats the output.
-                if (way.local, number(way.emitted), way.crashes) not in heard:
-                    yield way._replace(trace_events=(event, *way.trace_events))
+                if (raw.local, number(raw.emitted), raw.crashes) not in heard:
+                    yield raw._replace(trace_events=(event, *raw.trace_events))
 
-    def _end(
+    def moves_after_crash(
         self, process: int, before: LocalState, crash: Crash, budget: int
     ) -> Iterator[RawMove]:
         """A node crashes, and restarts; or it stops for good, if nodes may do so."""
-        down, effects, sent = self.happen(process, before, crash)
-        said = self.said(process, effects)
-        for trace_events, local, more, emitted, crashes in self._begin(
+        down, effects, sent = self.apply(process, before, crash)
+        new_outputs = self.outputs_of(process, effects)
+        for trace_events, local, more, emitted, crashes in self._start_moves(
             process, down, Start(recovered=True), budget - 1
         ):
-            yield RawMove((crash, *trace_events), local, sent + more, said + emitted, crashes + 1)
+            yield RawMove(
+                (crash, *trace_events), local, sent + more, new_outputs + emitted, crashes + 1
+            )
         if self.stops:
             # Its state no longer matters, so all stops with the same outputs share one state.
             stopped = LocalState(
                 self.initials[process], outputs=down.outputs, up=False, clock=down.clock
             )
-            yield RawMove((crash,), stopped, sent, said, 1)
+            yield RawMove((crash,), stopped, sent, new_outputs, 1)
 
     def is_behind(self, process: int, local: int, rounds: int) -> bool:
         """Whether a process has completed fewer rounds, in lock-step, and has one to complete."""
         here = self.locals[process][local]
         return bool(here.timers) and here.rounds < rounds
 
-    def _crashes(
+    def _all_crashes(
         self,
         process: int,
         local: int | None,
@@ -383,18 +391,24 @@ class Model:
     ) -> tuple[Move, ...]:
         if not (before.up and self.crashable[process]):
             return ()
-        ways = [way for case in cases for way in self._end(process, before, case, self.crashes)]
+        raw_moves = [
+            raw
+            for case in cases
+            for raw in self.moves_after_crash(process, before, case, self.crashes)
+        ]
         for event in filter(before.takes, events):
-            ways += self._within(process, before, event, self.crashes)
-        return self._moves(process, local, ways)
+            raw_moves += self._crashes_within_step(process, before, event, self.crashes)
+        return self._numbered(process, local, raw_moves)
 
-    def _moves(self, process: int, local: int | None, ways: Iterable[RawMove]) -> tuple[Move, ...]:
+    def _numbered(
+        self, process: int, local: int | None, raw_moves: Iterable[RawMove]
+    ) -> tuple[Move, ...]:
         """Numbered moves, without duplicates and without those that leave `local` unchanged."""
         found: dict[Any, Move] = {}
-        for trace_events, after, sent, said, crashes in ways:
+        for trace_events, after, sent, new_outputs, crashes in raw_moves:
             ids = tuple(map(self.envelope, sent))
             number = self.intern(process, after)
-            emitted = self.observers.number(said)
+            emitted = self.observers.number(new_outputs)
             idle = number == local and not ids
             if not idle or emitted:
                 tick = self.lockstep and ends_round(trace_events[0])

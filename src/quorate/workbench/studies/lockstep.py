@@ -129,7 +129,7 @@ class Lockstep:
     def _step(self, at_ms: int, seat: int, event: Event) -> None:
         self.steps.append(SeatStep(seat, event))
         model, process = self._seats[seat]
-        local, effects, sent = model.happen(process, self._locals[seat], event)
+        local, effects, sent = model.apply(process, self._locals[seat], event)
         if local.failure:
             raise UsageError(f"{local.actor.me} raised {local.failure}")
         if local.offers:
@@ -202,17 +202,17 @@ def staged(
 
 def _judged(model: Model, way: Path, over: bool) -> tuple[str, ...]:
     """The properties that a run violates; if it is `over`, including those judged at the end."""
-    judge = Evaluator(model)
+    evaluator = Evaluator(model)
     here = [
         LocalState(initial, up=p not in model.traitors) for p, initial in enumerate(model.initials)
     ]
     for process, (trace_event,) in way:
-        here[process] = model.happen(process, here[process], trace_event)[0]
-        judge.see(None, tuple(model.intern(p, local) for p, local in enumerate(here)))
+        here[process] = model.apply(process, here[process], trace_event)[0]
+        evaluator.check_state(None, tuple(model.intern(p, local) for p, local in enumerate(here)))
     if not over:
-        return tuple(judge.broken)
-    judge.rest(None, tuple(model.intern(p, local) for p, local in enumerate(here)))
+        return tuple(evaluator.violations)
+    evaluator.check_at_rest(None, tuple(model.intern(p, local) for p, local in enumerate(here)))
     actors = {role.me: role for local in here if local.up for role in roles_of(local.actor)}
     view = View(actors, tuple(output for local in here for output in local.outputs))
     awaited = [p for p in model.world.properties if p.kind is Kind.EVENTUALLY]
-    return (*judge.broken, *(prop.name for prop in awaited if not prop.holds_in(view)))
+    return (*evaluator.violations, *(prop.name for prop in awaited if not prop.holds_in(view)))

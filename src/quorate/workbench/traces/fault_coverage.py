@@ -70,21 +70,21 @@ def pairs_of(trace: Trace, world: World) -> Counter[Pair]:
     A message counts as lost if no step received it by the end of the run. Adversaries have no
     state; only the messages that they send count.
     """
-    return _Retelling(trace, world).pairs
+    return _PairCounter(trace, world).pairs
 
 
-class _Retelling:
+class _PairCounter:
     def __init__(self, trace: Trace, world: World) -> None:
         self.pairs: Counter[Pair] = Counter()
         hosts = world.hosts()
-        faithful = set(range(len(world.processes))) - {hosts[name] for name in world.byzantine}
+        correct = set(range(len(world.processes))) - {hosts[name] for name in world.byzantine}
         self._nodes = {
-            world.processes[i].me: NodeState(world.processes[i]) for i in sorted(faithful)
+            world.processes[i].me: NodeState(world.processes[i]) for i in sorted(correct)
         }
-        self._hosts = {role for role, i in hosts.items() if i in faithful}
+        self._hosts = {role for role, i in hosts.items() if i in correct}
         # By step, receiver and message: the sender's class and its state after the send.
         self._sent: dict[tuple[int, NodeId, object], tuple[str, str]] = {}
-        self._came: set[tuple[int, NodeId, object]] = set()
+        self._delivered: set[tuple[int, NodeId, object]] = set()
         self._latest: dict[tuple[NodeId, NodeId], int] = {}
         self._run(trace)
 
@@ -93,14 +93,14 @@ class _Retelling:
         notes = deque(note for note in trace.notes if note.fault)
         for index, record in enumerate(trace.records):
             while notes and notes[0].at_us < record.at_us:
-                self._befall(notes.popleft())
+                self._count_fault(notes.popleft())
             if " raised " in record.line:
                 return  # a violation, and the end of the run
             if record.node in self._nodes:
                 self._take(index, record, index not in silent)
         for note in notes:
-            self._befall(note)
-        for key in self._sent.keys() - self._came:
+            self._count_fault(note)
+        for key in self._sent.keys() - self._delivered:
             self.pairs[*self._sent[key], "message lost"] += 1
 
     def _take(self, index: int, record: Record, heard: bool) -> None:
@@ -115,11 +115,11 @@ class _Retelling:
         else:
             self._receive(node, record)
             effects = node.step(event)
-            for where in self._standing(node):
+            for where in self._states(node):
                 self.pairs[*where, SEEN] += 1
         for role, effect in by_role(node.initial.me, effects if heard else ()):
             if isinstance(effect, Send) and effect.to in self._hosts:
-                self._sent[index, effect.to, effect.msg] = self._where(node, role)
+                self._sent[index, effect.to, effect.msg] = self._state_of_role(node, role)
 
     def _receive(self, node: NodeState, record: Record) -> None:
         """Note the faults of a message that arrives."""
@@ -128,33 +128,33 @@ class _Retelling:
             return
         src, to, msg = arrival
         key = (record.cause, to, msg)
-        where = self._where(node, to)
-        if key in self._came:
+        where = self._state_of_role(node, to)
+        if key in self._delivered:
             self.pairs[*where, "message again"] += 1
-        self._came.add(key)
+        self._delivered.add(key)
         link = src, to
         if record.cause < self._latest.get(link, 0):
             self.pairs[*where, "message overtaken"] += 1
         self._latest[link] = max(record.cause, self._latest.get(link, 0))
 
     def _crash(self, node: NodeState, event: Crash) -> None:
-        for where in self._standing(node):
+        for where in self._states(node):
             self.pairs[*where, "crash" if event.during is None else "crash within a step"] += 1
             if event.undone:
                 self.pairs[*where, "forced write lost"] += 1
             if event.forgets:
                 self.pairs[*where, "unforced write lost"] += 1
 
-    def _befall(self, note: Note) -> None:
+    def _count_fault(self, note: Note) -> None:
         for node in note.nodes:
-            for where in self._standing(self._nodes[node]) if node in self._nodes else ():
+            for where in self._states(self._nodes[node]) if node in self._nodes else ():
                 self.pairs[*where, note.fault] += 1
 
-    def _standing(self, node: NodeState) -> Iterator[tuple[str, str]]:
+    def _states(self, node: NodeState) -> Iterator[tuple[str, str]]:
         for role, initial in zip(roles_of(node.actor), roles_of(node.initial), strict=True):
             yield type(initial).__name__, state_of(role, initial)
 
-    def _where(self, node: NodeState, name: NodeId) -> tuple[str, str]:
+    def _state_of_role(self, node: NodeState, name: NodeId) -> tuple[str, str]:
         """The class and the state of a role on a node."""
         pairs = zip(roles_of(node.actor), roles_of(node.initial), strict=True)
         return next(

@@ -57,7 +57,7 @@ class _History:
             self._step(step)
             end_us = step.at_us
         for role in sorted(self.open):
-            self._lose(role, end_us)
+            self._end_as_unknown(role, end_us)
 
     def _step(self, step: Step) -> None:
         event = core(step.event)
@@ -68,7 +68,7 @@ class _History:
         if isinstance(event, Crash):
             self._nemesis(step, "crash")
             for role in sorted(role for role, (node, _) in self.open.items() if node == step.node):
-                self._lose(role, step.at_us)
+                self._end_as_unknown(role, step.at_us)
 
     def _output(self, step: Step, role: NodeId, output: Output) -> None:
         _, asked = self.open.get(role, (0, None))
@@ -76,7 +76,7 @@ class _History:
             if output == asked:
                 return  # it repeats the same request
             if asked is not None:
-                self._lose(role, step.at_us)
+                self._end_as_unknown(role, step.at_us)
             if role not in self.process:
                 self.process[role] = self.processes
                 self.processes = self.processes + 1
@@ -90,7 +90,7 @@ class _History:
         else:
             self._add(step.at_us, "info", Keyword(role), _f(output), _value(output))
 
-    def _lose(self, role: NodeId, at_us: int) -> None:
+    def _end_as_unknown(self, role: NodeId, at_us: int) -> None:
         _, asked = self.open.pop(role)
         self._add(at_us, "info", self.process.pop(role), _f(asked), _value(asked), _key(asked))
 

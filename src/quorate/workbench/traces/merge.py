@@ -50,7 +50,11 @@ class Merged(NamedTuple):
     departure: Departure | None
 
 
-class _Part:
+class _Impossible(Exception):
+    """The actors do not allow a recorded step; the message says why."""
+
+
+class _Recording:
     """A node's recording, and how far it has been followed."""
 
     def __init__(self, number: int, initial: Actor, trace: Trace, first_us: int) -> None:
@@ -80,21 +84,21 @@ class _Part:
         record = self.records[self.next]
         return arrival_of(record.event, record.node)
 
-    def take(self) -> tuple[str, list[Link]]:
-        """Take the next step. Returns why it is impossible, or "", and the messages it sent."""
+    def take(self) -> list[Link]:
+        """Take the next step. Returns the messages that it sent. Raises _Impossible."""
         record = self.records[self.next]
         event = core(record.event)
         role = role_of(record.event, record.node)
         if isinstance(event, Start) != (self.next == 0) or isinstance(event, Crash):
-            return "a recording must begin with a start, and have only one", []
+            raise _Impossible("a recording must begin with a start, and have only one")
         if not self.node.use(role, event):
-            return f"it was not waiting for {brief(event)}", []
+            raise _Impossible(f"it was not waiting for {brief(event)}")
         try:
             effects = self.node.step(record.event)  # type: ignore[arg-type]
         except Exception as error:
-            return f"it raises {error!r}", []
+            raise _Impossible(f"it raises {error!r}") from error
         if digest(effects) != record.digest:
-            return "its effects differ from those recorded", []
+            raise _Impossible("its effects differ from those recorded")
         self.next += 1
         sent = []
         for src, effect in by_role(role, effects):
@@ -102,7 +106,7 @@ class _Part:
                 sent.append((src, effect.to, effect.msg))
             elif not isinstance(effect, LEAVING):
                 self.node.perform(src, effect)
-        return "", sent
+        return sent
 
 
 def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
@@ -120,23 +124,28 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
     if twice:
         raise UsageError(f"two recordings are of node {twice}; a trace holds only one of each")
     first_us = min(_began_us(trace) for _, trace in recordings)
-    parts = [_Part(i, initial, trace, first_us) for i, (initial, trace) in enumerate(recordings)]
+    parts = [
+        _Recording(i, initial, trace, first_us) for i, (initial, trace) in enumerate(recordings)
+    ]
     hosts = {role.me: part for part in parts for role in roles_of(part.node.actor)}
     sent: defaultdict[Link, int] = defaultdict(int)
     merged: list[Record] = []
     departure = None
     while waiting := [part for part in parts if part.next < len(part.records)]:
-        ready = [part for part in waiting if _is_due(part, hosts, sent)]
-        ready = ready or [part for part in waiting if _is_excused(part, hosts, sent)]
+        ready = [part for part in waiting if _is_enabled(part, hosts, sent)]
+        ready = ready or [part for part in waiting if _may_be_unrecorded(part, hosts, sent)]
         part = min(ready or waiting, key=lambda each: each.at_us)
         link = part.awaits()
         at_us = part.at_us
         record = part.records[part.next]
-        why, messages = (
-            part.take() if ready else (f"nobody had sent that to {part.node.actor.me}", [])
-        )
-        if why:
+        if not ready:
+            why = f"nobody had sent that to {part.node.actor.me}"
             departure = Departure(part.number, part.next, why)
+            break
+        try:
+            messages = part.take()
+        except _Impossible as error:
+            departure = Departure(part.number, part.next, str(error))
             break
         if link is not None and sent.get(link):
             sent[link] -= 1
@@ -148,7 +157,7 @@ def merge(recordings: Sequence[tuple[Actor, Trace]]) -> Merged:
     return Merged(Trace(header, tuple(merged)), departure)
 
 
-def _is_due(part: _Part, hosts: dict[NodeId, _Part], sent: dict[Link, int]) -> bool:
+def _is_enabled(part: _Recording, hosts: dict[NodeId, _Recording], sent: dict[Link, int]) -> bool:
     """Whether the message of the next step, if any, was sent or has another explanation.
 
     It may come from a node that was not recorded, or from its sender before a restart. A message
@@ -161,7 +170,9 @@ def _is_due(part: _Part, hosts: dict[NodeId, _Part], sent: dict[Link, int]) -> b
     return sender is part or (not sender.begins and part.at_us < sender.offset_us)
 
 
-def _is_excused(part: _Part, hosts: dict[NodeId, _Part], sent: dict[Link, int]) -> bool:
+def _may_be_unrecorded(
+    part: _Recording, hosts: dict[NodeId, _Recording], sent: dict[Link, int]
+) -> bool:
     """Whether the next step may receive a message that no recorded step had just sent.
 
     It may be a duplicate, or its sender's recording may be incomplete.

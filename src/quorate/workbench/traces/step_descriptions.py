@@ -124,13 +124,13 @@ def changes(before: Actor, after: Actor) -> Iterable[str]:
             if was is not now and type(now) is Map and isinstance(was, Map):
                 delta = now.delta_since(was)
                 for key, item in delta.updated:
-                    yield from _inside(f"{name}[{brief(key)}]", was.get(key), item, "=")
+                    yield from _describe_change(f"{name}[{brief(key)}]", was.get(key), item, "=")
                 yield from (f"{name}[{brief(key)}] gone" for key in delta.removed)
             elif was is not now and was != now:
-                yield from _inside(name, was, now)
+                yield from _describe_change(name, was, now)
 
 
-def _inside(name: str, was: Any, now: Any, sign: str = "→") -> Iterator[str]:
+def _describe_change(name: str, was: Any, now: Any, sign: str = "→") -> Iterator[str]:
     """Describe a change by the old and the new value or, if these are long, by their differences.
 
     With the sign "=", only the new value is shown.
@@ -154,7 +154,7 @@ def _inside(name: str, was: Any, now: Any, sign: str = "→") -> Iterator[str]:
         elif new is None:
             yield f"{part} gone"
         else:
-            yield from _inside(part, old, new)
+            yield from _describe_change(part, old, new)
 
 
 def _whole(name: str, was: Any, now: Any, sign: str) -> str:

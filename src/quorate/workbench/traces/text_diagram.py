@@ -149,12 +149,12 @@ class _Drawing:
             inside = message.target < self.diagram.inside
             if message.received is None and inside and not message.local:
                 kinds.setdefault(message.name, {})[message.target] = _whole(message)
-        for name, told in kinds.items():
-            yield from self._to_nowhere(step.node, name, told)
+        for name, labels in kinds.items():
+            yield from self._lost_arrows(step.node, name, labels)
 
-    def _to_nowhere(self, source: int, name: str, told: dict[int, str]) -> Iterator[str]:
-        whole = min(told.values()) if len(set(told.values())) == 1 else ""
-        for side in ({t for t in told if t < source}, {t for t in told if t > source}):
+    def _lost_arrows(self, source: int, name: str, labels: dict[int, str]) -> Iterator[str]:
+        whole = min(labels.values()) if len(set(labels.values())) == 1 else ""
+        for side in ({t for t in labels if t < source}, {t for t in labels if t > source}):
             if side:
                 yield self._shaft(source, side, name, "─", "✗", whole)
 

@@ -45,27 +45,29 @@ def check_transactions(
     The verdict is unknown if nothing is known about their order. Raises UsageError if two writes to
     a key have the same value.
     """
-    demanded = LEVELS[level]
-    _refuse_others(transactions, model)
+    required = LEVELS[level]
+    _validate_accesses(transactions, model)
     if model == "list-append":
         findings = list_append.infer(transactions)
     else:
-        findings = rw_register.infer(transactions, demanded)
-    told = bool(findings.graph.edges)
-    anomalies = [each for each in findings.anomalies.values() if each.name in demanded.forbids]
-    _add_order(findings, transactions, demanded)
-    anomalies += _cycles(findings, transactions, demanded)
+        findings = rw_register.infer(transactions, required)
+    has_dependencies = bool(findings.graph.edges)
+    anomalies = [each for each in findings.anomalies.values() if each.name in required.forbids]
+    _add_order(findings, transactions, required)
+    anomalies += _cycles(findings, transactions, required)
     return IsolationResult(
-        verdict="violated" if anomalies else "holds" if told else "unknown",
+        verdict="violated" if anomalies else "holds" if has_dependencies else "unknown",
         model=model,
         level=level,
         transactions=len(transactions),
         anomalies=tuple(anomalies),
-        reason="" if anomalies or told else "no transaction read a value that another one wrote",
+        reason=""
+        if anomalies or has_dependencies
+        else "no transaction read a value that another one wrote",
     )
 
 
-def _refuse_others(transactions: Sequence[Transaction], model: str) -> None:
+def _validate_accesses(transactions: Sequence[Transaction], model: str) -> None:
     """Raise UsageError for an access that the model does not have."""
     is_list = model == "list-append"
     for transaction in transactions:
@@ -103,14 +105,14 @@ def _cycles(
             continue
         for more in range(len(order) + 1):
             for cycle in findings.graph.cycles((*kinds, *order[:more]), apart):
-                cycle = _cut_short(cycle, transactions, order[:more])
+                cycle = _shortened(cycle, transactions, order[:more])
                 numbers = {edge.before for edge in cycle}
                 if not numbers & explained:
                     explained |= numbers
                     yield _anomaly(cycle, transactions)
 
 
-def _cut_short(
+def _shortened(
     cycle: list[Edge], transactions: Sequence[Transaction], order: Sequence[str]
 ) -> list[Edge]:
     """Shorten a cycle: replace several edges by one of process or real-time order, if possible."""
@@ -121,7 +123,7 @@ def _cut_short(
             for kind in order:
                 if precedes(before, after, kind):
                     edge = Edge(before.number, after.number, kind)
-                    return _cut_short([edge, *cycle[skipped:]], transactions, order)
+                    return _shortened([edge, *cycle[skipped:]], transactions, order)
             cycle = [*cycle[1:], cycle[0]]
     return cycle
 

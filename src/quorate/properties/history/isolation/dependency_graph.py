@@ -107,10 +107,10 @@ def _shortest(
     Returns the `known` cycle if its weight is no higher.
     """
     limit = _weight(known) if known else (math.inf, 0)
-    came: dict[int, tuple[int, Edge]] = {}
+    parents: dict[int, tuple[int, Edge]] = {}
     best = {start: (0, 0)}
     heap = [((0, 0), start)]
-    while start not in came or heap[0][1] != start:
+    while start not in parents or heap[0][1] != start:
         weight, node = heapq.heappop(heap)
         if weight >= limit:
             return known
@@ -118,14 +118,14 @@ def _shortest(
             continue
         for after, edge in follow[node]:
             total = weight[0] + (edge.kind == RW), weight[1] + 1
-            if after in within and (after not in came or total < best[after]):
+            if after in within and (after not in parents or total < best[after]):
                 best[after] = total
-                came[after] = (node, edge)
+                parents[after] = (node, edge)
                 heapq.heappush(heap, (total, after))
     cycle: deque[Edge] = deque()
     node = start
     while not cycle or node != start:
-        node, edge = came[node]
+        node, edge = parents[node]
         cycle.appendleft(edge)
     return list(cycle) if not known or best[start] < limit else known
 
@@ -141,21 +141,21 @@ def components(follow: dict[int, list[tuple[int, Edge]]]) -> Iterator[frozenset[
             continue
         index[root] = low[root] = len(index)
         stack.append(root)
-        way = [(root, iter(follow[root]))]
-        while way:
-            node, rest = way[-1]
+        path = [(root, iter(follow[root]))]
+        while path:
+            node, rest = path[-1]
             for after, _ in rest:
                 if after not in index:
                     index[after] = low[after] = len(index)
                     stack.append(after)
-                    way.append((after, iter(follow.get(after, ()))))
+                    path.append((after, iter(follow.get(after, ()))))
                     break
                 if after not in placed:
                     low[node] = min(low[node], index[after])
             else:
-                way.pop()
-                if way:
-                    low[way[-1][0]] = min(low[way[-1][0]], low[node])
+                path.pop()
+                if path:
+                    low[path[-1][0]] = min(low[path[-1][0]], low[node])
                 if low[node] == index[node]:
                     at = len(stack) - 1
                     while stack[at] != node:

@@ -11,9 +11,9 @@ import msgspec
 
 from quorate.properties.history.isolation.dependency_graph import PROCESS, REALTIME, RW, WR, WW
 
-SURE = ("duplicate-elements",)
+UNCOMMITTED = ("duplicate-elements",)
 COMMITTED = (
-    *SURE,
+    *UNCOMMITTED,
     "G1a",
     "G1b",
     "garbage-read",
@@ -36,7 +36,7 @@ class Level(msgspec.Struct, frozen=True):
 
 
 LEVELS: dict[str, Level] = {
-    "read-uncommitted": Level((WW,), SURE),
+    "read-uncommitted": Level((WW,), UNCOMMITTED),
     "read-committed": Level((WW, WR), COMMITTED),
     "repeatable-read": Level((WW, WR, RW), ATOMIC),
     "snapshot-isolation": Level((WW, WR, RW), ATOMIC, apart=True),

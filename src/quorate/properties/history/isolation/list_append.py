@@ -26,10 +26,10 @@ def infer(transactions: Sequence[Transaction]) -> Findings:
     writers = writers_of(transactions)
     committed = [each for each in transactions if each.end == "ok"]
     orders = _orders(findings, committed)
-    doubtful = _doubtful(committed, writers)
+    uncommitted = _uncommitted_elements(committed, writers)
     for each in committed:
-        _judge_within(findings, each)
-        _judge_reads(findings, each, doubtful, writers)
+        _check_internal(findings, each)
+        _check_reads(findings, each, uncommitted, writers)
     _note_dirty_updates(findings, orders, writers)
     note_lost_updates(findings, committed)
     _connect(findings.graph, committed, orders, writers)
@@ -81,7 +81,7 @@ def _orders(findings: Findings, committed: Sequence[Transaction]) -> dict[Key, V
     return {key: value for key, (value, _) in longest.items()}
 
 
-def _judge_within(findings: Findings, each: Transaction) -> None:
+def _check_internal(findings: Findings, each: Transaction) -> None:
     """Note reads that contradict what the same transaction has read and appended before."""
     base: dict[Key, Versions] = {}
     added: dict[Key, Versions] = {}
@@ -115,7 +115,9 @@ def _judge_within(findings: Findings, each: Transaction) -> None:
         base.setdefault(key, value[: max(0, len(value) - len(mine))])
 
 
-def _doubtful(committed: Sequence[Transaction], writers: Writers) -> dict[Key, set[Version]]:
+def _uncommitted_elements(
+    committed: Sequence[Transaction], writers: Writers
+) -> dict[Key, set[Version]]:
     """Elements that were read, but that no transaction, or only an aborted one, appended."""
     seen: dict[Key, set[Version]] = {}
     for access in (access for each in committed for access in each.accesses if access.reads):
@@ -125,13 +127,13 @@ def _doubtful(committed: Sequence[Transaction], writers: Writers) -> dict[Key, s
     return {key: values for key, values in found.items() if values}
 
 
-def _judge_reads(
-    findings: Findings, each: Transaction, doubtful: Mapping[Key, set[Version]], writers: Writers
+def _check_reads(
+    findings: Findings, each: Transaction, uncommitted: Mapping[Key, set[Version]], writers: Writers
 ) -> None:
     for access in each.accesses:
-        if not access.reads or access.key not in doubtful:
+        if not access.reads or access.key not in uncommitted:
             continue
-        for value in doubtful[access.key].intersection(access.value or ()):
+        for value in uncommitted[access.key].intersection(access.value or ()):
             writer = writers.get((access.key, value))
             what = f"read {format_value(value)} in {format_value(access.key)}, which "
             if writer is None:

@@ -21,30 +21,28 @@ COMMON_NAMES = {
 """Other names in the literature."""
 
 
-def report_isolation(
-    outcome: IsolationResult, width: int = 80, most: int | None = SHOWN_MAX
-) -> str:
+def report_isolation(result: IsolationResult, width: int = 80, most: int | None = SHOWN_MAX) -> str:
     """Describe an outcome, with at most `most` anomalies (None: all).
 
     Lines have at most `width` columns, unless a word is longer.
     """
-    return wrapped(_lines(outcome, most), width, 8)
+    return wrapped(_lines(result, most), width, 8)
 
 
-def _lines(outcome: IsolationResult, most: int | None) -> Iterable[str]:
-    count = f"{outcome.transactions:,} transactions"
-    yield f"{outcome.model}, {outcome.level}: {outcome.verdict}; {count}"
-    if outcome.reason:
-        yield f"unknown, because {outcome.reason}"
-    if outcome.verdict == "holds" and outcome.model == "rw-register":
+def _lines(result: IsolationResult, most: int | None) -> Iterable[str]:
+    count = f"{result.transactions:,} transactions"
+    yield f"{result.model}, {result.level}: {result.verdict}; {count}"
+    if result.reason:
+        yield f"unknown, because {result.reason}"
+    if result.verdict == "holds" and result.model == "rw-register":
         yield "register reads show only part of the order of writes; list reads show all of it"
-    for anomaly in outcome.anomalies[:most]:
+    for anomaly in result.anomalies[:most]:
         base = anomaly.name.removesuffix("-process").removesuffix("-realtime")
         yield ""
         yield anomaly.name + (f" ({COMMON_NAMES[base]})" if base in COMMON_NAMES else "")
         for number, each in enumerate(anomaly.transactions, start=1):
             yield f"    T{number}  {each}"
         yield from (f"    {why}" for why in anomaly.why)
-    if most is not None and len(outcome.anomalies) > most:
+    if most is not None and len(result.anomalies) > most:
         yield ""
-        yield f"… {len(outcome.anomalies) - most:,} more; --all shows them"
+        yield f"… {len(result.anomalies) - most:,} more; --all shows them"

@@ -42,8 +42,8 @@ def infer(transactions: Sequence[Transaction], level: Level) -> Findings:
     writers = writers_of(transactions)
     committed = [each for each in transactions if each.end == "ok"]
     for each in committed:
-        _judge_within(findings, each)
-        _judge_reads(findings, each, writers)
+        _check_internal(findings, each)
+        _check_reads(findings, each, writers)
     note_lost_updates(findings, committed)
     readers: dict[Key, Readers] = {}
     touches: dict[Key, list[Touch]] = {}
@@ -109,7 +109,7 @@ def _connect(
                 graph.add(Edge(writer.transaction.number, reader.number, WR, key, None, value))
 
 
-def _judge_within(findings: Findings, each: Transaction) -> None:
+def _check_internal(findings: Findings, each: Transaction) -> None:
     """Note reads that differ from what the same transaction last read or wrote."""
     held: dict[Key, Version] = {}
     for access in each.accesses:
@@ -120,7 +120,7 @@ def _judge_within(findings: Findings, each: Transaction) -> None:
         held[access.key] = access.value
 
 
-def _judge_reads(findings: Findings, each: Transaction, writers: Writers) -> None:
+def _check_reads(findings: Findings, each: Transaction, writers: Writers) -> None:
     written = set()
     for access in each.accesses:
         key = access.key

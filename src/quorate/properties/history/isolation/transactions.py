@@ -9,9 +9,9 @@ from typing import Any, Literal
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.entries import Entry, pair
+from quorate.properties.history.entries import Entry, pair_entries
 from quorate.properties.history.parse import read_entries
-from quorate.properties.history.timestamps import moments
+from quorate.properties.history.timestamps import positions
 from quorate.properties.history.values import format_value, freeze
 
 VERBS: dict[str | None, Literal["read", "write", "append"]] = {
@@ -66,19 +66,19 @@ def read_transactions(path: Path | str, independent: bool | None = None) -> tupl
 def transactions_of(entries: Sequence[Entry]) -> tuple[Transaction, ...]:
     """The transactions of a log, in order of their calls. Raises UsageError for other entries."""
     found = []
-    at = moments([(entry.process, entry.time) for entry in entries])
-    for number, (called, returned) in enumerate(pair(entries)):
+    at = positions([(entry.process, entry.time) for entry in entries])
+    for number, (called, returned) in enumerate(pair_entries(entries)):
         call = entries[called - 1]
         end = entries[returned - 1] if returned else None
         committed = end is not None and end.type == "ok"
-        told = end.value if end and committed else None
+        result = end.value if end and committed else None
         found.append(
             Transaction(
                 number=number,
                 process=call.process,
                 end="ok" if committed else "fail" if end and end.type == "fail" else "info",
                 accesses=tuple(
-                    _accesses(call.value if told is None else told, called, told is not None)
+                    _accesses(call.value if result is None else result, called, result is not None)
                 ),
                 called=at[called - 1],
                 returned=at[returned - 1] if returned and committed else None,

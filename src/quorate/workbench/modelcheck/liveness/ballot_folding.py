@@ -17,7 +17,7 @@ from typing import Any
 from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.kernel.ballot_cycles import round_range, with_rounds
-from quorate.workbench.modelcheck.liveness.state_graph import Graph
+from quorate.workbench.modelcheck.liveness.state_graph import StateGraph
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.world_model import Model
@@ -26,7 +26,7 @@ SPREAD_MAX = 2
 LAPS_AHEAD = (1, 1_000_000)
 
 
-class Ballots:
+class BallotFolding:
     """Folds states, and leaves out those beyond its limits.
 
     At most `flight_max` messages may be in flight, and rounds may differ by at most SPREAD_MAX.
@@ -52,7 +52,7 @@ class Ballots:
         model = self._model
         views = self._views
         values = [views.columns[p].values[row[p]] for p in range(views.processes)]
-        flights = [list(views.inbox.flight(inbox)) for _, inbox in values]
+        flights = [list(views.inbox.in_flight(inbox)) for _, inbox in values]
         if sum(map(len, flights)) > self._flight_max:
             return None, 0
         locals = [model.locals[p][local] for p, (local, _) in enumerate(values)]
@@ -75,13 +75,13 @@ class Ballots:
         """`value` with a number added to every round."""
         return with_rounds(value, self._fields, partial(_add, by)) if by else value
 
-    def added(self, graph: Graph, number: int) -> int:
+    def added(self, graph: StateGraph, number: int) -> int:
         """The number that was added to every round after a transition."""
         row = graph.row(graph.source(number))
         after = self._views.after(row, *graph.transition(number))
         return 0 if after is None else self._folded[after][1]
 
-    def labels(self, graph: Graph, labels: frozenset[int], number: int) -> frozenset[int]:
+    def labels(self, graph: StateGraph, labels: frozenset[int], number: int) -> frozenset[int]:
         """The labels that some classes of events have after a transition."""
         by = self.added(graph, number)
         if not by:
@@ -108,9 +108,9 @@ class Ballots:
         """
         here = list(before)
         for process, trace_event in lap:
-            after, _, sent = self._model.happen(process, here[process], trace_event)
+            after, _, sent = self._model.apply(process, here[process], trace_event)
             for by in LAPS_AHEAD:
-                again, _, others = self._model.happen(
+                again, _, others = self._model.apply(
                     process, self.moved(here[process], by), self.moved(trace_event, by)
                 )
                 moved = [self.moved(envelope, by) for envelope in sent]

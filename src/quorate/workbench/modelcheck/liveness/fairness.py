@@ -23,9 +23,9 @@ from quorate.kernel import Header, Property, Trace
 from quorate.workbench.lint.actor_access import ActorsRead
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator
-from quorate.workbench.modelcheck.liveness.ballot_folding import Ballots
+from quorate.workbench.modelcheck.liveness.ballot_folding import BallotFolding
 from quorate.workbench.modelcheck.liveness.scc import Components, Lasso
-from quorate.workbench.modelcheck.liveness.state_graph import Graph
+from quorate.workbench.modelcheck.liveness.state_graph import StateGraph
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.python_engine import PythonSearch
@@ -39,8 +39,8 @@ FOLDED = ((15_000, (2, 4, 6)), (120_000, (4, 6, 8)))
 """For growing ballots: the most states to explore, with several limits on messages in flight."""
 
 
-def judge_runs(
-    runs: Iterable[Runs], properties: Sequence[Property], header: Header
+def check_liveness(
+    runs: Iterable[FairRuns], properties: Sequence[Property], header: Header
 ) -> list[Verdict]:
     """Verdicts on Eventually properties; for each, the first that is not "unknown"."""
     verdicts: dict[str, Verdict] = {}
@@ -53,20 +53,20 @@ def judge_runs(
     return list(verdicts.values())
 
 
-def runs_of(search: Search) -> list[Runs]:
+def runs_of(search: Search) -> list[FairRuns]:
     """The runs in a search that found all states and kept all transitions."""
-    return [Runs(Graph(search, None))]
+    return [FairRuns(StateGraph(search, None))]
 
 
-def explore(model: Model, limits: Limits, progress: Progress | None = None) -> Runs:
+def explore(model: Model, limits: Limits, progress: Progress | None = None) -> FairRuns:
     """The runs of a model."""
     views = Views(model, by_event=True)
     search = NumpySearch(views, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize)
     found = search.run(limits, progress)
-    return Runs(Graph(search, found.stop_reason))
+    return FairRuns(StateGraph(search, found.stop_reason))
 
 
-def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Runs]:
+def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[FairRuns]:
     """The runs of a model whose ballots grow forever, in larger and larger searches."""
     for states_max, flights in FOLDED:
         for flight_max in flights:
@@ -76,19 +76,19 @@ def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Runs
             search = PythonSearch(
                 views, Evaluator(model, ()), keep_going=True, keep_max=sys.maxsize
             )
-            ballots = Ballots(views, flight_max)
+            ballots = BallotFolding(views, flight_max)
             search.fold = ballots.fold
             found = search.run(Limits(states_max), progress)
-            yield Runs(Graph(search, found.stop_reason), ballots)
+            yield FairRuns(StateGraph(search, found.stop_reason), ballots)
 
 
-class Runs:
+class FairRuns:
     """The runs in a graph of states, and verdicts on them. `whole`: the states where all nodes run.
 
     `ballots`: given if the graph is folded; some states are then left out on purpose.
     """
 
-    def __init__(self, graph: Graph, ballots: Ballots | None = None) -> None:
+    def __init__(self, graph: StateGraph, ballots: BallotFolding | None = None) -> None:
         self.graph = graph
         self.ballots = ballots
         self.components = Components(graph, ballots)
@@ -116,8 +116,8 @@ class Runs:
         reason = unknown or (f"within the bounds: {bounds}" if bounds else self.fairness)
         return Verdict(prop.name, prop.kind.value, "unknown" if unknown else "holds", reason)
 
-    def _why_unknown(self, is_bounded: bool) -> str:
-        """Why the verdict is unknown although no run was found; "" if it is known."""
+    def _why_unknown(self, is_bounded: bool) -> str | None:
+        """Why the verdict is unknown although no run was found; None if it is known."""
         if is_bounded:
             bounds = "; ".join(self.graph.model.world.bounds)
             return f"it fails only where a bound holds: {bounds}"
@@ -125,7 +125,7 @@ class Runs:
             return "no run that repeats itself was found"
         if self.graph.stop_reason is not None:
             return f"the search for runs ended at {self.graph.stop_reason}"
-        return ""
+        return None
 
     def run_in(self, states: Numbers) -> tuple[Lasso | None, bool]:
         """A fair run that returns to one of `states` forever, if there is one.
@@ -191,5 +191,5 @@ class Runs:
         here = [LocalState(initial) for initial in self.graph.model.initials]
         for process, trace_events in path:
             for trace_event in trace_events:
-                here[process], _, _ = self.graph.model.happen(process, here[process], trace_event)
+                here[process], _, _ = self.graph.model.apply(process, here[process], trace_event)
         return tuple(here)

@@ -17,8 +17,8 @@ import numpy as np
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components
 
-from quorate.workbench.modelcheck.liveness.ballot_folding import Ballots
-from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph, Mask, Short
+from quorate.workbench.modelcheck.liveness.ballot_folding import BallotFolding
+from quorate.workbench.modelcheck.liveness.state_graph import NOT_FAIR, Int32s, Mask, StateGraph
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers
 
 FOLDED_SEARCH_MAX = 100_000  # pairs (state, obligations) for each part of a lap
@@ -43,34 +43,34 @@ class Components:
     and only the search for a lap decides.
     """
 
-    def __init__(self, graph: Graph, ballots: Ballots | None = None) -> None:
+    def __init__(self, graph: StateGraph, ballots: BallotFolding | None = None) -> None:
         self.graph = graph
         self._ballots = ballots
         self.of, self.count = _components(graph)
         self.fair: Mask = np.ones(self.count, dtype=bool)
         self._resent = graph.sent_within(self.of) if graph.losable.any() else np.empty(0, np.int64)
         if ballots is None:
-            self._judge_fairness()
+            self._mark_unfair()
         self._enabled: dict[int, frozenset[int]] = {}
 
-    def _obliged(self, here: Short, label: Short) -> Mask:
+    def _is_required(self, here: Int32s, label: Int32s) -> Mask:
         """Whether fairness requires these events in a run that stays in these components.
 
         A delivery that may be lost is required only if the message is sent over and over.
         """
-        obliged: Mask = label != OFF
+        required: Mask = label != NOT_FAIR
         losable = np.flatnonzero(self.graph.losable.take(label))
         sent = here[losable].astype(np.int64) * len(self.graph.classes) + label[losable]
-        obliged[losable] = np.isin(sent, self._resent)
-        return obliged
+        required[losable] = np.isin(sent, self._resent)
+        return required
 
-    def _judge_fairness(self) -> None:
+    def _mark_unfair(self) -> None:
         graph = self.graph
         classes = len(self.graph.classes) or 1
         size = np.bincount(self.of, minlength=self.count)
         states, labels = graph.waiting
-        owed = self._obliged(self.of.take(states), labels)
-        able = [states[owed] * classes + labels[owed]]
+        required_here = self._is_required(self.of.take(states), labels)
+        able = [states[required_here] * classes + labels[required_here]]
         served = [np.empty(0, np.int64)]
         for start in range(0, len(graph), BLOCK):
             first = graph.first[start : start + BLOCK + 1]
@@ -79,17 +79,17 @@ class Components:
             here = self.of.take(start + place)
             target = graph.target[part]
             label = graph.label[part]
-            obliged = self._obliged(here, label)
-            stays = obliged & (target >= 0) & (self.of.take(target) == here)
+            required = self._is_required(here, label)
+            stays = required & (target >= 0) & (self.of.take(target) == here)
             # Most components are single states that some event must leave; handle these first.
             alone = size.take(self.of[start : start + BLOCK]) == 1
-            leaves = obliged & ~stays & alone.take(place) & graph.is_single.take(label)
+            leaves = required & ~stays & alone.take(place) & graph.is_single.take(label)
             self.fair[here[leaves]] = False
             settled = np.zeros(alone.size, bool)
             settled[place[leaves]] = True
-            obliged &= ~settled.take(place)
-            stays &= obliged
-            able.append(_distinct((start + place[obliged]) * classes + label[obliged]))
+            required &= ~settled.take(place)
+            stays &= required
+            able.append(_distinct((start + place[required]) * classes + label[required]))
             served.append(_distinct(here[stays].astype(np.int64) * classes + label[stays]))
         enabled = np.concatenate(able)
         pair, states = np.unique(
@@ -107,10 +107,10 @@ class Components:
     def lap(self, start: int) -> tuple[int, ...] | None:
         """Transitions from a state back to it that serve every class that is always enabled."""
         at = start
-        obligations = self._able(start)
+        obligations = self._enabled_in(start)
         lap: list[int] = []
         while obligations:
-            found = self._towards(at, obligations)
+            found = self._path_to_obligation(at, obligations)
             if found is None:
                 return None
             part, at, obligations = found
@@ -118,11 +118,11 @@ class Components:
         back = self._back(at, start)
         return None if back is None else (*lap, *back)
 
-    def _towards(
+    def _path_to_obligation(
         self, at: int, obligations: frozenset[int]
     ) -> tuple[list[int], int, frozenset[int]] | None:
         """The shortest path that meets an obligation, its end, and the remaining obligations."""
-        came: dict[Any, tuple[Any, int]] = {}
+        parents: dict[Any, tuple[Any, int]] = {}
         queue = deque([(at, obligations)])
         seen = {(at, obligations)}
         while queue and (self._ballots is None or len(seen) < FOLDED_SEARCH_MAX):
@@ -130,25 +130,25 @@ class Components:
             for number, target, label in self._within(here[0]):
                 there = target, self._left(number, target, label, here[1])
                 if len(there[1]) < len(here[1]):
-                    return [*_trail(came, here), number], *there
+                    return [*_path_from_parents(parents, here), number], *there
                 if there not in seen:
                     seen.add(there)
-                    came[there] = here, number
+                    parents[there] = here, number
                     queue.append(there)
         return None
 
     def _back(self, at: int, start: int) -> list[int] | None:
-        came: dict[Any, tuple[Any, int]] = {}
+        parents: dict[Any, tuple[Any, int]] = {}
         queue = deque([at])
         seen = {at}
         while queue:
             here = queue.popleft()
             if here == start:
-                return _trail(came, here)
+                return _path_from_parents(parents, here)
             for number, target, _ in self._within(here):
                 if target not in seen:
                     seen.add(target)
-                    came[target] = here, number
+                    parents[target] = here, number
                     queue.append(target)
         return None
 
@@ -164,9 +164,9 @@ class Components:
         left = obligations - {label}
         if self._ballots is not None:
             left = self._ballots.labels(self.graph, left, number)
-        return left & self._able(target)
+        return left & self._enabled_in(target)
 
-    def _able(self, at: int) -> frozenset[int]:
+    def _enabled_in(self, at: int) -> frozenset[int]:
         """The classes that can happen in a state."""
         known = self._enabled.get(at)
         if known is None:
@@ -174,12 +174,14 @@ class Components:
             waits = waiting[slice(*np.searchsorted(states, (at, at + 1)))].tolist()
             leaves = [label for _, _, label in self.graph.leaving(at)]
             labels = np.array(leaves + waits, np.int32)
-            owed = labels[self._obliged(np.full(labels.size, self.of[at], np.int32), labels)]
-            known = self._enabled[at] = frozenset(owed.tolist())
+            required_here = labels[
+                self._is_required(np.full(labels.size, self.of[at], np.int32), labels)
+            ]
+            known = self._enabled[at] = frozenset(required_here.tolist())
         return known
 
 
-def _components(graph: Graph) -> tuple[Short, int]:
+def _components(graph: StateGraph) -> tuple[Int32s, int]:
     """The component of each state, and the number of components."""
     inside = graph.target >= 0
     first = graph.first
@@ -202,9 +204,9 @@ def _distinct(numbers: Numbers) -> Numbers:
     return inorder[first]
 
 
-def _trail(came: dict[Any, tuple[Any, int]], at: Any) -> list[int]:
+def _path_from_parents(parents: dict[Any, tuple[Any, int]], at: Any) -> list[int]:
     path = []
-    while at in came:
-        at, number = came[at]
+    while at in parents:
+        at, number = parents[at]
         path.append(number)
     return path[::-1]

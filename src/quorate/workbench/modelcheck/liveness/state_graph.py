@@ -1,8 +1,8 @@
 """The graph of the states and transitions that a search found, for judging whole runs.
 
 Fairness is about classes of events: the delivery of an envelope, a timer, a choice. Each transition
-is labelled with the class of its event, or with OFF for a crash or a lie, which is never required.
-An event that only waits for its node to make a choice counts as enabled.
+is labelled with the class of its event, or with NOT_FAIR for a crash or a lie, which is never
+required. An event that only waits for its node to make a choice counts as enabled.
 """
 
 from __future__ import annotations
@@ -17,21 +17,21 @@ import numpy.typing as npt
 from quorate.kernel import Choice, Receive, Timeout, TraceEvent, View, address, core
 from quorate.workbench.lint.actor_access import HiddenActors
 from quorate.workbench.modelcheck.evaluator import view_of
-from quorate.workbench.modelcheck.search import BEYOND, Search
-from quorate.workbench.modelcheck.state_table import BLOCK, Fields, Numbers, RowSet
+from quorate.workbench.modelcheck.search import UNEXPLORED, Search
+from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, RowLayout, RowSet
 from quorate.workbench.modelcheck.state_vector import Path, Row, Transition
 
-OFF = -1
+NOT_FAIR = -1
 Mask = npt.NDArray[np.bool_]
-Short = npt.NDArray[np.int32]
+Int32s = npt.NDArray[np.int32]
 
 
-class Graph:
+class StateGraph:
     """A graph in arrays; states are numbered level by level.
 
     The transitions of state i are those from `first[i]` up to, but not including, `first[i + 1]`.
-    `target`: the state that each leads to, or BEYOND if that was not explored. `label`: its class.
-    `stop_reason`: what ended the search early, if anything.
+    `target`: the state that each leads to, or UNEXPLORED if that was not explored. `label`: its
+    class. `stop_reason`: what ended the search early, if anything.
     """
 
     def __init__(self, search: Search, stop_reason: str | None) -> None:
@@ -50,19 +50,20 @@ class Graph:
         )
         search.kept = None  # frees as much memory as the arrays take
         self.first: Numbers = np.concatenate([[0], np.cumsum(counts, dtype=np.int64)])
-        targets[targets >= len(counts)] = BEYOND  # found, but not expanded
-        self.target: Short = targets
-        self._taken: Short = taken
+        targets[targets >= len(counts)] = UNEXPLORED  # found, but not expanded
+        self.target: Int32s = targets
+        self._taken: Int32s = taken
         self._classes: dict[tuple[Hashable, ...], int] = {}
         labels = [self._class_of(*each) for each in self.views.taken]
-        self.label: Short = np.array(labels, np.int32).take(taken)
+        self.label: Int32s = np.array(labels, np.int32).take(taken)
         # By number in `taken`: the classes of deliveries of messages sent, if these may be lost.
         self._resends = [self._arrivals(each) for _, each in self.views.taken]
-        # By label: whether it is the delivery of a message that may be lost; False for OFF.
+        # By label: whether it is the delivery of a message that may be lost; False for NOT_FAIR.
         lossy = self._lossy
         losable = [lossy and isinstance(core(each[-1]), Receive) for each in self._classes]
         self.losable = np.array([*losable, False], bool)
-        # By label: whether a state has at most one transition of it, unlike choices; False for OFF.
+        # By label: whether a state has at most one transition of it, unlike choices; False for
+        # NOT_FAIR.
         self.is_single = np.array([*(len(each) == 2 for each in self._classes), False])
         # Events that only wait for a choice of their node: states, in order, and labels.
         self.waiting = self._waiting()
@@ -86,7 +87,7 @@ class Graph:
         labels = self.label[first:end].tolist()
         return list(zip(range(first, end), targets, labels, strict=True))
 
-    def sources(self) -> Short:
+    def sources(self) -> Int32s:
         """The state that each transition leaves."""
         return np.repeat(np.arange(len(self), dtype=np.int32), np.diff(self.first))
 
@@ -135,7 +136,7 @@ class Graph:
         among = np.arange(len(self)) if among is None else among
         processes = range(self.views.processes)
         tables = [self._locals(process, reads_actors) for process in processes]
-        known = RowSet(Fields([1] * (len(tables) + (self.views.observers_at is not None))))
+        known = RowSet(RowLayout([1] * (len(tables) + (self.views.observers_at is not None))))
         answers: list[bool] = []
         seen = [np.empty(0, np.int64)]
         for start in range(0, among.size, BLOCK):
@@ -166,7 +167,7 @@ class Graph:
         outputs = np.array(self.model.outputs[process], np.int64)
         return locals if reads_actors else outputs.take(locals)
 
-    def _waiting(self) -> tuple[Numbers, Short]:
+    def _waiting(self) -> tuple[Numbers, Int32s]:
         states = [np.empty(0, np.int64)]
         labels = [np.empty(0, np.int32)]
         for process, known in enumerate(self.model.locals if self.model else ()):
@@ -189,12 +190,12 @@ class Graph:
         before = self.model.locals[process][local]
         if not (before.up and before.offers):
             return []
-        events = [self.model.arrival(each) for each in self.views.inbox.waiting(inbox)]
+        events = [self.model.delivery_event(each) for each in self.views.inbox.deliverable(inbox)]
         events += [address(before.actor, role, Timeout(timer)) for role, timer in before.armed()]
         classes = [(process, event) for event in events if not before.takes(event)]
         return [self._classes[each] for each in classes if each in self._classes]
 
-    def sent_within(self, of: Short) -> Numbers:
+    def sent_within(self, of: Int32s) -> Numbers:
         """The messages that are sent over and over by runs that stay in one component.
 
         `of`: the component of each state. The result is sorted; its numbers have the form
@@ -220,12 +221,12 @@ class Graph:
         if not self._lossy:
             return ()
         target = self.model.target
-        event = self.model.arrival
+        event = self.model.delivery_event
         return tuple(self.label_of((target[each], event(each))) for each in transition.sent)
 
     def _class_of(self, process: int, transition: Transition) -> int:
         if not transition.due:
-            return OFF
+            return NOT_FAIR
         event = transition.trace_events[0]
         inner = core(event)
         if isinstance(inner, Choice):  # all options are one class

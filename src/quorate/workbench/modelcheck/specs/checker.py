@@ -26,7 +26,7 @@ from quorate.workbench.modelcheck.specs.successors import Actions
 from quorate.workbench.modelcheck.specs.variables import Row
 from quorate.workbench.spec import Property, Spec, declared, initial_states
 
-OF_RUNS = ("eventually", "leads to")
+LIVENESS_KINDS = ("eventually", "leads to")
 
 
 def check_spec(
@@ -56,22 +56,22 @@ def check_spec(
     if symmetry:
         views.fold()
     properties = declared(type(spec), Property)
-    judge: Any = SpecEvaluator(views.variables, properties)
-    judges_runs = not symmetry and any(prop.kind in OF_RUNS for prop in properties)
-    keep_max = graph_max if judges_runs else 0
-    search = SpecSearch(cast("Any", views), judge, keep_going, keep_max=keep_max)
+    evaluator: Any = SpecEvaluator(views.variables, properties)
+    checks_liveness = not symmetry and any(prop.kind in LIVENESS_KINDS for prop in properties)
+    keep_max = graph_max if checks_liveness else 0
+    search = SpecSearch(cast("Any", views), evaluator, keep_going, keep_max=keep_max)
     with gc_disabled():
-        extent = search.run(Limits(states_max, depth_max, memory_max_bytes), progress)
-        views.actions.refuse_changed()
-        search.refuse_fickle()
-        verdicts = tuple(_verdicts(search, properties, extent.stop_reason))
+        stats = search.run(Limits(states_max, depth_max, memory_max_bytes), progress)
+        views.actions.require_constant_arguments()
+        search.require_deterministic()
+        verdicts = tuple(_verdicts(search, properties, stats.stop_reason))
     return Result(
-        distinct=extent.distinct,
-        generated=extent.transitions,
-        depth=extent.depth,
-        stop_reason=extent.stop_reason,
-        growing=extent.growing,
-        warnings=() if extent.stop_reason else tuple(_warnings(search)),
+        distinct=stats.distinct,
+        generated=stats.transitions,
+        depth=stats.depth,
+        stop_reason=stats.stop_reason,
+        growing=stats.growing,
+        warnings=() if stats.stop_reason else tuple(_warnings(search)),
         seconds=time.perf_counter() - began,
         verdicts=verdicts,
     )
@@ -79,9 +79,9 @@ def check_spec(
 
 def _warnings(search: SpecSearch) -> Iterator[str]:
     taken = {label.name.partition("(")[0] for label in search.views.actions.labels}
-    asked = (search.judge.everywhere.asked | search.judge.resting.asked).items()
-    blind = [prop.name for prop, table in asked if table.is_blind]
-    return find_warnings(search.views.spec, taken, [*blind, *search.blind])
+    asked = (search.evaluator.everywhere.asked | search.evaluator.resting.asked).items()
+    vacuous = [prop.name for prop, table in asked if table.reads_nothing]
+    return find_warnings(search.views.spec, taken, [*vacuous, *search.vacuous])
 
 
 def _verdicts(
@@ -91,15 +91,15 @@ def _verdicts(
     if (
         stop_reason is None
         and search.kept is not None
-        and any(p.kind in OF_RUNS for p in properties)
+        and any(p.kind in LIVENESS_KINDS for p in properties)
     ):
         # Imported here, because scipy takes a while to load and no other property needs it.
-        from quorate.workbench.modelcheck.specs.liveness import Runs
+        from quorate.workbench.modelcheck.specs.liveness import SpecGraph
 
-        runs = Runs(search, None)
+        runs = SpecGraph(search, None)
     for prop in properties:
-        if prop.kind not in OF_RUNS:
-            yield _of_states(search, prop, stop_reason)
+        if prop.kind not in LIVENESS_KINDS:
+            yield _state_verdict(search, prop, stop_reason)
         elif runs is None:
             why = f"this needs the graph of over {search.keep_max:,} states"
             why = why if stop_reason is None else f"the search ended at {stop_reason}"
@@ -107,17 +107,17 @@ def _verdicts(
                 why = "runs are not judged under symmetry: check without it"
             yield Verdict(prop.name, prop.kind, "unknown", why)
         else:
-            yield _of_runs(search, prop, runs)
+            yield _liveness_verdict(search, prop, runs)
 
 
-def _of_states(search: SpecSearch, prop: Property, stop_reason: str | None) -> Verdict:
-    verdict, reason = state_verdict(prop.name, Kind(prop.kind), search.judge, stop_reason)
-    broken = search.judge.broken.get(prop.name)
+def _state_verdict(search: SpecSearch, prop: Property, stop_reason: str | None) -> Verdict:
+    verdict, reason = state_verdict(prop.name, Kind(prop.kind), search.evaluator, stop_reason)
+    broken = search.evaluator.violations.get(prop.name)
     steps = () if broken is None else _steps(search, search.ancestry(broken.number))
     return Verdict(prop.name, prop.kind, verdict, reason, steps)
 
 
-def _of_runs(search: SpecSearch, prop: Property, runs: Any) -> Verdict:
+def _liveness_verdict(search: SpecSearch, prop: Property, runs: Any) -> Verdict:
     name = prop.name
     kind = prop.kind
     begins = np.zeros(len(search), bool)
@@ -138,12 +138,15 @@ def _steps(search: SpecSearch, numbers: list[int]) -> tuple[Step, ...]:
     """The states of a run, each with the action that led to it."""
     views = search.views
     rows = views.run_through(search.rows(numbers))
-    names = ["", *(_between(views.actions, before, after) for before, after in pairwise(rows))]
+    names = [
+        "",
+        *(_action_between(views.actions, before, after) for before, after in pairwise(rows)),
+    ]
     states = [views.variables.state(views.spec, row) for row in rows]
     return tuple(map(Step, names, states))
 
 
-def _between(actions: Actions, before: Row, after: Row) -> str:
+def _action_between(actions: Actions, before: Row, after: Row) -> str:
     for label, found in actions.after(before):
         if all(a == b for a, b in zip(found, after)):  # noqa: B905 - one may have spare columns
             return label.name

@@ -13,17 +13,21 @@ from quorate.workbench.lint.introspection import returns_nothing
 from quorate.workbench.spec import Action, Property, Spec, declared
 
 
-def find_warnings(spec: type[Spec], taken: Collection[str], blind: Iterable[str]) -> Iterator[str]:
+def find_warnings(
+    spec: type[Spec], taken: Collection[str], vacuous: Iterable[str]
+) -> Iterator[str]:
     """Warnings about a specification, after all of its states were seen.
 
-    `taken`: the names of the steps that happened, without arguments. `blind`: the names of
+    `taken`: the names of the steps that happened, without arguments. `vacuous`: the names of
     properties that read no variable.
     """
-    actions = {action.name: action.of for action in declared(spec, Action)}
+    actions = {action.name: action.function for action in declared(spec, Action)}
     for name in sorted(actions.keys() - {*taken}):
-        of = actions[name]
+        function = actions[name]
         why = "it is possible in no state"
-        if returns_nothing(getattr(of, "__code__", None)) and not inspect.isgeneratorfunction(of):
+        if returns_nothing(getattr(function, "__code__", None)) and not inspect.isgeneratorfunction(
+            function
+        ):
             why = "it never returns a state"
         yield f"{name} is never taken: {why}"
     for name in spec.fair:
@@ -34,7 +38,7 @@ def find_warnings(spec: type[Spec], taken: Collection[str], blind: Iterable[str]
             yield f"{name!r} is fair, but never happens" + "".join(
                 f"; did you mean {each}?" for each in near
             )
-    for name in blind:
+    for name in vacuous:
         yield f"{name!r} reads nothing"
     if not declared(spec, Property):
         yield f"{spec.__name__} has no properties: states are only counted, not judged"

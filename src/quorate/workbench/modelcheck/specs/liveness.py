@@ -10,23 +10,23 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order
 
 from quorate.workbench.modelcheck.liveness.scc import Components
-from quorate.workbench.modelcheck.liveness.state_graph import OFF, Graph
-from quorate.workbench.modelcheck.search import BEYOND
+from quorate.workbench.modelcheck.liveness.state_graph import NOT_FAIR, StateGraph
+from quorate.workbench.modelcheck.search import UNEXPLORED
 from quorate.workbench.modelcheck.state_table import Numbers
 
 Mask = npt.NDArray[np.bool_]
 
 
-class Runs(Graph):
+class SpecGraph(StateGraph):
     """The runs of a specification, as a graph of its states. Each fair action is a class."""
 
     def _class_of(self, process: int, label: Any) -> int:
-        return self.label_of((label.name,)) if label.fair else OFF
+        return self.label_of((label.name,)) if label.fair else NOT_FAIR
 
     def leaves(self, begins: Mask, ends: Mask) -> bool:
         """Whether a run can avoid `ends` until it leaves the states that are explored."""
         every = self.label
-        self.label = np.where(self.target == BEYOND, np.int32(OFF), every)
+        self.label = np.where(self.target == UNEXPLORED, np.int32(NOT_FAIR), every)
         try:
             return self.avoiding(begins, ends) is not None
         finally:
@@ -39,24 +39,24 @@ class Runs(Graph):
         """
         every = self.target
         starts = np.flatnonzero(begins & ~ends)
-        outside = np.append(ends, True)  # BEYOND is the last
-        self.target = np.where(outside.take(every), np.int32(BEYOND), every)
+        outside = np.append(ends, True)  # UNEXPLORED is the last
+        self.target = np.where(outside.take(every), np.int32(UNEXPLORED), every)
         try:
-            order, came = self._reached(starts)
+            order, parents = self._reached(starts)
             components = Components(self)
             fair = order[components.fair[components.of[order]]]
             for at in fair.tolist():
                 lap = components.lap(at)
                 if lap is not None:
-                    return self._run(at, came, lap)
+                    return self._run(at, parents, lap)
             return None
         finally:
             self.target = every
 
-    def _run(self, at: int, came: Numbers, lap: tuple[int, ...]) -> tuple[list[int], int | None]:
+    def _run(self, at: int, parents: Numbers, lap: tuple[int, ...]) -> tuple[list[int], int | None]:
         way = [at]
-        while came[way[-1]] < len(self):
-            way.append(int(came[way[-1]]))
+        while parents[way[-1]] < len(self):
+            way.append(int(parents[way[-1]]))
         states = [*self._search.ancestry(way.pop()), *reversed(way)]
         loop = len(states) if lap else None
         return [*states, *(int(self.target[number]) for number in lap)], loop
@@ -73,5 +73,5 @@ class Runs(Graph):
             (np.ones(target.size, bool), target, np.append(first, target.size)),
             shape=(len(self) + 1,) * 2,
         )
-        order, came = breadth_first_order(links, len(self))
-        return order[1:], came
+        order, parents = breadth_first_order(links, len(self))
+        return order[1:], parents

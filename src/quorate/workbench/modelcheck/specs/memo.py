@@ -18,15 +18,15 @@ from quorate.errors import UsageError
 from quorate.kernel import truth
 from quorate.workbench.lint.introspection import returns_nothing
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
-from quorate.workbench.modelcheck.state_table import Fields, Numbers, RowSet, Words
+from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet, Words
 
 FEW = 64
 """Up to this many rows are looked up one by one."""
-NARROW_MAX = 1 << 17
+DENSE_MAX = 1 << 17
 """The most places in an array of answers, so that it stays in the processor's cache."""
 VALUES_MAX = 256
 """The most values of a column for which a node of the tree has a place for each."""
-FICKLE = (
+NONDETERMINISTIC = (
     "{} does not do the same twice in one state: make chance an argument, with all its values, and "
     "anything else that matters a variable"
 )
@@ -34,7 +34,7 @@ _UNKNOWN = -1
 _ANSWERS = -2  # and below: the edge leads to an answer
 
 
-class Growing:
+class GrowableArrays:
     """Arrays of equal length that grow."""
 
     def __init__(self, dtype: Any, count: int) -> None:
@@ -64,7 +64,7 @@ class Growing:
 class Rows:
     """Some packed rows, and the position of each column; later columns are 0."""
 
-    def __init__(self, words: Words, fields: Fields) -> None:
+    def __init__(self, words: Words, fields: RowLayout) -> None:
         self.words = words
         self._fields = fields
         self._flat = np.ascontiguousarray(words).reshape(-1)
@@ -104,13 +104,13 @@ class Rows:
         return self._fields.rows(self.words.take(places, axis=1))
 
 
-class Narrow:
+class DenseMemo:
     """Answers in an array, with a place for each combination of values in the columns `reads`.
 
     This is the fastest way if there are few combinations.
     """
 
-    def __init__(self, variables: Variables, places_max: int = NARROW_MAX) -> None:
+    def __init__(self, variables: Variables, places_max: int = DENSE_MAX) -> None:
         self._columns = variables.columns
         self._places_max = places_max
         self.reads: dict[int, None] = {}
@@ -157,7 +157,7 @@ class _Stale(Exception):
     """A variable has more entries now, and the function had read all of them."""
 
 
-class Table:
+class MemoTable:
     """A function of a state, which is called once for each distinct way of reading a state.
 
     `ask`: gets a state that notes what is read, and returns the number of an answer. `name`: used
@@ -171,7 +171,7 @@ class Table:
         self._forget()
 
     def _forget(self) -> None:
-        self._swept: dict[str, int] = {}
+        self._scanned: dict[str, int] = {}
         # By node: the column that is read, the first edge, and the number of edges; 0: see _many.
         self._nodes: list[tuple[int, int, int]] = []
         # By edge: the node that it leads to, _UNKNOWN, or an answer. The first leads to the root.
@@ -179,35 +179,35 @@ class Table:
         # Edges of nodes with many values, by node and value.
         self._many: dict[tuple[int, int], int] = {}
         # The same as arrays.
-        self._all_nodes = Growing(np.int64, 3)
-        self._all_edges = Growing(np.int64, 1)
-        self._all_many = RowSet(Fields([1 << 31, 1 << 31]))
-        self._many_edges = Growing(np.int64, 1)
-        self._led: list[int] = [0]  # edges that have changed since
-        self._narrow = Narrow(self._variables)
+        self._all_nodes = GrowableArrays(np.int64, 3)
+        self._all_edges = GrowableArrays(np.int64, 1)
+        self._all_many = RowSet(RowLayout([1 << 31, 1 << 31]))
+        self._many_edges = GrowableArrays(np.int64, 1)
+        self._dirty: list[int] = [0]  # edges that have changed since
+        self._dense = DenseMemo(self._variables)
 
     @property
     def reads(self) -> dict[int, None]:
         """All columns that were ever read, as keys."""
-        return self._narrow.reads
+        return self._dense.reads
 
     @property
-    def is_asked(self) -> bool:
+    def was_called(self) -> bool:
         """Whether it was called for any state."""
         return self._edges[0] != _UNKNOWN
 
     @property
-    def is_blind(self) -> bool:
+    def reads_nothing(self) -> bool:
         """Whether it answered without reading anything."""
         return self._edges[0] <= _ANSWERS
 
     @property
-    def swept(self) -> int:
+    def scanned(self) -> int:
         """The number of entries of the variables that it reads completely.
 
         With more entries, its answers may change.
         """
-        return sum(len(self._variables.entries[name]) for name in self._swept)
+        return sum(len(self._variables.entries[name]) for name in self._scanned)
 
     def of(self, rows: Rows) -> Numbers:
         """The numbers of the answers for some rows."""
@@ -217,18 +217,18 @@ class Table:
             except _Stale:
                 self._forget()
 
-    def refuse_fickle(self, rows: Iterable[Row]) -> None:
+    def require_deterministic(self, rows: Iterable[Row]) -> None:
         """Raise UsageError unless it gives the same answers again for some states."""
         with suppress(_Stale):
-            self._refuse_stale()
+            self._check_fresh()
             for row in rows:
-                if self._answer_for(row) != self._ask(self._variables.seen(row)):
-                    raise UsageError(FICKLE.format(self.name))
+                if self._answer_for(row) != self._ask(self._variables.tracked_state(row)):
+                    raise UsageError(NONDETERMINISTIC.format(self.name))
 
     def _look_up(self, rows: Rows) -> Numbers:
         """The same. Raises _Stale."""
-        self._refuse_stale()
-        found = self._narrow.of(rows, self._walk)
+        self._check_fresh()
+        found = self._dense.of(rows, self._walk)
         return self._walk(rows) if found is None else found
 
     def _walk(self, rows: Rows) -> Numbers:
@@ -263,25 +263,25 @@ class Table:
 
     def _follow(self, rows: Rows, places: Numbers, edges: Numbers) -> Numbers:
         """The targets of edges; calls the function for rows that reach an unknown edge."""
-        self._settle()
+        self._sync_arrays()
         leads: Numbers = self._all_edges.rows[0].take(edges)
         unknown = np.flatnonzero(leads == _UNKNOWN)
         if unknown.size:
             _, first = np.unique(edges.take(unknown), return_index=True)
             for row in rows.rows(places.take(unknown.take(first))):
                 self._learn(row)
-            self._settle()
+            self._sync_arrays()
             leads = self._all_edges.rows[0].take(edges)
         return leads
 
-    def _settle(self) -> None:
+    def _sync_arrays(self) -> None:
         """Copy what was learned to the arrays."""
-        if self._led:
+        if self._dirty:
             known = len(self._all_edges)
             self._all_nodes.add(list(zip(*self._nodes[len(self._all_nodes) :], strict=True)))
             self._all_edges.add([self._edges[known:]])
-            self._all_edges.rows[0, self._led] = [self._edges[edge] for edge in self._led]
-            self._led = []
+            self._all_edges.rows[0, self._dirty] = [self._edges[edge] for edge in self._dirty]
+            self._dirty = []
 
     def _edge(self, nodes: Numbers, values: Numbers) -> Numbers:
         """The edges of some nodes for some values."""
@@ -293,7 +293,7 @@ class Table:
             found, new = self._all_many.add(self._all_many.fields.pack(keys))
             pairs = zip(*(key.take(new).tolist() for key in keys), strict=True)
             self._many_edges.add([[self._edge_of(*pair) for pair in pairs]])
-            self._settle()
+            self._sync_arrays()
             edges[other] = self._many_edges.rows[0].take(found)
         return edges
 
@@ -304,44 +304,44 @@ class Table:
         edge = self._many.setdefault((node, value), len(self._edges))
         if edge == len(self._edges):
             self._edges.append(_UNKNOWN)
-            self._led.append(edge)
+            self._dirty.append(edge)
         return edge
 
     def _learn(self, row: Row) -> None:
         """Call the function for a row, and record what it read before it answered."""
-        state = self._variables.seen(row)
+        state = self._variables.tracked_state(row)
         try:
             answer = self._ask(state)
         except Exception as error:
             error.add_note(f"the state: {self._variables.state(self._variables.spec, row)}")
             raise
-        self._swept = {**state._reading.swept, **self._swept}
-        self._narrow.reads |= state._reading.columns
-        self._refuse_stale()  # the call itself may have added entries
+        self._scanned = {**state._read_set.scanned, **self._scanned}
+        self._dense.reads |= state._read_set.columns
+        self._check_fresh()  # the call itself may have added entries
         edge = 0
-        for column in state._reading.columns:
+        for column in state._read_set.columns:
             node = self._edges[edge]
             if node == _UNKNOWN:
                 node = self._edges[edge] = len(self._nodes)
-                self._led.append(edge)
+                self._dirty.append(edge)
                 values = len(self._variables.columns[column].values)
                 room = max(2, values + values // 2) if values <= VALUES_MAX else 0
                 self._nodes.append((column, len(self._edges), room))
                 self._edges += [_UNKNOWN] * room
             elif node <= _ANSWERS or self._nodes[node][0] != column:
-                raise UsageError(FICKLE.format(self.name))
+                raise UsageError(NONDETERMINISTIC.format(self.name))
             edge = self._edge_of(node, row[column] if column < len(row) else 0)
         self._edges[edge] = _ANSWERS - answer
-        self._led.append(edge)
+        self._dirty.append(edge)
 
-    def _refuse_stale(self) -> None:
+    def _check_fresh(self) -> None:
         entries = self._variables.entries
-        if any(len(entries[name]) > count for name, count in self._swept.items()):
+        if any(len(entries[name]) > count for name, count in self._scanned.items()):
             raise _Stale
 
 
-def asking(variables: Variables, name: str, holds: Callable[[Any], Any]) -> Table:
+def predicate_table(variables: Variables, name: str, holds: Callable[[Any], Any]) -> MemoTable:
     """The table of a predicate, whose answers are 0 and 1."""
     if returns_nothing(getattr(holds, "__code__", None)) and not isgeneratorfunction(holds):
         raise UsageError(f"{name!r} gives no answer: return whether it holds")
-    return Table(variables, name, lambda state: int(truth(name, holds(state))))
+    return MemoTable(variables, name, lambda state: int(truth(name, holds(state))))

@@ -10,15 +10,19 @@ import numpy as np
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.search import (
-    BEYOND,
-    Reached,
+    UNEXPLORED,
+    StateRef,
 )
-from quorate.workbench.modelcheck.specs.memo import asking
+from quorate.workbench.modelcheck.specs.memo import predicate_table
 from quorate.workbench.modelcheck.specs.successors import Actions, Successors
-from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Folding, shortened
+from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Canonicalizer, trimmed
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, Words
-from quorate.workbench.modelcheck.unbounded_growth import fields_of, risen, rising
+from quorate.workbench.modelcheck.unbounded_growth import (
+    rising_across,
+    rising_along,
+    sizes_of_fields,
+)
 from quorate.workbench.spec import Property, Spec
 
 SAMPLED = 1_000
@@ -37,14 +41,14 @@ class SpecViews:
         self.variables = Variables(spec)
         self._initials = [self.variables.row(state) for state in initials]
         self.actions = Actions(self.variables, self._initials)
-        self.folding: Folding | None = None
+        self.folding: Canonicalizer | None = None
 
     def fold(self) -> None:
         """Let one state represent all that differ by a permutation of interchangeable values."""
         if not self.spec.symmetric:
             raise UsageError(f"{self.spec.__name__} names no symmetric values")
-        self.folding = Folding(self.actions, self.spec.symmetric)
-        self.folding.refuse_asymmetric(self._initials[:SAMPLE])
+        self.folding = Canonicalizer(self.actions, self.spec.symmetric)
+        self.folding.require_symmetric_actions(self._initials[:SAMPLE])
 
     def run_through(self, rows: list[Row]) -> list[Row]:
         """The states of a run through the orbits that these rows represent."""
@@ -54,7 +58,7 @@ class SpecViews:
         for orbit in rows[1:]:
             after = [found for _, found in self.actions.after(run[-1])]
             orbits = self.folding.orbits(after)
-            run.append(after[orbits.index(shortened(orbit))])
+            run.append(after[orbits.index(trimmed(orbit))])
         return run
 
     @property
@@ -67,7 +71,7 @@ class SpecViews:
         """The label of each transition, by number, with process 0, the only one."""
         return [(0, label) for label in self.actions.labels]
 
-    def starts(self) -> list[tuple[Row, Any]]:
+    def initial_states(self) -> list[tuple[Row, Any]]:
         """The initial states."""
         width = len(self.variables.columns)
         return [((*row, *[0] * (width - len(row))), ()) for row in self._initials]
@@ -77,28 +81,32 @@ class SpecEvaluator:
     """Shows states to the properties about single states."""
 
     def __init__(self, variables: Variables, properties: list[Property]) -> None:
-        self.broken: dict[str, Reached] = {}
-        self.reached: dict[str, Reached] = {}
+        self.violations: dict[str, StateRef] = {}
+        self.witnesses: dict[str, StateRef] = {}
         self.everywhere = _PropertyGroup(self, variables, properties, "always", "sometimes")
         self.resting = _PropertyGroup(self, variables, properties, "at rest")
-        self.judges_rest = bool(self.resting.asked)
+        self.checks_rest = bool(self.resting.asked)
 
     @property
     def has_rested(self) -> bool:
         """Whether any state at rest was reached."""
-        return any(table.is_asked for table in self.resting.asked.values())
+        return any(table.was_called for table in self.resting.asked.values())
 
 
 class _PropertyGroup:
     """Properties that are judged in the same states."""
 
     def __init__(
-        self, judge: SpecEvaluator, variables: Variables, properties: list[Property], *kinds: str
+        self,
+        evaluator: SpecEvaluator,
+        variables: Variables,
+        properties: list[Property],
+        *kinds: str,
     ) -> None:
-        self._judge = judge
+        self._evaluator = evaluator
         self.successors: Successors
         self.asked = {
-            prop: asking(variables, prop.name, prop.holds)
+            prop: predicate_table(variables, prop.name, prop.holds)
             for prop in properties
             if prop.kind in kinds
         }
@@ -110,29 +118,29 @@ class _PropertyGroup:
             sought = prop.kind == "sometimes"
             places = np.flatnonzero(table.of(rows) == sought)
             if places.size:
-                found = self._judge.reached if sought else self._judge.broken
-                found[prop.name] = Reached(int(numbers[places[0]]), ())
+                found = self._evaluator.witnesses if sought else self._evaluator.violations
+                found[prop.name] = StateRef(int(numbers[places[0]]), ())
                 del self.asked[prop]
 
 
 class SpecSearch(NumpySearch):
-    """One search."""
+    """A numpy search whose rows hold the variables of a specification."""
 
     views: Any
-    judge: Any
+    evaluator: Any
 
     def _prepare(self) -> None:
         variables = self.views.variables
         spec = self.views.spec
         bounded = spec.within is not Spec.within
-        within = asking(variables, "within", spec.within) if bounded else None
+        within = predicate_table(variables, "within", spec.within) if bounded else None
         self._columns_at_first = len(self.views.columns)
         self._successors = Successors(self.views.actions, within)
         self._folding = self.views.folding
-        self._everywhere = self.judge.everywhere
-        self._resting = self.judge.resting
+        self._everywhere = self.evaluator.everywhere
+        self._resting = self.evaluator.resting
         self._everywhere.successors = self._resting.successors = self._successors
-        self.blind: list[str] = []
+        self.vacuous: list[str] = []
         """The properties about runs that read no variable."""
 
     def effort(self) -> int:
@@ -141,48 +149,50 @@ class SpecSearch(NumpySearch):
         met = len(columns) - self._columns_at_first
         return sum(len(column.values) for column in columns) + 2 * met * met
 
-    def grows(self) -> tuple[str, ...]:
+    def growing_fields(self) -> tuple[str, ...]:
         states = self._found([*range(0, len(self), max(1, len(self) // SAMPLED))])
-        return tuple(dict.fromkeys(rising(states, fields_of)))
+        return tuple(dict.fromkeys(rising_along(states, sizes_of_fields)))
 
-    def deepens(self) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(risen(map(self._found, self.latest()), fields_of)))
+    def growing_by_level(self) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(rising_across(map(self._found, self.latest()), sizes_of_fields)))
 
     def _found(self, numbers: list[int]) -> list[Spec]:
         rows = self.rows(numbers)
         return [self.views.variables.state(self.views.spec, row) for row in rows]
 
-    def _refuse_wider(self) -> None:
-        self._successors.refuse_wider()
+    def _check_overflow(self) -> None:
+        self._successors.check_overflow()
 
-    def _every(self, targets: Numbers, source: Numbers, taken: Numbers) -> tuple[Numbers, ...]:
+    def _with_unexplored(
+        self, targets: Numbers, source: Numbers, taken: Numbers
+    ) -> tuple[Numbers, ...]:
         places, labels = self._successors.beyond
-        targets = np.append(targets, np.full(places.size, BEYOND))
+        targets = np.append(targets, np.full(places.size, UNEXPLORED))
         return targets, np.append(source, places), np.append(taken, labels)
 
-    def refuse_fickle(self) -> None:
+    def require_deterministic(self) -> None:
         """Raise UsageError if actions or predicates give another answer the second time.
 
         With symmetry, also if they give another answer after a permutation.
         """
         some = np.linspace(0, len(self) - 1, min(SAMPLE, len(self)), dtype=np.int64)
         rows = self.rows(some.tolist())
-        predicates = [*self.judge.everywhere.asked.values()]
+        predicates = [*self.evaluator.everywhere.asked.values()]
         for table in (*self.views.actions.tables, *predicates):
-            table.refuse_fickle(rows[::4])
+            table.require_deterministic(rows[::4])
         folding = self.views.folding
         if folding is not None:
-            folding.refuse_asymmetric(rows)
+            folding.require_symmetric_actions(rows)
             for start in range(0, len(self), BLOCK):
                 numbers = np.arange(start, min(start + BLOCK, len(self)))
-                folding.refuse_partial(predicates, self.columns(numbers))
+                folding.require_symmetric_predicates(predicates, self.columns(numbers))
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
         """The states in which a predicate holds."""
-        table = asking(self.views.variables, name, holds)
+        table = predicate_table(self.views.variables, name, holds)
         words = self._states.words[:, : len(self)]
         parts = (words[:, start : start + BLOCK] for start in range(0, len(self), BLOCK))
         found = np.concatenate([table.of(self._successors.rows(part)) == 1 for part in parts])
-        if table.is_blind:
-            self.blind.append(name)
+        if table.reads_nothing:
+            self.vacuous.append(name)
         return found

@@ -11,16 +11,16 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.numpy_successors import Wider
-from quorate.workbench.modelcheck.specs.memo import Growing, Narrow, Rows, Table
-from quorate.workbench.modelcheck.specs.variables import Reading, Row, Variables, Writes
-from quorate.workbench.modelcheck.state_table import Fields, Numbers, Words
+from quorate.workbench.modelcheck.numpy_successors import ColumnOverflow
+from quorate.workbench.modelcheck.specs.memo import DenseMemo, GrowableArrays, MemoTable, Rows
+from quorate.workbench.modelcheck.specs.variables import ReadSet, Row, Variables, Writes
+from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, Words
 from quorate.workbench.spec import Action, Spec, declared, variables_of
 
 SPARE = 8  # the fewest columns kept free for new entries
-JOINT_MAX = 1 << 10
+GROUP_MAX = 1 << 10
 """The most combinations of values that actions evaluated together may read."""
-JOINTS_TRIED = 16
+GROUPS_TRIED = 16
 JOINT_ROWS_MIN = 1 << 12
 """The fewest rows for which joint evaluation is worthwhile."""
 
@@ -38,7 +38,7 @@ class Actions:
     def __init__(self, variables: Variables, initials: list[Row]) -> None:
         self.variables = variables
         self._initials = initials
-        self._given: list[Reading] = []  # what the choice of arguments read
+        self._given: list[ReadSet] = []  # what the choice of arguments read
         self.labels: list[Label] = []
         self.writes: list[Writes] = []  # by outcome
         self.label_of: list[int] = []  # by outcome
@@ -54,22 +54,22 @@ class Actions:
             self._asks.append(("next", self._ask_next))
         if not self._asks:
             raise UsageError(f"{variables.spec.__name__} has no @action, or no choice for one")
-        self.tables = [Table(variables, *each) for each in self._asks]
+        self.tables = [MemoTable(variables, *each) for each in self._asks]
 
     def _each(self, initials: list[Row]) -> Iterator[tuple[Action, dict[str, Any]]]:
         for action in declared(self.variables.spec, Action):
-            state = self.variables.seen(initials[0])
+            state = self.variables.tracked_state(initials[0])
             yield from ((action, given) for given in action.choices(state))
-            self._given.append(state._reading)
+            self._given.append(state._read_set)
 
-    def refuse_changed(self) -> None:
+    def require_constant_arguments(self) -> None:
         """Raise UsageError if the arguments of actions depend on more than constants."""
         read = set[int]().union(*(reading.columns for reading in self._given))
-        swept = set[str]().union(*(reading.swept for reading in self._given))
+        scanned = set[str]().union(*(reading.scanned for reading in self._given))
         looked_at: dict[int, str] = {}
         for name, base in self.variables.bases.items():
             columns = {base, *self.variables.entries[name].values()}
-            looked_at |= dict.fromkeys(columns if name in swept else columns & read, name)
+            looked_at |= dict.fromkeys(columns if name in scanned else columns & read, name)
         held = {(c, row[c] if c < len(row) else 0) for row in self._initials for c in looked_at}
         held |= {write for writes in self.writes for write in writes if write[0] in looked_at}
         for column, count in Counter(column for column, _ in held).items():
@@ -80,7 +80,7 @@ class Actions:
                 )
 
     def _ask(self, action: Action, given: dict[str, Any], state: Any) -> int:
-        found = action.of(state, **given)
+        found = action.function(state, **given)
         arguments = ", ".join(map(str, given.values()))
         label = Label(f"{action.name}({arguments})" if given else action.name, action.fair)
         if found is None:
@@ -98,7 +98,7 @@ class Actions:
     def _outcome(self, label: Label, before: Any, state: Any) -> int:
         if not isinstance(state, self.variables.spec):
             raise UsageError(f"{label.name} gives {state!r}, not a state: use self.replace")
-        if "_reading" not in vars(state):  # it was not made by `replace`
+        if "_read_set" not in vars(state):  # it was not made by `replace`
             state = before.replace(**variables_of(state))
         number = self._label_ids.setdefault(label, len(self.labels))
         if number == len(self.labels):
@@ -124,7 +124,7 @@ class Actions:
     def after(self, row: Row) -> Iterator[tuple[Label, Row]]:
         """The successors of one state."""
         for _, ask in self._asks:
-            for outcome in self.answers[ask(self.variables.seen(row))]:
+            for outcome in self.answers[ask(self.variables.tracked_state(row))]:
                 new = dict(enumerate(row)) | dict(self.writes[outcome])
                 columns = range(max(len(row), len(self.variables.columns)))
                 yield self.labels[self.label_of[outcome]], tuple(new.get(c, 0) for c in columns)
@@ -139,7 +139,7 @@ def _named(found: Any) -> Iterable[tuple[str, Any]]:
     return some
 
 
-class Joint:
+class ActionGroup:
     """Actions that are evaluated together, because what they read has few combinations of values.
 
     A row then has one answer, with the outcomes of all of them.
@@ -147,30 +147,30 @@ class Joint:
 
     def __init__(self, actions: Actions) -> None:
         self._actions = actions
-        self._narrow = Narrow(actions.variables, JOINT_MAX)
-        self.tables: list[Table] = []
+        self._dense = DenseMemo(actions.variables, GROUP_MAX)
+        self.tables: list[MemoTable] = []
 
-    def shares(self, table: Table) -> int:
+    def shares(self, table: MemoTable) -> int:
         """How many of the columns that a table reads are read here too; -1 if there is no room."""
-        both = self._narrow.reads | table.reads
-        if prod(self._narrow.sizes(both)) > JOINT_MAX:
+        both = self._dense.reads | table.reads
+        if prod(self._dense.sizes(both)) > GROUP_MAX:
             return -1
-        return len(self._narrow.reads) + len(table.reads) - len(both)
+        return len(self._dense.reads) + len(table.reads) - len(both)
 
-    def add(self, table: Table) -> None:
+    def add(self, table: MemoTable) -> None:
         """Add a table to this group."""
         self.tables.append(table)
-        self._narrow.reads |= table.reads
+        self._dense.reads |= table.reads
 
     def of(self, rows: Rows) -> list[Numbers]:
         """Arrays of answers for some rows; a row has the outcomes of all of its answers."""
-        found = self._narrow.of(rows, self._ask) if len(self.tables) > 1 else None
+        found = self._dense.of(rows, self._ask) if len(self.tables) > 1 else None
         return [table.of(rows) for table in self.tables] if found is None else [found]
 
     def _ask(self, rows: Rows) -> Numbers:
         answers = [table.of(rows).tolist() for table in self.tables]
         for table in self.tables:
-            self._narrow.reads |= table.reads
+            self._dense.reads |= table.reads
         return np.array([self._actions.joint(each) for each in zip(*answers, strict=True)])
 
 
@@ -180,29 +180,31 @@ class Successors:
     `within`: answers 1 for states to explore.
     """
 
-    def __init__(self, actions: Actions, within: Table | None) -> None:
+    def __init__(self, actions: Actions, within: MemoTable | None) -> None:
         self.actions = actions
         self._within = within
         self._generated = 0
         self._source = np.empty(0, np.int64)
         self.beyond = self._source, self._source
         """The places and labels of transitions to unexplored states in the last call of `of`."""
-        self._joints: list[Joint] = []
-        self._joined: list[tuple[int, int]] = []
+        self._groups: list[ActionGroup] = []
+        self._grouped_by: list[tuple[int, int]] = []
         self.lay_out()
 
-    def lay_out(self) -> Fields:
+    def lay_out(self) -> RowLayout:
         """Lay out the columns again for their current number of values."""
         sizes = self.actions.variables.sizes(ahead=True)
         spare = SPARE + len(sizes) // 2
-        free = Fields(sizes).free or spare  # before another word is needed
-        self.fields = Fields(sizes + [2] * min(spare, free))
-        self._masks = Growing(np.uint64, 2 * self.fields.width)
-        self._labels = Growing(np.int64, 1)
+        free = RowLayout(sizes).free or spare  # before another word is needed
+        self.fields = RowLayout(sizes + [2] * min(spare, free))
+        self._masks = GrowableArrays(np.uint64, 2 * self.fields.width)
+        self._labels = GrowableArrays(np.int64, 1)
         # The outcomes of an answer are adjacent, and so are their masks.
-        self._outcomes = Growing(np.int64, 1)
-        self._placed = Growing(np.uint64, 2 * self.fields.width)
-        self._answers = Growing(np.int64, 2)  # the first of its outcomes, and how many there are
+        self._outcomes = GrowableArrays(np.int64, 1)
+        self._placed = GrowableArrays(np.uint64, 2 * self.fields.width)
+        self._answers = GrowableArrays(
+            np.int64, 2
+        )  # the first of its outcomes, and how many there are
         return self.fields
 
     def rows(self, words: Words) -> Rows:
@@ -223,26 +225,26 @@ class Successors:
         tables = self.actions.tables
         if len(rows) < JOINT_ROWS_MIN:
             return [table.of(rows) for table in tables]
-        reads = [(len(table.reads), table.swept) for table in tables]
-        if reads != self._joined:
-            self._joined = reads
-            self._joints = []
+        reads = [(len(table.reads), table.scanned) for table in tables]
+        if reads != self._grouped_by:
+            self._grouped_by = reads
+            self._groups = []
             for table in tables:
-                self._join(table)
-        return [answer for joint in self._joints for answer in joint.of(rows)]
+                self._add_to_group(table)
+        return [answer for joint in self._groups for answer in joint.of(rows)]
 
-    def _join(self, table: Table) -> None:
+    def _add_to_group(self, table: MemoTable) -> None:
         """Put a table into the group that reads most of the same columns, or into a new one."""
-        fits = [joint for joint in self._joints[-JOINTS_TRIED:] if joint.shares(table) >= 0]
+        fits = [joint for joint in self._groups[-GROUPS_TRIED:] if joint.shares(table) >= 0]
         if not fits:
-            fits = [Joint(self.actions)]
-            self._joints += fits
+            fits = [ActionGroup(self.actions)]
+            self._groups += fits
         max(fits, key=lambda joint: joint.shares(table)).add(table)
 
     def of(self, rows: Words) -> tuple[Words, Numbers, Numbers]:
         """Every successor that differs from its row, with the row's place and the label.
 
-        Raises Wider if a new value does not fit its column.
+        Raises ColumnOverflow if a new value does not fit its column.
         """
         seen = self.rows(rows)
         answers = self._ask(seen)
@@ -285,16 +287,16 @@ class Successors:
         self.beyond = source.compress(~inside), taken.compress(~inside)
         return new.compress(inside, axis=1), source.compress(inside), taken.compress(inside)
 
-    def refuse_wider(self) -> None:
-        """Raise Wider if there are columns or values that do not fit."""
+    def check_overflow(self) -> None:
+        """Raise ColumnOverflow if there are columns or values that do not fit."""
         sizes = self.actions.variables.sizes()
         spare = len(self.fields.bits) - len(sizes)
-        if spare < 0 or not self.fields.hold(sizes + [1] * spare):
-            raise Wider
+        if spare < 0 or not self.fields.fits(sizes + [1] * spare):
+            raise ColumnOverflow
 
     def _learn(self) -> None:
-        """Add the answers that are new since the last call. Raises Wider."""
-        self.refuse_wider()
+        """Add the answers that are new since the last call. Raises ColumnOverflow."""
+        self.check_overflow()
         actions = self.actions
         fields = self.fields
         new = actions.writes[len(self._labels) :]

@@ -9,17 +9,17 @@ from typing import Any
 import numpy as np
 
 from quorate.errors import UsageError
-from quorate.workbench.modelcheck.specs.memo import Rows, Table
+from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows
 from quorate.workbench.modelcheck.specs.successors import Actions
-from quorate.workbench.modelcheck.specs.variables import Row, rebuilt
-from quorate.workbench.modelcheck.state_table import Fields, Numbers
+from quorate.workbench.modelcheck.specs.variables import Row, map_parts
+from quorate.workbench.modelcheck.state_table import Numbers, RowLayout
 
 PERMUTATIONS_MAX = 5_040
 SAMPLE = 20
 """How many states symmetry is verified on, before the search and again at its end."""
 
 
-class Folding:
+class Canonicalizer:
     """Permutations of the values in some sets, acting on columns.
 
     The representative of an orbit is its first state in the order of numbers, column by column.
@@ -59,7 +59,7 @@ class Folding:
             best = [np.where(less, other, mine) for mine, other in zip(best, image, strict=True)]
         return best
 
-    def refuse_asymmetric(self, rows: list[Row]) -> None:
+    def require_symmetric_actions(self, rows: list[Row]) -> None:
         """Raise UsageError unless the actions treat some states like their images."""
         for row in rows:
             own = self._after(row)
@@ -71,12 +71,14 @@ class Folding:
                     state = self._variables.state(self._variables.spec, row)
                     raise UsageError(f"not symmetric: exchanging {renaming} matters in {state}")
 
-    def refuse_partial(self, tables: Iterable[Table], columns: list[Numbers]) -> None:
+    def require_symmetric_predicates(
+        self, tables: Iterable[MemoTable], columns: list[Numbers]
+    ) -> None:
         """Raise UsageError if a predicate distinguishes a state from its image."""
         said: list[Numbers] = []
         for renaming, images in [({}, {}), *zip(self._renamings, self._images, strict=True)]:
             image = self._image(columns, renaming, images)
-            fields = Fields(self._variables.sizes())
+            fields = RowLayout(self._variables.sizes())
             rows = Rows(fields.pack(image), fields)
             found = [table.of(rows) for table in tables]
             said = said or found
@@ -91,7 +93,7 @@ class Folding:
         width = max(map(len, rows), default=0)
         padded = np.array([(*row, *[0] * (width - len(row))) for row in rows], np.int64)
         found = zip(*(column.tolist() for column in self.canonical(list(padded.T))), strict=True)
-        return [shortened(row) for row in found]
+        return [trimmed(row) for row in found]
 
     def _after(self, row: Row) -> set[Row]:
         after = [found for _, found in self._actions.after(row)]
@@ -134,10 +136,10 @@ def renamed(value: Any, renaming: dict[Any, Any]) -> Any:
     """A value in which some texts are renamed."""
     if type(value) is str:
         return renaming.get(value, value)
-    return rebuilt(value, lambda item: renamed(item, renaming))
+    return map_parts(value, lambda item: renamed(item, renaming))
 
 
-def shortened(row: Row) -> Row:
+def trimmed(row: Row) -> Row:
     """A row without the zeros at its end, which represent entries found later."""
     end = len(row)
     while end and not row[end - 1]:

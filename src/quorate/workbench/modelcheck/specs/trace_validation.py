@@ -73,7 +73,7 @@ def validate_log(
             continue
         reader.note(line)
         count += 1
-        before = reader.settled(states, states_max)
+        before = reader.with_unlogged_steps(states, states_max)
         if len(before) > states_max:
             return Validation(count, stop_reason=f"{states_max:,} possible states at line {number}")
         states = {move.state: None for state in before for move in reader.explain(state, line)}
@@ -122,7 +122,7 @@ class _Reader:
         action = self.actions.get(name)
         if name and action is None and self.spec.next is Spec.next:
             self._refuse(name)
-        known = {"action", "before", *(action.over if action else ())}
+        known = {"action", "before", *(action.domains if action else ())}
         for name in (*line, *line.get("before", ())):
             if name in known or self._has(name):
                 self.read = True
@@ -138,7 +138,7 @@ class _Reader:
                     arguments = ", ".join(map(str, given.values()))
                     name = f"{action.name}({arguments})" if given else action.name
                     if wanted in (None, action.name, name) and _agree(line, given):
-                        found = action.of(state, **given)
+                        found = action.function(state, **given)
                         for after in (found,) if isinstance(found, Spec) else found or ():
                             yield Move(name, after)
         if wanted not in self.actions:
@@ -146,7 +146,7 @@ class _Reader:
                 if wanted in (None, name):
                     yield Move(name, after)
 
-    def settled(self, states: dict[Spec, None], most: int) -> dict[Spec, None]:
+    def with_unlogged_steps(self, states: dict[Spec, None], most: int) -> dict[Spec, None]:
         """The states that may come before the next line, after any number of unlogged steps."""
         found = dict(states)
         waiting = list(states) if self.unlogged else []
@@ -189,7 +189,7 @@ class _Reader:
         """The differences between a line and a state."""
         action = self.actions.get(str(line.get("action")))
         for name, said in line.items():
-            if name in ("action", "before") or (action and name in action.over):
+            if name in ("action", "before") or (action and name in action.domains):
                 continue
             if self._has(name):
                 yield from mismatches(name, said, getattr(state, name))

@@ -43,7 +43,7 @@ class Values:
         return self._new(value) if known is None else known
 
     def _new(self, value: Any) -> int:
-        value = settled(value)
+        value = untracked(value)
         key = value if type(value) is str or type(value) is int else with_type(value)
         try:
             known = self._numbers.setdefault(key, len(self.values))
@@ -53,11 +53,11 @@ class Values:
             ) from error
         if known == len(self.values):
             self.values.append(value)
-        _refuse_alike(self.values[known], value)
+        _require_distinct_types(self.values[known], value)
         return known
 
 
-def _refuse_alike(one: Any, other: Any) -> None:
+def _require_distinct_types(one: Any, other: Any) -> None:
     """Raise UsageError for named tuples of two kinds that Python considers equal."""
     if type(one) is not type(other) and hasattr(one, "_fields") and hasattr(other, "_fields"):
         raise UsageError(
@@ -86,11 +86,11 @@ class Variables:
         """The column of a key or member."""
         known = self.entries[name].get(key)
         if known is None:
-            key = settled(key)
+            key = untracked(key)
             known = self.entries[name][key] = self._add(ABSENT)
             self._keys[known] = key
         elif isinstance(key, tuple):
-            _refuse_alike(self._keys[known], key)
+            _require_distinct_types(self._keys[known], key)
         return known
 
     def sizes(self, ahead: bool = False) -> list[int]:
@@ -104,10 +104,10 @@ class Variables:
                     sizes[column] = 2 if is_set else max(sizes[column], 2)
         return sizes
 
-    def seen(self, row: Row) -> Any:
-        """A state that notes what is read of it, in `_reading`."""
+    def tracked_state(self, row: Row) -> Any:
+        """A state that notes what is read of it, in `_read_set`."""
         state = object.__new__(self._kind)
-        state.__dict__.update(_reading=Reading(self, row), _changed={})
+        state.__dict__.update(_read_set=ReadSet(self, row), _changed={})
         return state
 
     def row(self, state: Spec) -> Row:
@@ -124,18 +124,18 @@ class Variables:
 
     def state(self, spec: type[S], row: Row) -> S:
         """Numbers as a state."""
-        reading = Reading(self, row)
-        return spec(**{name: settled(reading.get(name)) for name in self.bases})
+        reading = ReadSet(self, row)
+        return spec(**{name: untracked(reading.get(name)) for name in self.bases})
 
     def writes(self, state: Any) -> Writes:
         """The changes from the original state to `state`."""
         found: dict[int, int] = {}
-        reading: Reading = state._reading
+        reading: ReadSet = state._read_set
         for name, value in state._changed.items():
-            if isinstance(value, Entries) and value.is_of(reading, name):
+            if isinstance(value, TrackedEntries) and value.is_of(reading, name):
                 entries = value.changed
             else:
-                value = settled(value)
+                value = untracked(value)
                 entries, kind = _entries(value)
                 base = self.columns[self.bases[name]]
                 found[self.bases[name]] = base.number(value if kind is None else kind)
@@ -146,17 +146,17 @@ class Variables:
         return tuple(found.items())
 
 
-class Reading:
+class ReadSet:
     """A row, and the columns that were read so far.
 
-    `swept`: the variables of which every entry was read, with their number of entries then.
+    `scanned`: the variables of which every entry was read, with their number of entries then.
     """
 
     def __init__(self, variables: Variables, row: Row) -> None:
         self.variables = variables
         self.row = row
         self.columns: dict[int, None] = {}
-        self.swept: dict[str, int] = {}
+        self.scanned: dict[str, int] = {}
 
     def at(self, column: int) -> Any:
         """The value in a column."""
@@ -168,8 +168,8 @@ class Reading:
         """The value of a variable."""
         value = self.at(self.variables.bases[name])
         if value is Map:
-            return SeenMap(self, name, {})
-        return SeenSet(self, name, {}) if value is frozenset else value
+            return TrackedMap(self, name, {})
+        return TrackedSet(self, name, {}) if value is frozenset else value
 
     def entry(self, name: str, key: Hashable) -> Any:
         """The value at a key, or ABSENT."""
@@ -180,7 +180,7 @@ class Reading:
         entries = self.variables.entries[name]
         columns = self.variables.columns
         row = self.row
-        self.swept.setdefault(name, len(entries))  # using them may add more
+        self.scanned.setdefault(name, len(entries))  # using them may add more
         self.columns |= dict.fromkeys(entries.values())
         found = {
             key: columns[column].values[row[column] if column < len(row) else 0]
@@ -189,28 +189,28 @@ class Reading:
         return {key: value for key, value in found.items() if value is not ABSENT}
 
 
-class Entries:
+class TrackedEntries:
     """A Map or frozenset that reads only the entries that are needed."""
 
-    def __init__(self, reading: Reading, name: str, changed: dict[Hashable, Any]) -> None:
-        self._reading = reading
+    def __init__(self, reading: ReadSet, name: str, changed: dict[Hashable, Any]) -> None:
+        self._read_set = reading
         self._name = name
         self.changed = changed
 
-    def is_of(self, reading: Reading, name: str) -> bool:
+    def is_of(self, reading: ReadSet, name: str) -> bool:
         """Whether this is derived from that variable of that state."""
-        return self._reading is reading and self._name == name
+        return self._read_set is reading and self._name == name
 
     def _with(self, changed: dict[Hashable, Any]) -> Any:
-        return type(self)(self._reading, self._name, {**self.changed, **changed})
+        return type(self)(self._read_set, self._name, {**self.changed, **changed})
 
     def _at(self, key: Hashable) -> Any:
         if key in self.changed:
             return self.changed[key]
-        return self._reading.entry(self._name, key)
+        return self._read_set.entry(self._name, key)
 
     def _all(self) -> dict[Hashable, Any]:
-        entries = {**self._reading.entries(self._name), **self.changed}
+        entries = {**self._read_set.entries(self._name), **self.changed}
         return {key: value for key, value in entries.items() if value is not ABSENT}
 
     def __contains__(self, key: object) -> bool:
@@ -223,26 +223,26 @@ class Entries:
         return len(self._all())
 
     def __hash__(self) -> int:
-        return hash(self.settled())
+        return hash(self.untracked())
 
     def __repr__(self) -> str:
-        return repr(self.settled())
+        return repr(self.untracked())
 
     def __getattr__(self, name: str) -> Any:
         if name.startswith("_"):
             raise AttributeError(name)
-        return getattr(self.settled(), name)  # a method without special treatment
+        return getattr(self.untracked(), name)  # a method without special treatment
 
-    def settled(self) -> Any:
+    def untracked(self) -> Any:
         """The plain value."""
         raise NotImplementedError
 
 
-class SeenMap(Entries, Mapping[Any, Any]):
+class TrackedMap(TrackedEntries, Mapping[Any, Any]):
     """A Map that notes what is read."""
 
     __class__ = property(lambda self: Map)  # for isinstance
-    _entries = property(Entries._all)  # used when a Map is compared with this
+    _entries = property(TrackedEntries._all)  # used when a Map is compared with this
 
     def __getitem__(self, key: Hashable) -> Any:
         value = self._at(key)
@@ -271,15 +271,15 @@ class SeenMap(Entries, Mapping[Any, Any]):
         return self._with(dict.fromkeys(keys, ABSENT))
 
     def __eq__(self, other: object) -> bool:
-        return bool(self.settled() == settled(other))
+        return bool(self.untracked() == untracked(other))
 
-    __hash__ = Entries.__hash__
+    __hash__ = TrackedEntries.__hash__
 
-    def settled(self) -> Any:
+    def untracked(self) -> Any:
         return Map(self._all())
 
 
-class SeenSet(Entries, AbstractSet[Any]):
+class TrackedSet(TrackedEntries, AbstractSet[Any]):
     """A frozenset that notes what is read."""
 
     __class__ = property(lambda self: frozenset)  # for isinstance
@@ -297,9 +297,9 @@ class SeenSet(Entries, AbstractSet[Any]):
     def __ge__(self, other: Iterable[Any]) -> bool:
         return all(member in self for member in other)
 
-    __hash__ = Entries.__hash__
+    __hash__ = TrackedEntries.__hash__
 
-    def settled(self) -> Any:
+    def untracked(self) -> Any:
         return frozenset(self._all())
 
 
@@ -312,14 +312,14 @@ def _entries(value: Any) -> tuple[dict[Hashable, Any], type | None]:
     return {}, None
 
 
-def settled(value: Any) -> Any:
+def untracked(value: Any) -> Any:
     """The value, with plain values in place of those that note what is read."""
-    if isinstance(value, Entries):
-        return value.settled()
-    return rebuilt(value, settled)
+    if isinstance(value, TrackedEntries):
+        return value.untracked()
+    return map_parts(value, untracked)
 
 
-def rebuilt(value: Any, change: Callable[[Any], Any]) -> Any:
+def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
     """A value with `change` applied to each of its parts."""
     if type(value) in _ATOMS:
         return value
@@ -340,12 +340,12 @@ def rebuilt(value: Any, change: Callable[[Any], Any]) -> Any:
 
 
 def _get(state: Any, name: str) -> Any:
-    return state._changed[name] if name in state._changed else state._reading.get(name)
+    return state._changed[name] if name in state._changed else state._read_set.get(name)
 
 
 def _replace(state: Any, **values: Any) -> Any:
     if not values.keys() <= state.variables.keys():
         type(state)(**values)  # raises a helpful error
     new = object.__new__(type(state))
-    new.__dict__.update(_reading=state._reading, _changed={**state._changed, **values})
+    new.__dict__.update(_read_set=state._read_set, _changed={**state._changed, **values})
     return new

@@ -22,7 +22,7 @@ _UNKNOWN = -1
 _Table = npt.NDArray[np.int64]
 
 
-class Folding:
+class Canonicalizer:
     """Orbits, for the columns of many rows at once."""
 
     def __init__(self, orbits: Orbits) -> None:

@@ -26,7 +26,7 @@ from itertools import product
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, brief, roles_of
 from quorate.workbench.modelcheck.evaluator import Locals
-from quorate.workbench.modelcheck.symmetry.renaming import Lists, Renaming
+from quorate.workbench.modelcheck.symmetry.renaming import ConfiguredLists, Renaming
 from quorate.workbench.modelcheck.world_model import Model
 
 Element = tuple[tuple[int, ...], ...]
@@ -37,7 +37,7 @@ Component = tuple[int, int]
 
 ENVELOPE = -1
 OBSERVERS = -2
-NOT_ALIKE = (
+SYMMETRY_ADVICE = (
     "nodes cannot be permuted if an actor compares their names, or if their order is visible; "
     "leave them out of World.symmetry, or check without symmetry"
 )
@@ -120,9 +120,9 @@ class Symmetry:
     def __init__(self, model: Model) -> None:
         self._model = model
         self.groups = model.world.symmetry
-        _refuse_bad_groups(self.groups)
+        _validate_groups(self.groups)
         names = frozenset(name for group in self.groups for block in group for name in block)
-        self._lists = Lists(model.world, names)
+        self._lists = ConfiguredLists(model.world, names)
         self._known: dict[Element, Permutation] = {}
         self.identity: Element = tuple(tuple(range(len(group))) for group in self.groups)
         self.generators = tuple(self._generators())
@@ -130,7 +130,7 @@ class Symmetry:
         self._weights: dict[Component, tuple[int, ...]] = {}
         self._orbits = 0
         for element in self.generators:
-            self._refuse_unlike(self.at(element))
+            self._require_symmetric_start(self.at(element))
 
     def at(self, element: Element) -> Permutation:
         """The tables of an element."""
@@ -226,7 +226,7 @@ class Symmetry:
         for member in members:
             self._weights[member] = tuple(_weight(orbits[member, b]) for b in self.blocks)
 
-    def _refuse_unlike(self, permutation: Permutation) -> None:
+    def _require_symmetric_start(self, permutation: Permutation) -> None:
         """Raise UsageError unless the permutation maps the initial states to each other."""
         initials = self._model.initials
         for number, initial in enumerate(initials):
@@ -242,7 +242,7 @@ class Symmetry:
                     f"{permutation}: only one of {initial.me} and {target.me} may crash"
                 )
         if permutation.observers(0) != 0:
-            raise UsageError(f"{permutation}: the observers differ once renamed; {NOT_ALIKE}")
+            raise UsageError(f"{permutation}: the observers differ once renamed; {SYMMETRY_ADVICE}")
 
 
 def order_of(groups: tuple[tuple[tuple[NodeId, ...], ...], ...]) -> int:
@@ -255,7 +255,7 @@ def compose(second: Element, first: Element) -> Element:
     return tuple(tuple(s[place] for place in f) for s, f in zip(second, first, strict=True))
 
 
-def _refuse_bad_groups(groups: tuple[tuple[tuple[NodeId, ...], ...], ...]) -> None:
+def _validate_groups(groups: tuple[tuple[tuple[NodeId, ...], ...], ...]) -> None:
     if not groups:
         raise UsageError(
             "this world does not say which nodes are interchangeable: set World.symmetry"

@@ -10,8 +10,8 @@ from quorate.errors import UsageError
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.symmetry.group import (
     ENVELOPE,
-    NOT_ALIKE,
     OBSERVERS,
+    SYMMETRY_ADVICE,
     Element,
     Symmetry,
     compose,
@@ -33,11 +33,13 @@ class Orbits:
         self._inbox_weights: dict[Any, Weights] = {}
         self._canonical: dict[Row, Row] = {}
 
-    def refuse_open(self, initials: Collection[Row]) -> None:
+    def require_closed(self, initials: Collection[Row]) -> None:
         """Raise UsageError unless each image of an initial state is an initial state."""
         for element in self.symmetry.generators:
             if any(self.image(element, row) not in initials for row in initials):
-                raise UsageError(f"{self.symmetry.at(element)}: not at the start; {NOT_ALIKE}")
+                raise UsageError(
+                    f"{self.symmetry.at(element)}: not at the start; {SYMMETRY_ADVICE}"
+                )
 
     def canonical(self, row: Row) -> Row:
         """The representative of a row's orbit."""
@@ -108,7 +110,7 @@ class Orbits:
         local, inbox = value
         renamed = self._inboxes.get((element, inbox))
         if renamed is None:
-            sent = tuple(map(permutation.envelope, views.inbox.flight(inbox)))
+            sent = tuple(map(permutation.envelope, views.inbox.in_flight(inbox)))
             renamed = self._inboxes[element, inbox] = views.inbox.put(views.inbox.empty, sent)
         target = views.columns[permutation.process[column]]
         return target.number((permutation.local(column, local), renamed))
@@ -122,7 +124,7 @@ class Orbits:
         local, inbox = value
         known = self._inbox_weights.get(inbox)
         if known is None:
-            flight = self.views.inbox.flight(inbox)
+            flight = self.views.inbox.in_flight(inbox)
             parts = [self.symmetry.weights((ENVELOPE, envelope)) for envelope in flight]
             known = added([(0,) * len(self.symmetry.blocks), *parts])
             self._inbox_weights[inbox] = known

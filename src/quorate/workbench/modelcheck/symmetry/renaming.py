@@ -21,7 +21,7 @@ from quorate.kernel import Actor, Map, NodeId, Process, Timer, World, plan_of, r
 from quorate.workbench.modelcheck.local_state import LocalState
 
 
-class Declared:
+class DeclaredLists:
     """Declared lists, except for those with the same items in different orders."""
 
     def __init__(self, found: set[tuple[Any, ...]]) -> None:
@@ -38,7 +38,7 @@ class Declared:
         return self._lists.get(_items(value), value)
 
 
-class Lists:
+class ConfiguredLists:
     """The tuples in a world's initial states that mention interchangeable nodes."""
 
     def __init__(self, world: World, names: frozenset[NodeId]) -> None:
@@ -53,11 +53,11 @@ class Lists:
             _collect(image, found, set())
         for lists in found.values():
             lists -= {one for one in lists if not any(name in names for name in _texts(one))}
-        self._fields = {field: Declared(lists) for field, lists in found.items()}
+        self._fields = {field: DeclaredLists(lists) for field, lists in found.items()}
         self._kinds = {kind for kind, _ in found}
-        self.anywhere = Declared(set().union(*found.values()))
+        self.anywhere = DeclaredLists(set().union(*found.values()))
 
-    def within(self, kind: type, field: str) -> Declared:
+    def within(self, kind: type, field: str) -> DeclaredLists:
         """The lists that a field may hold."""
         return self._fields[kind, field] if kind in self._kinds else self.anywhere
 
@@ -65,12 +65,12 @@ class Lists:
 class Renaming:
     """A renaming of nodes, for any value in actors, messages and outputs."""
 
-    def __init__(self, names: Mapping[NodeId, NodeId], lists: Lists) -> None:
+    def __init__(self, names: Mapping[NodeId, NodeId], lists: ConfiguredLists) -> None:
         self.names = {old: new for old, new in names.items() if old != new}
         self._lists = lists
         self._pattern = re.compile(rf"\b({'|'.join(map(re.escape, self.names)) or '(?!)'})\b")
 
-    def __call__(self, value: Any, declared: Declared | None = None) -> Any:
+    def __call__(self, value: Any, declared: DeclaredLists | None = None) -> Any:
         """Rename nodes in `value`. `declared`: the lists that may occur in it."""
         kind = type(value)
         if kind is str:
@@ -95,7 +95,7 @@ class Renaming:
         return LocalState(
             actor=self(local.actor),
             timers=frozenset((self(role), self._about(timer)) for role, timer in local.timers),
-            offers=_settled(offers),
+            offers=_sorted_options(offers),
             outputs=self.emitted(local.outputs),
             unforced=tuple(self._lazy(local.actor, image) for image in local.unforced),
             up=local.up,
@@ -129,7 +129,7 @@ class Renaming:
     def _place(self, role: Actor) -> int:
         return self._lists.order.get(role.me, 0)
 
-    def _tuple(self, value: tuple[Any, ...], declared: Declared) -> tuple[Any, ...]:
+    def _tuple(self, value: tuple[Any, ...], declared: DeclaredLists) -> tuple[Any, ...]:
         renamed = tuple(self(item, declared) for item in value)
         if value in declared:
             return declared.in_order(renamed)
@@ -166,12 +166,12 @@ class Renaming:
         return tuple(self._field(kind, field, value) for field, value in fields)
 
 
-def settled(local: LocalState) -> LocalState:
+def with_sorted_options(local: LocalState) -> LocalState:
     """A local state with its options in an order that does not depend on names."""
-    return local._replace(offers=_settled(local.offers))
+    return local._replace(offers=_sorted_options(local.offers))
 
 
-def _settled(offers: Iterable[Any]) -> tuple[Any, ...]:
+def _sorted_options(offers: Iterable[Any]) -> tuple[Any, ...]:
     return tuple(
         sorted(
             (role, key, tuple(sorted(options, key=lambda option: (str(type(option)), option))))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Iterable
 from typing import Any
 
@@ -10,12 +11,30 @@ from quorate.kernel import Network, World, brief
 from quorate.workbench.modelcheck.evaluator import Evaluator, Locals
 from quorate.workbench.modelcheck.local_state import LocalState, Move
 from quorate.workbench.modelcheck.observer_states import Observers
-from quorate.workbench.modelcheck.symmetry.group import NOT_ALIKE, Permutation, Symmetry, compose
-from quorate.workbench.modelcheck.symmetry.renaming import settled
+from quorate.workbench.modelcheck.symmetry.group import (
+    SYMMETRY_ADVICE,
+    Permutation,
+    Symmetry,
+    compose,
+)
+from quorate.workbench.modelcheck.symmetry.renaming import with_sorted_options
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.traces.step_descriptions import describe
 
-Question = tuple[str, int, int]
+
+class Query(enum.IntEnum):
+    """A function of the model whose answers are verified."""
+
+    START = enum.auto()
+    INTERNAL = enum.auto()
+    BYZANTINE = enum.auto()
+    DELIVERY = enum.auto()
+    CRASH = enum.auto()
+    DELIVERY_CRASH = enum.auto()
+    OBSERVE = enum.auto()
+
+
+Question = tuple[Query, int, int]
 """A function of the model, and the two numbers with which to call it."""
 
 
@@ -29,49 +48,49 @@ class SymmetricModel(Model):
 
     def __init__(self, world: World, network: Network, crashes: int) -> None:
         super().__init__(world, network, crashes)
-        self._sure: set[Question] = set()
-        self.observers = _SureObservers(world, self)
+        self._checked: set[Question] = set()
+        self.observers = _VerifiedObservers(world, self)
         self.symmetry = Symmetry(self)
 
-    def starts(self, process: int) -> tuple[Move, ...]:
-        return self._sure_of(("start", process, 0))
+    def initial_moves(self, process: int) -> tuple[Move, ...]:
+        return self._verified((Query.START, process, 0))
 
-    def own(self, process: int, local: int) -> tuple[Move, ...]:
-        return self._sure_of(("own", process, local))
+    def internal_moves(self, process: int, local: int) -> tuple[Move, ...]:
+        return self._verified((Query.INTERNAL, process, local))
 
-    def hear(self, process: int, local: int) -> tuple[Move, ...]:
-        return self._sure_of(("hear", process, local))
+    def byzantine_moves(self, process: int, local: int) -> tuple[Move, ...]:
+        return self._verified((Query.BYZANTINE, process, local))
 
-    def take(self, envelope: int, local: int) -> Move | None:
-        return next(iter(self._sure_of(("take", envelope, local))), None)
+    def delivery_move(self, envelope: int, local: int) -> Move | None:
+        return next(iter(self._verified((Query.DELIVERY, envelope, local))), None)
 
-    def crash(self, process: int, local: int) -> tuple[Move, ...]:
-        return self._sure_of(("crash", process, local))
+    def crash_moves(self, process: int, local: int) -> tuple[Move, ...]:
+        return self._verified((Query.CRASH, process, local))
 
-    def crash_taking(self, envelope: int, local: int) -> tuple[Move, ...]:
-        return self._sure_of(("crash_taking", envelope, local))
+    def delivery_crash_moves(self, envelope: int, local: int) -> tuple[Move, ...]:
+        return self._verified((Query.DELIVERY_CRASH, envelope, local))
 
     def intern(self, process: int, state: LocalState) -> int:
-        return super().intern(process, settled(state))
+        return super().intern(process, with_sorted_options(state))
 
-    def _sure_of(self, question: Question) -> tuple[Move, ...]:
+    def _verified(self, question: Question) -> tuple[Move, ...]:
         answer = self._answer(question)
-        self.be_sure(question)
+        self.verify(question)
         return answer
 
-    def be_sure(self, question: Question) -> None:
+    def verify(self, question: Question) -> None:
         """Raise UsageError unless the answer commutes with every permutation."""
         todo = [question]
         while todo:
             asked = todo.pop()
-            if asked in self._sure:
+            if asked in self._checked:
                 continue
-            self._sure.add(asked)
+            self._checked.add(asked)
             for element in self.symmetry.generators:
                 permutation = self.symmetry.at(element)
                 renamed = self._rename(asked, permutation)
-                if asked[0] == "see":
-                    self._compare_views(asked, renamed, permutation)
+                if asked[0] == Query.OBSERVE:
+                    self._compare_observers(asked, renamed, permutation)
                 else:
                     self._compare(asked, renamed, permutation)
                 todo.append(renamed)
@@ -79,33 +98,35 @@ class SymmetricModel(Model):
     def _answer(self, question: Question) -> tuple[Move, ...]:
         kind, first, second = question
         match kind:
-            case "start":
-                return super().starts(first)
-            case "own":
-                return super().own(first, second)
-            case "hear":
-                return super().hear(first, second)
-            case "crash":
-                return super().crash(first, second)
-            case "crash_taking":
-                return super().crash_taking(first, second)
-        move = super().take(first, second)
+            case Query.START:
+                return super().initial_moves(first)
+            case Query.INTERNAL:
+                return super().internal_moves(first, second)
+            case Query.BYZANTINE:
+                return super().byzantine_moves(first, second)
+            case Query.CRASH:
+                return super().crash_moves(first, second)
+            case Query.DELIVERY_CRASH:
+                return super().delivery_crash_moves(first, second)
+        move = super().delivery_move(first, second)
         return () if move is None else (move,)
 
     def _rename(self, question: Question, permutation: Permutation) -> Question:
         kind, first, second = question
         match kind:
-            case "start":
+            case Query.START:
                 return kind, permutation.process[first], second
-            case "own" | "hear" | "crash":
+            case Query.INTERNAL | Query.BYZANTINE | Query.CRASH:
                 return kind, permutation.process[first], permutation.local(first, second)
-            case "see":
+            case Query.OBSERVE:
                 return kind, permutation.observers(first), permutation.emitted(second)
         process = self.target[first]
         return kind, permutation.envelope(first), permutation.local(process, second)
 
     def _process(self, question: Question) -> int:
-        return self.target[question[1]] if "tak" in question[0] else question[1]
+        kind, first, _ = question
+        is_envelope = kind in (Query.DELIVERY, Query.DELIVERY_CRASH)
+        return self.target[first] if is_envelope else first
 
     def _compare(self, asked: Question, renamed: Question, permutation: Permutation) -> None:
         process = self._process(asked)
@@ -128,16 +149,18 @@ class SymmetricModel(Model):
         raise UsageError(
             f"{permutation}: where “{here}” can happen, “"
             f"{permutation.renaming.text(here)}” should when renamed, but it is “{there}”; "
-            f"{NOT_ALIKE}"
+            f"{SYMMETRY_ADVICE}"
         )
 
-    def _compare_views(self, asked: Question, renamed: Question, permutation: Permutation) -> None:
+    def _compare_observers(
+        self, asked: Question, renamed: Question, permutation: Permutation
+    ) -> None:
         after = Observers.after(self.observers, *asked[1:])
         if permutation.observers(after) != Observers.after(self.observers, *renamed[1:]):
             outputs = self.observers.emitted[asked[2]]
             raise UsageError(
                 f"{permutation}: observers treat {brief(outputs)} differently from "
-                f"{brief(permutation.renaming.emitted(outputs))}; {NOT_ALIKE}"
+                f"{brief(permutation.renaming.emitted(outputs))}; {SYMMETRY_ADVICE}"
             )
 
     def _in_any_order(self, sent: Iterable[int]) -> tuple[int, ...]:
@@ -151,21 +174,21 @@ class SymmetricModel(Model):
         if not moves:
             return "nothing"
         before = LocalState(self.initials[process])
-        if question[0] != "start":
+        if question[0] != Query.START:
             before = self.locals[process][question[2]]
         trace_event = moves[0].trace_events[0]
-        after, effects, _ = self.happen(process, before, trace_event)
+        after, effects, _ = self.apply(process, before, trace_event)
         return describe(before.actor, trace_event, after.actor, effects)
 
 
-class _SureObservers(Observers):
+class _VerifiedObservers(Observers):
     def __init__(self, world: World, model: SymmetricModel) -> None:
         super().__init__(world.observers)
         self._model = model
 
     def after(self, state: int, emitted: int) -> int:
         if emitted:
-            self._model.be_sure(("see", state, emitted))
+            self._model.verify((Query.OBSERVE, state, emitted))
         return super().after(state, emitted)
 
 
@@ -178,23 +201,23 @@ class OrbitEvaluator(Evaluator):
     def __init__(self, model: SymmetricModel) -> None:
         super().__init__(model)
         self._symmetry = model.symmetry
-        self._shown: set[Any] = set()
+        self._seen: set[Any] = set()
 
-    def see(self, state: Any, locals: Locals, observers: int = 0) -> None:
-        self._show(False, state, locals, observers)
+    def check_state(self, state: Any, locals: Locals, observers: int = 0) -> None:
+        self._check_orbit(False, state, locals, observers)
 
-    def rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
-        self._show(True, state, locals, observers)
+    def check_at_rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
+        self._check_orbit(True, state, locals, observers)
 
-    def _show(self, rests: bool, state: Any, locals: Locals, observers: int) -> None:
+    def _check_orbit(self, rests: bool, state: Any, locals: Locals, observers: int) -> None:
         """Judge all members of an orbit that look different to properties."""
-        judged = super().rest if rests else super().see
+        check = super().check_at_rest if rests else super().check_state
         todo = [(self._symmetry.identity, locals, observers)]
         while todo:
             element, locals, observers = todo.pop()
             if not self._is_new(rests, locals, observers):
                 continue
-            judged((state, element), locals, observers)
+            check((state, element), locals, observers)
             for generator in self._symmetry.generators:
                 image = self._symmetry.at(generator).states(locals, observers)
                 todo.append((compose(generator, element), *image))
@@ -204,6 +227,6 @@ class OrbitEvaluator(Evaluator):
         if not (self.rest_reads_states if rests else self.reads_actors):
             outputs = self._model.outputs
             seen = tuple([outputs[process][local] for process, local in enumerate(locals)])
-        known = len(self._shown)
-        self._shown.add((rests, seen))
-        return len(self._shown) > known
+        known = len(self._seen)
+        self._seen.add((rests, seen))
+        return len(self._seen) > known

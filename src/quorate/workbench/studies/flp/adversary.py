@@ -133,7 +133,7 @@ class _Adversary:
         before = state.locals[process]
         key = (process, before, event)
         if key not in self._known:
-            local, _, sent = self.model.happen(process, before, event)
+            local, _, sent = self.model.apply(process, before, event)
             if local.offers:
                 raise UsageError(f"{local.actor.me} flips coins: a decision cannot be kept open")
             self._known[key] = local, tuple(sent)

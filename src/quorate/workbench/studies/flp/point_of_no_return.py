@@ -22,9 +22,9 @@ from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.kernel import Header, Network, Receive, Trace, TraceEvent, View, World, core
 from quorate.workbench import display
-from quorate.workbench.modelcheck.liveness.fairness import Runs, explore
+from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore
 from quorate.workbench.modelcheck.liveness.scc import Lasso
-from quorate.workbench.modelcheck.liveness.state_graph import Mask, Short
+from quorate.workbench.modelcheck.liveness.state_graph import Int32s, Mask
 from quorate.workbench.modelcheck.search import Limits, Progress
 from quorate.workbench.modelcheck.world_model import Model
 from quorate.workbench.studies.flp.theorem import STATES_MAX, Decision, decision_of
@@ -107,7 +107,7 @@ def points_of_no_return(
     return PointsOfNoReturn(tuple(points), len(graph), int(several.sum()))
 
 
-def _before(states: Mask, source: Short, target: Short) -> Mask:
+def _before(states: Mask, source: Int32s, target: Int32s) -> Mask:
     """All states from which one of `states` can be reached."""
     reach = states.copy()
     while True:
@@ -118,7 +118,7 @@ def _before(states: Mask, source: Short, target: Short) -> Mask:
 
 
 def _point(
-    runs: Runs, value: Hashable, steps: npt.NDArray[np.intp], header: Header | None
+    runs: FairRuns, value: Hashable, steps: npt.NDArray[np.intp], header: Header | None
 ) -> Point:
     graph = runs.graph
     last = int(steps[0])  # states are numbered in the order of their distance

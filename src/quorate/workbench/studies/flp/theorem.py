@@ -22,7 +22,7 @@ from quorate.kernel import Crash, Header, Kind, Network, NodeId, Output, Trace, 
 from quorate.properties import commit, consensus
 from quorate.workbench import display
 from quorate.workbench.modelcheck.liveness.ballot_folding import ballots_grow
-from quorate.workbench.modelcheck.liveness.fairness import Runs, explore, explore_folded
+from quorate.workbench.modelcheck.liveness.fairness import FairRuns, explore, explore_folded
 from quorate.workbench.modelcheck.liveness.scc import Lasso
 from quorate.workbench.modelcheck.local_state import LocalState, RawMove
 from quorate.workbench.modelcheck.search import Limits, Progress
@@ -141,17 +141,17 @@ class _Stopping(Model):
         super().__init__(world, network, crashes)
         self.stops = True
 
-    def _end(
+    def moves_after_crash(
         self, process: int, before: LocalState, crash: Crash, budget: int
     ) -> Iterator[RawMove]:
-        down, effects, sent = self.happen(process, before, crash)
+        down, effects, sent = self.apply(process, before, crash)
         stopped = LocalState(self.initials[process], outputs=down.outputs, up=False)
-        yield RawMove((crash,), stopped, sent, self.said(process, effects), 1)
+        yield RawMove((crash,), stopped, sent, self.outputs_of(process, effects), 1)
 
 
 def _explored(
     world: World, network: Network, states_max: int, progress: Progress | None
-) -> Iterator[Runs]:
+) -> Iterator[FairRuns]:
     model = Model(world, network, 0)
     if ballots_grow(model):
         yield from explore_folded(model, progress)
@@ -162,7 +162,7 @@ def _explored(
 class _Search:
     """Looks for violations in the runs from one initial configuration."""
 
-    def __init__(self, runs: Runs, decision: Decision) -> None:
+    def __init__(self, runs: FairRuns, decision: Decision) -> None:
         self._runs = runs
         self._decision = decision
         self._refuse_coins(runs.graph.model)

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from workbench.modelcheck.test_trace_validation import RAFT, followed, lines_of
+from workbench.modelcheck.specs.test_trace_validation import RAFT, followed, lines_of
 
 Line = dict[str, Any]
 TRACE = lines_of("etcd_raft.ndjson")

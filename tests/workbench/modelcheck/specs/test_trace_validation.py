@@ -22,7 +22,7 @@ from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.specs.trace_validation import Validation, mismatches, validate_log
 from quorate.workbench.spec import Map, Spec, action, always
-from workbench.modelcheck.test_gallery import GALLERY
+from workbench.modelcheck.specs.test_gallery import GALLERY
 
 LOGS = Path(__file__).with_name("logs")
 RAFT: Any = spec_in(f"{GALLERY / 'raft.py'}")

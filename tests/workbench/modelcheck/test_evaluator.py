@@ -134,7 +134,7 @@ def test_a_handler_that_raises_is_a_violation_with_a_trace_that_replays() -> Non
     assert violation.trace is not None
     assert len(violation.trace.records) == 5
     line = Fragile.on_timer.__code__.co_firstlineno + 3
-    where = f"raised KeyError: 'three' in test_judging.py, line {line}"
+    where = f"raised KeyError: 'three' in test_evaluator.py, line {line}"
     assert violation.trace.records[-1].line.endswith(where)
     again = replay(world, violation.trace)
     assert (again.violated, again.difference) == (violation.name, None)

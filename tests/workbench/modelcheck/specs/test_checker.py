@@ -29,7 +29,7 @@ from quorate.workbench.spec import (
     leads_to,
     sometimes,
 )
-from workbench.modelcheck.test_gallery import GALLERY, MODELS
+from workbench.modelcheck.specs.test_gallery import GALLERY, MODELS
 
 STATES_MAX = 1_300
 
@@ -38,7 +38,7 @@ def successors(state: Spec) -> Iterator[Spec]:
     """The next states of a state object, one after the other."""
     for each in declared(type(state), Action):
         for given in each.choices(state):
-            found = each.of(state, **given)
+            found = each.function(state, **given)
             yield from () if found is None else (found,) if isinstance(found, Spec) else found
 
 
