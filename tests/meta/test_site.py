@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import importlib
 import re
 import shutil
 import threading
@@ -15,13 +16,13 @@ import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
 from docs import build
-from lint_docstrings import PUBLIC_MODULES, public_objects
+from lint_docstrings import PUBLIC_MODULES
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import claims
 
 pytestmark = pytest.mark.slow
-PATIENCE_MS = 120_000
+TIMEOUT_MS = 120_000
 
 
 @pytest.fixture(scope="module")
@@ -66,7 +67,8 @@ def undocumented(site: Path) -> Iterator[str]:
             yield command
     for module in PUBLIC_MODULES:
         page = site / "reference" / "api" / f"{module}.html"
-        yield from (name for name in public_objects([module]) if name not in anchors(page))
+        exported = [f"{module}.{name}" for name in importlib.import_module(module).__all__]
+        yield from (name for name in exported if name not in anchors(page))
 
 
 @pytest.fixture
@@ -82,7 +84,7 @@ def page(site: Path) -> Iterator[Page]:
         requested: list[str] = []
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
         page = browser.new_page(base_url=home)
-        page.set_default_timeout(PATIENCE_MS)
+        page.set_default_timeout(TIMEOUT_MS)
         page.on("pageerror", lambda error: errors.append(error))
         page.on("request", lambda request: requested.append(request.url))
         page.goto(home)
@@ -102,6 +104,6 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     page.get_by_role("button", name="Search").first.click()
     page.get_by_role("combobox").fill("idempotency")
     result = page.locator("a[href*='one-worker-of-many.html?h=']").first
-    expect(result).to_be_visible(timeout=PATIENCE_MS)
+    expect(result).to_be_visible(timeout=TIMEOUT_MS)
     result.click()
-    expect(page.locator("h1")).to_contain_text("One worker of many", timeout=PATIENCE_MS)
+    expect(page.locator("h1")).to_contain_text("One worker of many", timeout=TIMEOUT_MS)
