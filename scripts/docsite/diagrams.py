@@ -28,7 +28,7 @@ DELAY_US = 1_000
 """The time that a message takes in a failure-free run."""
 
 
-def timeline(run: SpaceTime, instants_max: int = 10) -> str:
+def timeline(run: SpaceTime, instants_max: int = 8) -> str:
     """A failure-free run as papers draw it: a line for each node, and time from left to right."""
     flights = [
         (run.steps[message.sent].at_us, message)
@@ -39,8 +39,8 @@ def timeline(run: SpaceTime, instants_max: int = 10) -> str:
         {at_us + delay for at_us, _ in flights for delay in (0, DELAY_US)}
         | {step.at_us for step in run.steps if step.outputs}
     )
-    shown = instants[:instants_max]
-    flights = [(at_us, message) for at_us, message in flights if at_us + DELAY_US in shown]
+    shown = _most_varied(run, instants, instants_max)
+    flights = [(at, message) for at, message in flights if at in shown and at + DELAY_US in shown]
     colours = _colours(message for _, message in flights)
     kinds: dict[int, dict[str, None]] = defaultdict(dict)
     for at_us, message in flights:
@@ -64,7 +64,7 @@ def timeline(run: SpaceTime, instants_max: int = 10) -> str:
         shapes.append(_text(2, lane_y + 4, name, anchor="start"))
     for at_us, column_x in x.items():
         shapes.append(_line(column_x, top - 14, column_x, y[-1] + 14, opacity=0.1))
-        shapes.append(_text(column_x, y[-1] + 32, f"{at_us / 1000:g} ms"))
+        shapes.append(_text(column_x, y[-1] + 32, f"{at_us // 1000} ms"))
         for row, name in enumerate(kinds[at_us]):
             shapes.append(_text(column_x + column / 2, 14 + 16 * row, name, colours[name]))
         for row, name in enumerate(outputs[at_us]):
@@ -75,10 +75,25 @@ def timeline(run: SpaceTime, instants_max: int = 10) -> str:
     for step in emitting:
         centre = f'cx="{x[step.at_us]:.0f}" cy="{y[step.node]}"'
         shapes.append(f'<circle {centre} r="4" fill="{GREEN}"/>')
-    if shown != instants:
-        shapes.append(_text(right, y[-1] + 32, "…", anchor="end"))
+    if shown[0] != instants[0]:
+        shapes.append(_text(left - 40, y[-1] + 32, "…"))
+    if shown[-1] != instants[-1]:
+        shapes.append(_text(right - 8, y[-1] + 32, "…"))
     height = y[-1] + 42 + 16 * max(map(len, outputs.values()))
     return _svg(right + 4, height, "Messages between the nodes, over time", shapes)
+
+
+def _most_varied(run: SpaceTime, instants: list[int], count: int) -> list[int]:
+    """The consecutive instants with the most kinds of outputs, and then of messages."""
+
+    def variety(window: list[int]) -> tuple[int, int]:
+        steps = [step for step in run.steps if step.at_us in window]
+        sent = [number for step in steps if step.at_us < window[-1] for number in step.sent]
+        outputs = {type(output) for step in steps for _, output in step.outputs}
+        return len(outputs), len({run.messages[number].name for number in sent})
+
+    starts = range(max(1, len(instants) - count + 1))
+    return max((instants[start : start + count] for start in starts), key=variety)
 
 
 class _Mark(NamedTuple):

@@ -66,14 +66,14 @@ def _speed() -> Parts:
         if system == "etcd" or theirs is None:
             continue
         rates = ours["per_second"], theirs["per_second"]
-        cells = (*map(round, rates), f"{rates[0] / rates[1]:.1f} ×")
-        times = (f"{r['p50_ms']:.1f} / {r['p99_ms']:.1f}" for r in (ours, theirs))
+        cells = (*map(round, rates), f"{rates[0] / rates[1]:.1f}×")
+        times = (f"{r['p50_ms']:.1f}/{r['p99_ms']:.1f}" for r in (ours, theirs))
         what = {"put": "writes", "get": "reads"}[operation]
         costs = (round(r["cpu_us"]) for r in (ours, theirs))
         rows.append((callers, what, "shared" if shared else "own", *cells, *times, *costs))
     headings = (
         *("callers", "", "connection", "Quorate/s", "etcd/s", "ratio"),
-        *("p50 / p99 ms", "etcd", "CPU µs", "etcd"),
+        *("p50/p99 ms", "etcd", "CPU µs", "etcd"),
     )
     gaps: list[tuple[object, ...]] = [
         (r["leader"], r["times"], f"{r['p50_s']:.2f} s", f"{r['p99_s']:.2f} s")
