@@ -29,7 +29,13 @@ from quorate.properties.history.models import (
 
 
 class Called(Request, frozen=True):
-    """This client calls an operation; see Operation."""
+    """The output with which a client calls an operation.
+
+    Attributes:
+        name: The name of the operation.
+        argument: Its argument; a tuple if there are several.
+        key: The object that it applies to, if there are several.
+    """
 
     name: str
     argument: Value = None
@@ -37,23 +43,41 @@ class Called(Request, frozen=True):
 
 
 class Returned(Output, frozen=True):
-    """This client's operation has returned."""
+    """The output with which a client's open operation returns.
+
+    Attributes:
+        result: The result of the operation.
+    """
 
     result: Value = None
 
 
 class History(Observer, frozen=True):
-    """The history of all clients' operations, by client and in order.
+    """An observer that records the operations of all clients.
 
     Times are normalized to the order of calls and returns, so that equivalent histories are equal.
     An operation that is still open when its client calls another one, as after a crash, never
     returns.
+
+    Attributes:
+        operations: The operations so far, by client and in order.
     """
 
     operations: tuple[Operation, ...] = ()
 
     def see(self, node: NodeId, output: Output) -> Self:
-        """See Observer. Outputs of other kinds change nothing."""
+        """Add an output to the history, if it is `Called` or `Returned`.
+
+        Args:
+            node: The client.
+            output: Its output.
+
+        Returns:
+            The history after that output.
+
+        Raises:
+            UsageError: If a client outputs `Returned` without an open operation.
+        """
         if not isinstance(output, Called | Returned):
             return self
         now = max((op.called for op in self.operations), default=0)
@@ -81,7 +105,18 @@ class History(Observer, frozen=True):
 
 
 def linearizable(model: Model, name: str = "linearizable") -> Property:
-    """The history is linearizable as objects of `model`."""
+    """Make the property that the operations recorded by `History` are linearizable.
+
+    Args:
+        model: The sequential specification of each object.
+        name: The name of the property in verdicts.
+
+    Returns:
+        An invariant for a world that has a `History` among its observers.
+
+    Raises:
+        UsageError: When the property is evaluated, if a history is too long to check.
+    """
 
     @functools.lru_cache(maxsize=1 << 16)
     def explained(operations: tuple[Operation, ...]) -> bool:

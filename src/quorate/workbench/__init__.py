@@ -33,11 +33,13 @@ if TYPE_CHECKING:
     from quorate.kernel.world import Network as Network
     from quorate.kernel.world import World as World
     from quorate.workbench.modelcheck.checker import check as check
+    from quorate.workbench.modelcheck.specs.checker import check_spec as check_spec
     from quorate.workbench.sim.faults import Faults as Faults
     from quorate.workbench.sim.single_run import simulate as simulate
 
 _EXPORTS = {
     "quorate.workbench.modelcheck.checker": ("check",),
+    "quorate.workbench.modelcheck.specs.checker": ("check_spec",),
     "quorate.errors": ("ProtocolBug",),
     "quorate.kernel.actor": ("Actor", "Context"),
     "quorate.kernel.property": (

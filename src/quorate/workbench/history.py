@@ -1,18 +1,26 @@
-"""Checks whether a recorded history of concurrent operations is linearizable.
+"""Checks recorded histories: operations for linearizability, transactions for isolation.
 
-Record a history with `Recorder`, or read a log with `read_history`. Then
-`check_history(history, CasRegister())` gives the verdict and, for a violation, the longest order
-that explains part of the history. For other kinds of object, write a `Model`. In a world, clients
-output `Called` and `Returned`, the observer `History` records them, and `linearizable(model)`
-judges them.
+Record a history with `Recorder`, or read a log with `read_history`. `check_history` then checks it
+against a model such as `CasRegister`, and `report` explains the result. For another kind of object,
+write a `Model`.
+
+For transactions, the same steps are `Recorder` or `read_transactions`, `check_transactions`, and
+`report_isolation`.
+
+In a world of actors, clients output `Called` and `Returned`, the observer `History` records their
+operations, and the property `linearizable(model)` checks them.
 """
 
-from quorate.properties.history.entries import Entry, operations_of
-from quorate.properties.history.linearizability import (
-    STEPS_MAX,
-    LinearizabilityResult,
-    check_history,
+from quorate.properties.history.isolation import (
+    Anomaly,
+    IsolationResult,
+    Transaction,
+    check_transactions,
+    read_transactions,
+    report_isolation,
 )
+from quorate.properties.history.isolation.transactions import Access
+from quorate.properties.history.linearizability import LinearizabilityResult, check_history
 from quorate.properties.history.models import (
     UNKNOWN,
     CasRegister,
@@ -34,25 +42,17 @@ from quorate.properties.history.report import report
 from quorate.properties.history.wgl import Counterexample
 from quorate.properties.linearizable import Called, History, Returned, linearizable
 
-MODELS: dict[str, Model] = {
-    model.name: model
-    for model in (
-        Register(), CasRegister(), TextRegister(), KeyValue(), Lock(), Mutex(), Counter(), Set(),
-        FifoQueue(), UnorderedQueue(),
-    )
-}  # fmt: skip
-
 __all__ = [
-    "MODELS",
-    "STEPS_MAX",
     "UNKNOWN",
+    "Access",
+    "Anomaly",
     "Called",
     "CasRegister",
     "Counter",
     "Counterexample",
-    "Entry",
     "FifoQueue",
     "History",
+    "IsolationResult",
     "KeyValue",
     "LinearizabilityResult",
     "Lock",
@@ -64,10 +64,13 @@ __all__ = [
     "Returned",
     "Set",
     "TextRegister",
+    "Transaction",
     "UnorderedQueue",
     "check_history",
+    "check_transactions",
     "linearizable",
-    "operations_of",
     "read_history",
+    "read_transactions",
     "report",
-]  # fmt: skip
+    "report_isolation",
+]

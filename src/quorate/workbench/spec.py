@@ -13,7 +13,9 @@
         def unsolved(self) -> bool:
             return self.big != 4
 
-`quorate check FILE.py` explores every state. Variables hold immutable values. Keep the state of
+`quorate check FILE.py` explores every state, as does `quorate.workbench.check_spec`.
+
+Variables hold immutable values. Keep the state of
 single processes in a Map and messages in a frozenset. The checker tracks each entry separately, and
 runs an action again only if an entry that it reads has changed.
 """
@@ -28,8 +30,7 @@ from typing import Any, ClassVar, NoReturn, Self, TypeAlias, dataclass_transform
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 
-__all__ = [
-    "Action", "Map", "Property", "Spec", "States", "action", "always", "at_rest", "eventually",
+__all__ = [ "Map", "Property", "Spec", "States", "action", "always", "at_rest", "eventually",
     "leads_to", "sometimes",
 ]  # fmt: skip
 
@@ -78,7 +79,13 @@ def _values(name: str, given: Any) -> Any:
 class Property:
     """A property of a specification: a predicate on states, and when it must hold.
 
-    `source`: for `leads_to`, the predicate that must be followed by `holds`.
+    Created by `always`, `sometimes`, `at_rest`, `eventually` and `leads_to`.
+
+    Attributes:
+        name: The name of its attribute in the class, with spaces for underscores.
+        kind: "always", "sometimes", "at rest", "eventually" or "leads to".
+        holds: The predicate.
+        source: For `leads_to`, the predicate that must be followed by `holds`; otherwise None.
     """
 
     def __init__(self, kind: str, holds: Function, source: Function | None = None) -> None:
@@ -97,11 +104,23 @@ def action(function: Function, /) -> Action: ...
 @overload
 def action(*, fair: bool = False, **domains: Any) -> Callable[[Function], Action]: ...
 def action(function: Function | None = None, /, *, fair: bool = False, **domains: Any) -> Any:
-    """Make a method an action: it returns the next state or yields several; None if not enabled.
+    """Declare a method as an action.
 
-    Give each argument of the method as a keyword, with all its values or with a function of the
-    specification that returns them: `@action(node=range(3))`. `fair`: for each choice of arguments,
-    an action that stays enabled is eventually taken (weak fairness).
+    The method returns the next state, yields several, or returns None if it is not enabled. Write
+    `@action` for a method without arguments, and `@action(node=range(3))` for one with them.
+
+    Args:
+        function: The method, if the decorator is used without parentheses.
+        fair: Assume weak fairness: for each choice of arguments, an action that stays enabled is
+            eventually taken.
+        **domains: For each argument of the method, all its values, or a function of the
+            specification that returns them. Such a function may read only constants.
+
+    Returns:
+        The action, or a decorator that makes one.
+
+    Raises:
+        UsageError: If `domains` does not match the arguments of the method.
     """
     if function is not None:
         return Action(function, {}, fair)
@@ -109,37 +128,105 @@ def action(function: Function | None = None, /, *, fair: bool = False, **domains
 
 
 def always(holds: Function) -> Property:
-    """Holds in every state (an invariant)."""
+    """Declare an invariant: a predicate that holds in every reachable state.
+
+    Args:
+        holds: A method of the specification that returns a truth value.
+
+    Returns:
+        The property, to be kept as an attribute of the class.
+    """
     return Property("always", holds)
 
 
 def sometimes(holds: Function) -> Property:
-    """Holds in some state: a check that the specification does anything at all."""
+    """Declare that a predicate holds in at least one reachable state.
+
+    Use it to check that the other properties do not hold merely because nothing happens.
+
+    Args:
+        holds: A method of the specification that returns a truth value.
+
+    Returns:
+        The property, to be kept as an attribute of the class.
+    """
     return Property("sometimes", holds)
 
 
 def at_rest(holds: Function) -> Property:
-    """Holds in every state that no action changes. Without this, any deadlock is allowed."""
+    """Declare that a predicate holds in every state that no action changes.
+
+    Without such a property, deadlocks are not reported.
+
+    Args:
+        holds: A method of the specification that returns a truth value.
+
+    Returns:
+        The property, to be kept as an attribute of the class.
+    """
     return Property("at rest", holds)
 
 
 def eventually(holds: Function) -> Property:
-    """Holds at least once in every fair run."""
+    """Declare that a predicate holds at least once in every fair run.
+
+    Args:
+        holds: A method of the specification that returns a truth value.
+
+    Returns:
+        The property, to be kept as an attribute of the class.
+    """
     return Property("eventually", holds)
 
 
 def leads_to(source: Function, holds: Function) -> Property:
-    """In every fair run, once `source` holds, `holds` does too, at once or later."""
+    """Declare that in every fair run, one predicate is always followed by another.
+
+    Args:
+        source: A predicate on states.
+        holds: The predicate that must hold in the same state as `source`, or in a later one.
+
+    Returns:
+        The property. Assign it to an attribute of the class, which gives it its name.
+    """
     return Property("leads to", holds, source)
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True)
 class Spec:
-    """A state of a specification. A subclass declares its variables, with their initial values.
+    """The base class of specifications. An instance is one immutable state.
 
-    Constants are variables that no action changes. `fair`: names given by `next`; such a step is
-    eventually taken if it stays possible. `symmetric`: groups of interchangeable strings, such as
-    the names of nodes, for `--symmetry`.
+    A subclass declares its variables with their types and initial values, its actions with
+    `action`, and its properties with `always` and the like. A constant is a variable that no
+    action changes.
+
+    Args:
+        **values: Values for some variables, in place of the declared ones.
+
+    Attributes:
+        fair: The names of the steps from `next` that are weakly fair.
+        symmetric: Groups of interchangeable strings, such as the names of nodes, for symmetry
+            reduction.
+
+    Raises:
+        UsageError: If a name in `values` is not a variable.
+
+    Example:
+        >>> from quorate.workbench import check_spec
+        >>> from quorate.workbench.spec import Spec, action, always
+        >>> class Clock(Spec):
+        ...     hour: int = 1
+        ...
+        ...     @action
+        ...     def tick(self):
+        ...         return self.replace(hour=self.hour % 12 + 1)
+        ...
+        ...     @always
+        ...     def shows_an_hour(self):
+        ...         return 1 <= self.hour <= 12
+        >>> result = check_spec(Clock())
+        >>> result.distinct, result.verdicts[0].verdict
+        (12, 'holds')
     """
 
     fair: ClassVar[tuple[str, ...]] = ()
@@ -178,25 +265,56 @@ class Spec:
         raise UsageError(f"self.{name} = … changes a state: return self.replace({name}=…)")
 
     def replace(self, **values: Any) -> Self:
-        """This state with new values for some variables."""
+        """Return a copy of this state in which some variables have new values.
+
+        Args:
+            **values: The new values by name. They must be immutable.
+
+        Returns:
+            The new state.
+
+        Raises:
+            UsageError: If a name is not a variable.
+        """
         return type(self)(**{**variables_of(self), **values})
 
     def initial(self) -> Iterable[Self]:
-        """The initial states; by default one, with the declared values of all variables."""
+        """Return the initial states. Override this if there are several, or to compute them.
+
+        Returns:
+            By default only this state, which has the declared values of all variables.
+        """
         return (self,)
 
     def next(self) -> Iterable[tuple[str, Self]]:
-        """Further next states, besides those of actions, each with a name for the step."""
+        """Return next states besides those of the actions. Override this to name steps freely.
+
+        Returns:
+            Pairs of the name of a step and the state after it; by default none.
+        """
         return ()
 
     def within(self) -> bool:
-        """Whether to explore this state: override it to keep a search finite."""
+        """Say whether to explore this state. Override this to keep a search finite.
+
+        This is a state constraint in TLC's terms.
+
+        Returns:
+            False for a state that the search is to leave out; by default True.
+        """
         return True
 
     def from_log(self, line: dict[str, Any]) -> dict[str, Any] | None:
-        """Translate a line of a system's log into names of this specification; None to skip it.
+        """Translate a line of a system's log, for `quorate replay LOG --model FILE.py`.
 
-        By default, logs must use the names of its actions and variables.
+        Override this unless the log already uses the names of the actions and variables.
+
+        Args:
+            line: One JSON object of the log.
+
+        Returns:
+            The name of the action under "action", its arguments, and the values of variables after
+            the step, each under its name; or None to skip the line.
         """
         return line
 

@@ -13,13 +13,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.errors import UsageError
+from quorate.properties.history.entries import Entry
 from quorate.properties.history.isolation import (
     IsolationResult,
     Transaction,
     check_transactions,
     transactions_of,
 )
-from quorate.workbench.history import Entry
 
 LISTS, REGISTERS = "list-append", "rw-register"
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
+from quorate.properties.history.models import MODELS
 from quorate.service.api.messages import CompareAndSet, Delete, Get, OpenSession, Put, Write
 from quorate.service.store.state_machine import StateMachine
 from quorate.workbench.history import (
-    MODELS,
     UNKNOWN,
     CasRegister,
     FifoQueue,

@@ -15,8 +15,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.errors import UsageError
+from quorate.properties.history.models import MODELS
 from quorate.workbench.history import (
-    MODELS,
     UNKNOWN,
     CasRegister,
     Counterexample,

@@ -30,6 +30,8 @@ from quorate.properties.history.isolation import (
     transactions_of,
 )
 from quorate.properties.history.isolation import MODELS as TRANSACTION_MODELS
+from quorate.properties.history.linearizability import STEPS_MAX
+from quorate.properties.history.models import MODELS
 from quorate.properties.history.parse import read_entries, split_keys
 from quorate.properties.history.report import LAST
 from quorate.properties.history.sequential import check_sequential
@@ -37,8 +39,6 @@ from quorate.properties.history.timestamps import positions, why_times_are_ignor
 from quorate.properties.history.values import to_json_value, with_type
 from quorate.protocols import load_module, unknown
 from quorate.workbench.history import (
-    MODELS,
-    STEPS_MAX,
     UNKNOWN,
     LinearizabilityResult,
     Model,

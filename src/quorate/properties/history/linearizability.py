@@ -29,8 +29,18 @@ TURN = 256  # steps of the search for one object before the next one's turn
 
 
 class LinearizabilityResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a check. `parts`: checked separately; `steps`: orders tried; `reason`: why the
-    verdict is unknown."""
+    """The result of `check_history`.
+
+    Attributes:
+        verdict: "holds", "violated" or "unknown".
+        model: The name of the model.
+        operations: The number of operations in the history.
+        indefinite: How many of them may or may not have taken effect.
+        parts: The number of parts that were checked separately, usually one for each key.
+        steps: The number of steps that the search took.
+        reason: Why the verdict is unknown; otherwise empty.
+        counterexample: The evidence for a violation; otherwise None.
+    """
 
     verdict: Literal["holds", "violated", "unknown"]
     model: str
@@ -49,10 +59,34 @@ def check_history(
     steps_max: int = STEPS_MAX,
     timeout_s: float | None = None,
 ) -> LinearizabilityResult:
-    """Check whether `history` is linearizable as an object of `model`.
+    """Check whether a history of concurrent operations is linearizable.
 
-    The verdict is unknown after more than `steps_max` steps of the search, or `timeout_s` seconds.
-    Raises UsageError for an operation that the model does not know.
+    Args:
+        history: The operations, from `Recorder.operations` or `read_history`.
+        model: The sequential specification of each object in the history.
+        steps_max: The most steps of the search. Each takes about 200 bytes of memory.
+        timeout_s: The most seconds to search; None for no limit.
+
+    Returns:
+        The result. Its verdict is "unknown" if the search has reached a limit.
+
+    Raises:
+        UsageError: If the model does not know an operation, raises an error, or changes itself.
+
+    Example:
+        Bob reads the old value after Alice's write has returned:
+
+        >>> from quorate.workbench.history import Recorder, Register, check_history
+        >>> recorder = Recorder()
+        >>> recorder.call("alice", "write", 1)
+        >>> recorder.ok("alice")
+        >>> recorder.call("bob", "read")
+        >>> recorder.ok("bob", 0)
+        >>> result = check_history(recorder.operations(), Register(0))
+        >>> result.verdict
+        'violated'
+        >>> [(op.process, op.name) for op in result.counterexample.next]
+        [('bob', 'read')]
     """
     for operation in history:
         if operation.name not in model.operations:

@@ -1,17 +1,6 @@
-"""Sequential specifications of objects, against which concurrent histories are checked.
+"""Sequential specifications of registers, maps, counters, locks, queues and sets.
 
-To specify another object, subclass Model:
-
-    class Counter(Model):
-        '''A counter: `add` n → the new total; `get` → the total.'''
-
-        name = "counter"
-        operations = ("add", "get")
-        initial = 0
-
-        def step(self, state, name, argument, result):
-            total = state + argument if name == "add" else state
-            return total if result in (total, UNKNOWN) else None
+Concurrent histories are checked against them.
 """
 
 from __future__ import annotations
@@ -46,12 +35,19 @@ UNKNOWN = Unknown.UNKNOWN
 
 
 class Operation(msgspec.Struct, frozen=True, kw_only=True):
-    """An operation with its result.
+    """An operation of a history, with its result.
 
-    It precedes another one if it `returned` before the other was `called`, or if both are of one
-    process, which runs one operation at a time. `called` and `returned` may be times of one clock
-    or positions in a log. If it is unknown whether the operation took effect, `returned` is None
-    and `result` is UNKNOWN. `key` names the object if there are several.
+    It precedes another operation if it returned before that one was called, or if it comes
+    earlier in the same process.
+
+    Attributes:
+        process: The client, which runs one operation at a time.
+        name: The name of the operation, such as "read".
+        argument: Its argument; a tuple if there are several.
+        result: Its result, or `UNKNOWN` if it may or may not have taken effect.
+        key: The object that it applies to, if there are several.
+        called: When it was called: a time of one clock in any unit, or a position in a log.
+        returned: When it returned, in the same unit; None if the result is `UNKNOWN`.
     """
 
     process: int | str | None
@@ -66,7 +62,28 @@ class Operation(msgspec.Struct, frozen=True, kw_only=True):
 class Model:
     """A sequential specification: an initial state, and the effect of each operation.
 
-    States are immutable, hashable, and not None. `operations`: the names of the operations.
+    A subclass sets the three attributes and implements `step`. The other methods are optional.
+
+    Attributes:
+        name: The name of the model in reports.
+        operations: The names of its operations.
+        initial: The initial state. States are immutable, hashable, and not None.
+
+    Example:
+        >>> from quorate.workbench.history import UNKNOWN, Model, Recorder, check_history
+        >>> class Total(Model):
+        ...     name = "total"
+        ...     operations = ("add", "get")
+        ...     initial = 0
+        ...
+        ...     def step(self, state, name, argument, result):
+        ...         total = state + argument if name == "add" else state
+        ...         return total if result in (total, UNKNOWN) else None
+        >>> recorder = Recorder()
+        >>> recorder.call("alice", "add", 2)
+        >>> recorder.ok("alice", 2)
+        >>> check_history(recorder.operations(), Total()).verdict
+        'holds'
     """
 
     name: ClassVar[str]
@@ -74,45 +91,87 @@ class Model:
     initial: Any
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """Return the state after an operation, or None if it cannot return `result` in this state.
+        """Apply an operation to a state. This must be a pure function.
 
-        A result of UNKNOWN is always possible. The method must be pure. A history's lists are
-        tuples here. Its maps are frozensets of pairs, which dict() converts back.
+        In arguments and results, lists are tuples, and maps are frozensets of pairs, which `dict()`
+        converts back.
+
+        Args:
+            state: The state before the operation.
+            name: The name of the operation.
+            argument: Its argument.
+            result: Its recorded result. `UNKNOWN` is possible in every state.
+
+        Returns:
+            The next state, or None if the operation cannot have that result in this state.
         """
         raise NotImplementedError
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """Return whether an operation with this result may be placed as soon as it is possible.
+        """Say whether the search may place an operation as soon as it is possible.
 
-        With a known result, this need only be true where the operation leaves the state unchanged.
-        It speeds up the search; False is always safe.
+        This only speeds up the search; False is always safe.
+
+        Args:
+            name: The name of the operation.
+            argument: Its argument.
+            result: Its recorded result.
+
+        Returns:
+            True if an operation with this result leaves the state unchanged.
         """
         return False
 
     def format_state(self, state: Any) -> str:
-        """Format a state for people."""
+        """Format a state for a report.
+
+        Args:
+            state: A state of this model.
+
+        Returns:
+            One line of text.
+        """
         return brief(state)
 
     def specialized(self, operations: Sequence[Operation]) -> Model:
-        """Return the model for one part of a history.
+        """Adapt the model to one part of a history, before the search begins.
 
-        Override this for a `step` that refuses operations that never returned, if no result in this
+        Override this for a `step` that rejects operations that never returned, if no result in this
         part can show their effect.
+
+        Args:
+            operations: The operations of the part.
+
+        Returns:
+            The model to search with; by default this one.
         """
         return self
 
     def pruned(self, operations: Sequence[Operation]) -> Model:
-        """Return the model with which to restart a long search.
+        """Adapt the model to one part of a history whose search is taking long.
 
-        Its `step` may refuse operations that never returned in states where they cannot help.
+        The new model's `step` may reject operations that never returned in states where they cannot
+        help.
+
+        Args:
+            operations: The operations of the part.
+
+        Returns:
+            The model with which to restart the search; by default this one, to continue it.
         """
         return self
 
     def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
-        """Split a history into parts that can be checked separately: one for each object.
+        """Split a history into parts that can be checked separately.
 
         A history is linearizable if its part on each object is (Herlihy and Wing 1990, theorem 1;
         Horn and Kroening, FORTE 2015). Override this if keys are not independent objects.
+
+        Args:
+            operations: The whole history.
+
+        Returns:
+            The operations of each part; by default one part for each key.
         """
         parts: dict[Any, list[Operation]] = {}
         for operation in operations:
@@ -144,7 +203,11 @@ def fields_of(model: Model) -> str:
 
 
 class Register(Model):
-    """A register, initially `value`: `read` → value; `write` value."""
+    """A register: `read` → value; `write` value.
+
+    Args:
+        value: The initial value.
+    """
 
     name = "register"
     operations: ClassVar[tuple[str, ...]] = ("read", "write")
@@ -153,33 +216,30 @@ class Register(Model):
         self.initial = with_type(value)
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return name == "read"
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         if name == "write":
             return with_type(argument)
         return state if result is UNKNOWN or state == with_type(result) else None
 
     def format_state(self, state: Any) -> str:
-        """See Model."""
         return format_value(state[0])
 
 
 class CasRegister(Register):
-    """A register with compare-and-set: `cas` (old, new) sets new if the value is old, and returns
-    False if it was not."""
+    """A register that also has compare-and-set.
+
+    `cas` (old, new) writes new if the value is old, and returns False if it was not.
+    """
 
     name = "cas-register"
     operations = ("read", "write", "cas")
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return name == "read" or (name == "cas" and result is False)
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         if name != "cas":
             return super().step(state, name, argument, result)
         if type(argument) is not tuple:
@@ -192,8 +252,13 @@ class CasRegister(Register):
 
 
 class TextRegister(Register):
-    """A register of text, initially empty, with `append` text. Porcupine's key-value store has one
-    for each key."""
+    """A register of text, which also has `append` text.
+
+    Porcupine's key-value store has one for each key.
+
+    Args:
+        value: The initial text.
+    """
 
     name = "text-register"
     operations = ("read", "write", "append")
@@ -203,13 +268,12 @@ class TextRegister(Register):
         super().__init__(value)
 
     def specialized(self, operations: Sequence[Operation]) -> Model:
-        """See Model."""
         model = type(self)(self.initial[0])
         model._read = tuple({op.result for op in operations if type(op.result) is str})
         return model
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model. A write that never returned matters only if a read begins with its text."""
+        # A write that never returned matters only if a read begins with its text.
         if name == "append":
             argument = state[0] + argument
             name = "write"
@@ -271,7 +335,6 @@ class KeyValue(Model):
     """By key and revision of its last change: the revision until which it surely did not change."""
 
     def pruned(self, operations: Sequence[Operation]) -> Model:
-        """See Model."""
         ended = sorted((op.returned, _revision(op)) for op in operations if op.returned is not None)
         ends = [end for end, _ in ended]
         highest = [0, *accumulate((revision for _, revision in ended), max)]
@@ -291,11 +354,9 @@ class KeyValue(Model):
         return model
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return name == "get" or result == 0
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         key, *given = argument if isinstance(argument, tuple) else (argument,)
         if result is not UNKNOWN and type(result) not in self._results[name]:
             raise TypeError(f"{name} never returns {brief(result)}; is each key a register?")
@@ -321,7 +382,6 @@ class KeyValue(Model):
         return state.bind(key, item)
 
     def format_state(self, state: Any) -> str:
-        """See Model."""
         held = sorted(
             (format_value(key), format_value(item[0])) for key, item in state.items.items()
         )
@@ -340,11 +400,9 @@ class Counter(Model):
     initial = 0
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return name == "read"
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         if name == "read":
             return state if result is UNKNOWN or result == state else None
         after = state + (1 if argument is None else argument)
@@ -364,17 +422,14 @@ class Lock(Model):
     initial = (0, 0)  # the holder's token, or 0; the highest token given
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return result is False or (name == "acquire" and result is None)
 
     def specialized(self, operations: Sequence[Operation]) -> Model:
-        """See Model."""
         if any(op.name == "release" and op.argument is None for op in operations):
             raise UsageError("release of a lock takes the token; without tokens, it is a mutex")
         return self
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         holder, highest = state
         if name == "acquire" and isinstance(result, bool):
             raise TypeError("a token is a number; is it a mutex?")
@@ -400,15 +455,17 @@ class Mutex(Model):
     initial = False  # whether it is held
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return result is False
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         if state == (name == "release"):
             return None if result is False else not state
         return state if result in (UNKNOWN, False) else None
 
+
+# Two things keep the search short for queues and sets. The possible effect of a call that never
+# returned is recorded in the state at once, so that a later result may show it. And `partition`
+# narrows an operation to the moment that is best for all others, if there surely is one.
 
 COLLECTIONS = (tuple, frozenset)
 
@@ -425,11 +482,10 @@ class FifoQueue(Model):
     """For each value that entered and left once: how many such values surely left before it."""
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return name == "dequeue" and result is None
 
     def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
-        """See Model. An enqueue that never returned matters only if its value came out."""
+        # An enqueue that never returned matters only if its value came out.
         parts: dict[Hashable, Sequence[Operation]] = {}
         for key, part in super().partition(operations).items():
             out = {with_type(op.result) for op in part if op.name == "dequeue"}
@@ -441,7 +497,6 @@ class FifoQueue(Model):
         return parts
 
     def pruned(self, operations: Sequence[Operation]) -> Model:
-        """See Model."""
         entered = collections.Counter(
             with_type(op.argument) for op in operations if op.name == "enqueue"
         )
@@ -456,11 +511,8 @@ class FifoQueue(Model):
         return model
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model.
-
-        This rules out some calls that never returned: an enqueue before those of values that left
-        earlier, and a dequeue of a value that another call took.
-        """
+        # This rules out some calls that never returned: an enqueue before those of values that left
+        # earlier, and a dequeue of a value that another call took.
         values, entered = state
         if name == "enqueue":
             before = self._before.get(with_type(argument))
@@ -473,7 +525,6 @@ class FifoQueue(Model):
         return (values[1:], entered) if with_type(result) == first else None
 
     def format_state(self, state: Any) -> str:
-        """See Model."""
         return format_value(tuple([value for value, _ in state[0]]))
 
 
@@ -489,11 +540,10 @@ class UnorderedQueue(Model):
     initial = (EMPTY, EMPTY, 0)  # sure and possible copies of each value; how many may be gone
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return result is UNKNOWN or (result is None and name == "dequeue")
 
     def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
-        """See Model. If a value surely entered before it left, its stay is made minimal."""
+        # If a value surely entered before it left, its stay is made minimal.
         parts: dict[Hashable, Sequence[Operation]] = {}
         for key, part in (
             super().partition([each for op in operations for each in _single(op)]).items()
@@ -514,7 +564,6 @@ class UnorderedQueue(Model):
         return parts
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         values, late, lost = state
         if name == "enqueue":
             if result is UNKNOWN:
@@ -534,7 +583,6 @@ class UnorderedQueue(Model):
         )
 
     def format_state(self, state: Any) -> str:
-        """See Model."""
         return _listed(state[0].items, state[1].items)
 
 
@@ -569,15 +617,11 @@ class Set(Model):
     initial: Any = (EMPTY, frozenset())  # its values; others that may be in it
 
     def is_read_only(self, name: str, argument: Any, result: Any) -> bool:
-        """See Model."""
         return name == "read" or result is UNKNOWN
 
     def partition(self, operations: Sequence[Operation]) -> Mapping[Hashable, Sequence[Operation]]:
-        """See Model.
-
-        A value is added as early as possible if no later read lacks it; otherwise as late as
-        possible, if no earlier read has it.
-        """
+        # A value is added as early as possible if no later read lacks it; otherwise as late as
+        # possible, if no earlier read has it.
         parts: dict[Hashable, Sequence[Operation]] = {}
         for key, part in super().partition(operations).items():
             reads: list[Any] = [
@@ -600,7 +644,6 @@ class Set(Model):
         return parts
 
     def step(self, state: Any, name: str, argument: Any, result: Any) -> Any:
-        """See Model."""
         values, late = state
         if name == "add":
             value = with_type(argument)
@@ -625,7 +668,6 @@ class Set(Model):
         return values, late - new
 
     def format_state(self, state: Any) -> str:
-        """See Model."""
         return _listed(state[0].items, state[1])
 
 
@@ -645,3 +687,13 @@ def _listed(values: Iterable[Any], late: Iterable[Any]) -> str:
         for which in (values, late)
     )
     return some if others == "()" else f"{some}, perhaps with some of {others}"
+
+
+MODELS: dict[str, Model] = {
+    model.name: model
+    for model in (
+        Register(), CasRegister(), TextRegister(), KeyValue(), Lock(), Mutex(), Counter(), Set(),
+        FifoQueue(), UnorderedQueue(),
+    )
+}  # fmt: skip
+"""The built-in models, by the names that `quorate check-history --model` takes."""

@@ -31,7 +31,20 @@ UTF_16 = (b"\xff\xfe", b"\xfe\xff")  # as PowerShell writes it
 
 
 def read_history(path: Path | str, independent: bool | None = None) -> tuple[Operation, ...]:
-    """The history in a file; see `read_entries`."""
+    """Read a history from a file, for `check_history`.
+
+    Args:
+        path: Lines of JSON, or Jepsen's history.edn, history.txt or jepsen.log. The file may be
+            compressed with gzip; "-" means standard input.
+        independent: Whether each value is `[key value]`, as jepsen.independent writes it. None
+            detects this, provided that some call has the value `[key nil]`.
+
+    Returns:
+        The operations in the order of their calls, without those that failed.
+
+    Raises:
+        UsageError: If the file cannot be read, or is not a history.
+    """
     return operations_of(read_entries(path, independent))
 
 

@@ -11,14 +11,17 @@ from typing import Any
 import msgspec
 
 from quorate.properties.history.entries import Entry, operations_of
+from quorate.properties.history.isolation import Transaction, transactions_of
 from quorate.properties.history.models import Operation
 from quorate.properties.history.values import to_json_value
 
 
 class Recorder:
-    """Records a history as it happens; clients may be tasks or threads.
+    """Records a history as it happens. Tasks and threads may share one recorder.
 
-    Files of several processes can be concatenated, because each entry has a time.
+    Call `call` before each operation, and `ok`, `fail` or `info` after it. An operation that never
+    ends counts as `info`. The files of several recorders can be concatenated, because each entry
+    has a time.
     """
 
     def __init__(self) -> None:
@@ -27,19 +30,39 @@ class Recorder:
         self._lock = threading.Lock()
 
     def call(self, process: int | str, name: str, argument: Any = None, key: Any = None) -> None:
-        """Record that a process is about to call an operation."""
+        """Record that a client is about to call an operation.
+
+        Args:
+            process: The client. It may have only one operation open at a time.
+            name: The name of the operation, such as "write".
+            argument: Its argument; a tuple if there are several.
+            key: The object that it applies to, if there are several.
+        """
         self._add(Entry(process=process, type="invoke", f=name, key=key, value=deepcopy(argument)))
 
     def ok(self, process: int | str, result: Any = None) -> None:
-        """Record that the process's operation was done, with this result."""
+        """Record that a client's operation has returned.
+
+        Args:
+            process: The client.
+            result: The result of the operation.
+        """
         self._add(Entry(process=process, type="ok", f="", value=deepcopy(result)))
 
     def fail(self, process: int | str) -> None:
-        """Record that the process's operation certainly did not happen, and never will."""
+        """Record that a client's operation had no effect, and never will.
+
+        Args:
+            process: The client.
+        """
         self._add(Entry(process=process, type="fail", f=""))
 
     def info(self, process: int | str) -> None:
-        """Record that the process's operation may have happened, or may yet happen."""
+        """Record that a client's operation may have taken effect, or may yet, as after a timeout.
+
+        Args:
+            process: The client.
+        """
         self._add(Entry(process=process, type="info", f=""))
 
     def _add(self, entry: Entry) -> None:
@@ -48,14 +71,39 @@ class Recorder:
             self._entries.append(msgspec.structs.replace(entry, time=self._time_ns))
 
     def operations(self) -> tuple[Operation, ...]:
-        """The history so far."""
+        """Return the history so far, for `check_history`.
+
+        Returns:
+            The operations in the order of their calls, without those that failed.
+
+        Raises:
+            UsageError: If a client ended an operation that it had not called, or had two open.
+        """
         with self._lock:
             return operations_of(tuple(self._entries))
 
-    def write(self, path: Path | str) -> None:
-        """Write the history so far to a file, as lines of JSON.
+    def transactions(self) -> tuple[Transaction, ...]:
+        """Return the history so far, for `check_transactions`.
 
-        Bytes become base64, and values that JSON lacks become text.
+        The argument and the result of each call must be a list of accesses, each of the form
+        `("r", key, value)`, `("w", key, value)` or `("append", key, value)`.
+
+        Returns:
+            The transactions in the order of their calls.
+
+        Raises:
+            UsageError: If a value is not such a list, or calls and their ends do not match.
+        """
+        with self._lock:
+            return transactions_of(tuple(self._entries))
+
+    def write(self, path: Path | str) -> None:
+        """Write the history so far as lines of JSON, which `quorate check-history` reads.
+
+        Bytes become base64, and other values that JSON lacks become text.
+
+        Args:
+            path: The file to create or replace.
         """
         with self._lock:
             lines = [msgspec.json.encode(_for_json(entry)) for entry in self._entries]

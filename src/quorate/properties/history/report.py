@@ -15,9 +15,15 @@ LAST = 12
 
 
 def report(result: LinearizabilityResult, width: int = 80, last: int | None = LAST) -> str:
-    """Describe an outcome, with the `last` operations of the longest order (None: all).
+    """Explain the result of `check_history`, as `quorate check-history` does.
 
-    Lines have at most `width` columns, unless a word is longer.
+    Args:
+        result: The result to explain.
+        width: The most columns of a line, unless a single word is longer.
+        last: How many operations to show from the end of the longest valid order; None for all.
+
+    Returns:
+        The verdict and any counterexample, in several lines.
     """
     apart = f" on {result.parts:,} objects" if result.parts > 1 else ""
     lines = [

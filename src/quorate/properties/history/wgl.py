@@ -1,4 +1,4 @@
-"""The search for a sequential order of concurrent operations, for one object.
+"""The search of Wing, Gong and Lowe for a sequential order of the operations on one object.
 
 Three rules shorten it:
 
@@ -29,11 +29,17 @@ COMPARED_MAX = 50  # for each step: sets of operations that never returned
 
 
 class Counterexample(msgspec.Struct, frozen=True):
-    """The reason for a violation: the longest `order` found, and the `state` after it.
+    """The evidence that a history is not linearizable: the longest valid order of operations.
 
-    `next`: the operations of which one would have to come next, but none can. `key`: the part of
-    the history. It has `total` completed operations, of which `left` are not in the order. `alone`:
-    these operations are wrong whatever the others did, so the others are left out.
+    Attributes:
+        key: The part of the history that is not linearizable.
+        order: The longest sequential order that was found.
+        state: The state of the model after that order, as text.
+        next: The operations of which one would have to come next, although none can.
+        left: How many of the operations that returned are not in `order`.
+        total: The number of operations in this part that returned.
+        alone: Whether the evidence is limited to a few operations that are wrong whatever the
+            others did.
     """
 
     key: Any

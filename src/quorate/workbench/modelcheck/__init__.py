@@ -1,6 +1,9 @@
-"""The exhaustive checker: explores every schedule of a world, and finds a shortest violation."""
+"""The model checker: explores every schedule of a world, and finds a shortest violation.
 
-from quorate.workbench.modelcheck.checker import ENGINES, check
+For specifications in the style of TLA+, see `quorate.workbench.modelcheck.specs`.
+"""
+
+from quorate.workbench.modelcheck.checker import check
 from quorate.workbench.modelcheck.result import Result, Verdict
 
-__all__ = ["ENGINES", "Result", "Verdict", "check"]
+__all__ = ["Result", "Verdict", "check"]

@@ -56,13 +56,56 @@ def check(
     progress: Progress | None = None,
     graph_max: int = GRAPH_MAX,
 ) -> Result:
-    """Explore every schedule of a world. `network` and `crashes` replace the world's own.
+    """Explore every schedule of a world, and give a verdict on each of its properties.
 
-    `engine`: numpy is fast, plain is simple; both give the same counts. `symmetry`: one state
-    represents its orbit under `World.symmetry`; raises UsageError for an asymmetric transition.
-    `reduce`: leave out what no property can observe (ADR 13). `keep_going`: look for all
-    violations, not just the first. `graph_max`: the most states for which Eventually properties are
-    judged. Raises ProtocolBug for a handler that is not deterministic.
+    The search is breadth first, so a counterexample is as short as possible.
+
+    Args:
+        world: The processes, and the properties that they must satisfy.
+        engine: "numpy" is fast, "plain" is a simple search in pure Python, and "auto" means
+            "numpy". All give the same counts and verdicts.
+        network: How messages may be lost, duplicated and reordered; None for the world's own.
+        crashes: The most crashes in one run, from 0 to 255; None for the world's own.
+        symmetry: Explore only one of all states that differ by a permutation of the nodes in
+            `World.symmetry`. Liveness properties are then not checked.
+        reduce: Skip steps and messages that no property can observe. Liveness properties are
+            then not checked. Cannot be combined with `symmetry`.
+        states_max: Stop once this many distinct states have been found.
+        depth_max: Stop at this depth, where the initial states have depth 1; 0 for no limit.
+        memory_max_bytes: Stop once the process uses this much memory; 0 for no limit.
+        keep_going: Continue after the first violation, to get a verdict on every property.
+        header: The header for counterexamples. `quorate replay` needs it to find the world.
+        progress: Called now and then with the number of distinct states, the number of
+            transitions, the depth, and the number of states at that depth.
+        graph_max: The most states for which the graph of transitions is kept in memory. With
+            more states, the verdict on liveness properties is "unknown".
+
+    Returns:
+        The size of the state space and the verdicts. A violation is a result, not an exception.
+
+    Raises:
+        UsageError: If an option or the world is invalid, or if `symmetry` is set and a step is
+            not symmetric.
+        ProtocolBug: If a handler is not deterministic, or changes a value in place.
+
+    Example:
+        A light that is meant to stay off, but has a timer that turns it on:
+
+        >>> from quorate.workbench import Actor, World, always, check
+        >>> class Light(Actor):
+        ...     on: bool = False
+        ...
+        ...     def on_start(self, ctx, recovered):
+        ...         ctx.set_timer("switch", 100)
+        ...
+        ...     def on_timer(self, ctx, timer):
+        ...         self.on = True
+        >>> dark = always("dark", lambda view: not view.actors["light"].on)
+        >>> result = check(World(processes=(Light("light"),), properties=(dark,)))
+        >>> result.violation.name
+        'dark'
+        >>> result.violation.trace.records[-1].line
+        'light timeout switch | on ...'
     """
     network = network or world.network
     crashes = world.crashes if crashes is None else crashes

@@ -13,9 +13,15 @@ from quorate.kernel import (
 
 
 class Verdict(msgspec.Struct, frozen=True):
-    """The verdict on a property: "holds", "violated", or "unknown" with the reason.
+    """The verdict on one property of a world.
 
-    `limited`: the reason is a limit of the search.
+    Attributes:
+        name: The name of the property.
+        kind: "always", "sometimes", "at rest" or "eventually".
+        verdict: "holds", "violated" or "unknown".
+        reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
+        trace: The counterexample, if a run violates the property.
+        limited: Whether a liveness property is unknown because of a limit of the search.
     """
 
     name: str
@@ -27,11 +33,26 @@ class Verdict(msgspec.Struct, frozen=True):
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a search.
+    """The result of `check`.
 
-    `bounds`: the limits of the world's own actors, on which the verdicts depend. `stop_reason`:
-    what ended the search early, if anything did. `steps`: how often a handler ran. With `symmetry`,
-    states are counted once for each orbit, and transitions from one state of each.
+    Attributes:
+        distinct: The number of distinct states; with `symmetry`, one for each orbit.
+        transitions: The number of initial states and generated successors, as TLC counts them.
+        depth: The number of levels of the search; the initial states are the first.
+        seconds: The duration of the search.
+        steps: The number of events that the actors' handlers were called for.
+        engine: "numpy" or "plain".
+        network: The name of the kind of network.
+        crashes: The most crashes in one run.
+        symmetry: Whether symmetry reduction was used.
+        reduced: Whether the search skipped what no property can observe.
+        bounds: The bounds that the world sets itself. The verdicts hold only within them.
+        stop_reason: Why the search ended before it had seen every state, such as "the first
+            violation" or "1000 states"; None if it is complete.
+        growing: The fields that kept growing until a limit ended the search. They
+            probably need a bound.
+        verdicts: A verdict for each property.
+        warnings: Likely mistakes that violate no property.
     """
 
     distinct: int
@@ -52,7 +73,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def violation(self) -> Verdict | None:
-        """The first violated property."""
+        """The verdict on the first violated property; None if there is none."""
         return next((v for v in self.verdicts if v.verdict == "violated"), None)
 
     @property
@@ -68,7 +89,12 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         return 2 if unknown or (self.stop_reason and not judged) else 0
 
     def to_json(self) -> dict[str, Any]:
-        """The result as plain data."""
+        """Convert the result to the data that `quorate check --json` prints.
+
+        Returns:
+            The attributes by name, with the verdicts under "properties". Of a trace, only the
+            length is given.
+        """
         data = msgspec.structs.asdict(self)
         data["properties"] = [
             {

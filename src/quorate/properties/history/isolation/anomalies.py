@@ -1,4 +1,4 @@
-"""Finds single reads that are wrong, whatever the order of transactions."""
+"""Anomalies, and the analysis of reads and writes that lists and registers have in common."""
 
 from __future__ import annotations
 
@@ -17,7 +17,13 @@ Version = Any
 
 
 class Anomaly(msgspec.Struct, frozen=True):
-    """A violation of a level: its name in the literature, and the transactions that show it."""
+    """A violation of an isolation level.
+
+    Attributes:
+        name: Its name in Adya's thesis and in Elle, such as "G1a" or "lost-update".
+        why: The explanation; for a cycle, a sentence for each dependency.
+        transactions: The transactions that show it.
+    """
 
     name: str
     why: tuple[str, ...]

@@ -27,7 +27,16 @@ MODELS = ("list-append", "rw-register")
 
 
 class IsolationResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The outcome of a check. `reason`: why the verdict is unknown."""
+    """The result of `check_transactions`.
+
+    Attributes:
+        verdict: "holds", "violated" or "unknown".
+        model: "list-append" or "rw-register".
+        level: The isolation level that was checked.
+        transactions: The number of transactions in the history.
+        anomalies: The violations of that level.
+        reason: Why the verdict is unknown; otherwise empty.
+    """
 
     verdict: Literal["holds", "violated", "unknown"]
     model: str
@@ -40,10 +49,40 @@ class IsolationResult(msgspec.Struct, frozen=True, kw_only=True):
 def check_transactions(
     transactions: Sequence[Transaction], model: str, level: str = STRICTEST
 ) -> IsolationResult:
-    """Check whether transactions on a model in MODELS meet an isolation level in LEVELS.
+    """Check whether a history of transactions meets an isolation level.
 
-    The verdict is unknown if nothing is known about their order. Raises UsageError if two writes to
-    a key have the same value.
+    Each value must be written only once to each key, so that a read shows which write it saw.
+    Reads of lists show the whole order of writes. Reads of registers show only part of it, so
+    some violations go unnoticed with them.
+
+    Args:
+        transactions: The history, from `Recorder.transactions` or `read_transactions`.
+        model: "list-append" if keys hold lists, or "rw-register" if they hold single values.
+        level: "read-uncommitted", "read-committed", "repeatable-read", "snapshot-isolation",
+            "serializable", "strong-session-snapshot-isolation", "strong-session-serializable",
+            "strong-snapshot-isolation" or "strict-serializable".
+
+    Returns:
+        The result. Its verdict is "unknown" if no transaction depends on another.
+
+    Raises:
+        UsageError: If an access does not fit the model, or a value is written to a key twice.
+
+    Example:
+        Write skew: each transaction misses the write of the other.
+
+        >>> from quorate.workbench.history import Recorder, check_transactions
+        >>> recorder = Recorder()
+        >>> recorder.call("alice", "txn", [("r", "x", None), ("append", "y", 1)])
+        >>> recorder.call("bob", "txn", [("r", "y", None), ("append", "x", 1)])
+        >>> recorder.ok("alice", [("r", "x", []), ("append", "y", 1)])
+        >>> recorder.ok("bob", [("r", "y", []), ("append", "x", 1)])
+        >>> history = recorder.transactions()
+        >>> check_transactions(history, "list-append", "snapshot-isolation").verdict
+        'holds'
+        >>> result = check_transactions(history, "list-append", "serializable")
+        >>> [anomaly.name for anomaly in result.anomalies]
+        ['G2-item']
     """
     required = LEVELS[level]
     _validate_accesses(transactions, model)

@@ -22,9 +22,15 @@ COMMON_NAMES = {
 
 
 def report_isolation(result: IsolationResult, width: int = 80, most: int | None = SHOWN_MAX) -> str:
-    """Describe an outcome, with at most `most` anomalies (None: all).
+    """Explain the result of `check_transactions`, as `quorate check-history` does.
 
-    Lines have at most `width` columns, unless a word is longer.
+    Args:
+        result: The result to explain.
+        width: The most columns of a line, unless a single word is longer.
+        most: How many anomalies to show; None for all.
+
+    Returns:
+        The verdict and the anomalies, in several lines.
     """
     return wrapped(_lines(result, most), width, 8)
 

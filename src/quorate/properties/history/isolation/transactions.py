@@ -25,7 +25,13 @@ LONG = 8
 
 
 class Access(msgspec.Struct, frozen=True):
-    """A read, write or append of a value within a transaction."""
+    """A read, write or append within a transaction.
+
+    Attributes:
+        verb: "read", "write" or "append".
+        key: The register or list.
+        value: The value that was read, written or appended.
+    """
 
     verb: Literal["read", "write", "append"]
     key: Any
@@ -41,10 +47,15 @@ class Access(msgspec.Struct, frozen=True):
 
 
 class Transaction(msgspec.Struct, frozen=True):
-    """A transaction.
+    """A transaction of a history.
 
-    `end`: committed (ok), aborted (fail) or unknown (info). Its reads are known only if it was
-    committed and its end has a value. `called` and `returned`: positions in the history.
+    Attributes:
+        number: Its index in the history, in the order of calls.
+        process: The client.
+        end: "ok" if it committed, "fail" if it aborted, and "info" if that is unknown.
+        accesses: Its reads and writes in order. Reads are known only if it committed.
+        called: The position of its call in the history.
+        returned: The position of its end; None unless it committed.
     """
 
     number: int
@@ -59,7 +70,22 @@ class Transaction(msgspec.Struct, frozen=True):
 
 
 def read_transactions(path: Path | str, independent: bool | None = None) -> tuple[Transaction, ...]:
-    """The transactions in a file, read as by `read_history`; values are lists of [f key value]."""
+    """Read a history of transactions from a file, for `check_transactions`.
+
+    The value of each entry is a list of accesses, such as `[[:r :x [1]] [:append :x 2]]`.
+
+    Args:
+        path: Lines of JSON, or Jepsen's history.edn, history.txt or jepsen.log. The file may be
+            compressed with gzip; "-" means standard input.
+        independent: Whether each value is `[key value]`, as jepsen.independent writes it. None
+            detects this, provided that some call has the value `[key nil]`.
+
+    Returns:
+        The transactions in the order of their calls.
+
+    Raises:
+        UsageError: If the file cannot be read, or is not a history of transactions.
+    """
     return transactions_of(read_entries(path, independent))
 
 

@@ -1,6 +1,6 @@
-"""Checks specifications, with the engine that also searches the states of actors."""
+"""The model checker for specifications, which are written with `quorate.workbench.spec`."""
 
 from quorate.workbench.modelcheck.specs.checker import check_spec
-from quorate.workbench.modelcheck.specs.result import Result
+from quorate.workbench.modelcheck.specs.result import Result, Step, Verdict
 
-__all__ = ["Result", "check_spec"]
+__all__ = ["Result", "Step", "Verdict", "check_spec"]

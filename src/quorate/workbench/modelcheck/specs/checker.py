@@ -40,11 +40,46 @@ def check_spec(
     progress: Progress | None = None,
     graph_max: int = GRAPH_MAX,
 ) -> Result:
-    """Explore every state of a specification, from the initial states of `spec` on.
+    """Explore every state of a specification, and give a verdict on each of its properties.
 
-    `keep_going`: look for a violation of every property, not just the first. `symmetry`: one state
-    represents all that differ from it by a permutation of `Spec.symmetric`. Raises UsageError if
-    such a permutation is found to make a difference.
+    Args:
+        spec: An instance of the specification. Its constructor sets constants, as in
+            `Hanoi(disks=3)`.
+        states_max: Stop once this many distinct states have been found.
+        depth_max: Stop at this depth, where the initial states have depth 1; 0 for no limit.
+        memory_max_bytes: Stop once the process uses this much memory; 0 for no limit.
+        keep_going: Continue after the first violation, to get a verdict on every property.
+        symmetry: Explore only one of all states that differ by a permutation of the values in
+            `Spec.symmetric`. Liveness properties are then not checked.
+        progress: Called now and then with the number of distinct states, the number of
+            transitions, the depth, and the number of states at that depth.
+        graph_max: The most states for which the graph of transitions is kept in memory. With
+            more states, the verdict on liveness properties is "unknown".
+
+    Returns:
+        The size of the state space and the verdicts. A violation is a result, not an exception.
+
+    Raises:
+        UsageError: If the specification has no variable, action or initial state, if an action
+            is not deterministic, or if `symmetry` is set and a permutation makes a difference.
+
+    Example:
+        >>> from quorate.workbench import check_spec
+        >>> from quorate.workbench.spec import Spec, action, always
+        >>> class Purse(Spec):
+        ...     cents: int = 0
+        ...
+        ...     @action(coin=(2, 5))
+        ...     def add(self, coin):
+        ...         if self.cents < 10:
+        ...             return self.replace(cents=self.cents + coin)
+        ...
+        ...     @always
+        ...     def not_ten(self):
+        ...         return self.cents != 10
+        >>> violation = check_spec(Purse()).violation
+        >>> [(step.action, step.state.cents) for step in violation.steps]
+        [('', 0), ('add(5)', 5), ('add(5)', 10)]
     """
     began = time.perf_counter()
     if not spec.variables:

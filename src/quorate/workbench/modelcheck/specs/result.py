@@ -10,16 +10,27 @@ from quorate.workbench.spec import Spec
 
 
 class Step(msgspec.Struct, frozen=True):
-    """A state of a counterexample, and the action that led to it; "" at the start."""
+    """One state of a counterexample.
+
+    Attributes:
+        action: The action that led to the state, with its arguments; empty for an initial state.
+        state: The values of the variables.
+    """
 
     action: str
     state: Spec
 
 
 class Verdict(msgspec.Struct, frozen=True):
-    """The verdict on a property: "holds", "violated", or "unknown" with the reason.
+    """The verdict on one property of a specification.
 
-    `loop`: the index of the first step that repeats forever.
+    Attributes:
+        name: The name of the property.
+        kind: "always", "sometimes", "at rest", "eventually" or "leads to".
+        verdict: "holds", "violated" or "unknown".
+        reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
+        steps: The counterexample, from an initial state on, if a run violates the property.
+        loop: The index in `steps` from which the counterexample repeats forever, if it does.
     """
 
     name: str
@@ -31,11 +42,19 @@ class Verdict(msgspec.Struct, frozen=True):
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a search, with counts like those of TLC.
+    """The result of `check_spec`, with counts like those of TLC.
 
-    `generated`: the initial states and every successor. `depth`: the levels of the search.
-    `stop_reason`: what ended it early, if anything; `growing`: the variables that kept growing
-    until then. `warnings`: likely mistakes that break no property.
+    Attributes:
+        distinct: The number of distinct states.
+        generated: The number of initial states and generated successors, known ones included.
+        depth: The number of levels of the search; the initial states are the first.
+        seconds: The duration of the search.
+        stop_reason: Why the search ended before it had seen every state, such as "the first
+            violation" or "1000 states"; None if it is complete.
+        growing: The variables that kept growing until a limit ended the search. They
+            probably need a bound.
+        verdicts: A verdict for each property.
+        warnings: Likely mistakes that violate no property.
     """
 
     distinct: int
@@ -49,7 +68,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def violation(self) -> Verdict | None:
-        """The verdict on the first broken property."""
+        """The verdict on the first violated property; None if there is none."""
         return next((v for v in self.verdicts if v.verdict == "violated"), None)
 
     @property
@@ -60,7 +79,12 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         return 2 if self.stop_reason or any(v.verdict == "unknown" for v in self.verdicts) else 0
 
     def to_json(self) -> dict[str, Any]:
-        """The result as plain data; values are written as text."""
+        """Convert the result to the data that `quorate check --json` prints.
+
+        Returns:
+            The attributes by name, with the verdicts under "properties". Variables are given
+            as text.
+        """
         data = msgspec.structs.asdict(self)
         data["properties"] = [
             msgspec.structs.asdict(verdict)
