@@ -15,17 +15,8 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId, Observer, Output, Property, Request, View, always, eventually
-from quorate.properties.history.linearizability import (
-    check_history,
-)
-from quorate.properties.history.models import (
-    UNKNOWN,
-    Counter,
-    Model,
-    Operation,
-    Register,
-    Value,
-)
+from quorate.properties.history.linearizability import check_history
+from quorate.properties.history.models import UNKNOWN, Counter, Model, Operation, Register, Value
 
 
 class Called(Request, frozen=True):

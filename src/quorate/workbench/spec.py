@@ -15,9 +15,9 @@
 
 `quorate check FILE.py` explores every state, as does `quorate.workbench.check_spec`.
 
-Variables hold immutable values. Keep the state of
-single processes in a Map and messages in a frozenset. The checker tracks each entry separately, and
-runs an action again only if an entry that it reads has changed.
+Variables hold immutable values. Keep the state of single processes in a Map and messages in a
+frozenset. The checker tracks each entry separately, and runs an action again only if an entry that
+it reads has changed.
 """
 
 from __future__ import annotations
@@ -30,7 +30,8 @@ from typing import Any, ClassVar, NoReturn, Self, TypeAlias, dataclass_transform
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 
-__all__ = [ "Map", "Property", "Spec", "States", "action", "always", "at_rest", "eventually",
+__all__ = [
+    "Map", "Property", "Spec", "States", "action", "always", "at_rest", "eventually",
     "leads_to", "sometimes",
 ]  # fmt: skip
 

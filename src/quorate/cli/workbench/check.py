@@ -7,7 +7,7 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_spec import check_file, spec_in
+from quorate.cli.workbench.check_spec import check_spec_file, spec_in
 from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.protocols import find, names
@@ -89,7 +89,7 @@ def check_command(
         "symmetry": symmetry,
     }
     if (spec := spec_in(protocol)) is not None:
-        return check_file(protocol, spec, given, options, any((world, mutant, trace)), json)
+        return check_spec_file(protocol, spec, given, options, any((world, mutant, trace)), json)
     from quorate.cli.workbench.check_world import check_world, header_of  # these load the simulator
 
     return check_world(header_of(protocol, world, mutant, given), options, trace, json)

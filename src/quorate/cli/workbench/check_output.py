@@ -17,13 +17,17 @@ def print_warnings(result: Result | specs.Result) -> None:
     """Print what keeps a search from ending, and likely mistakes."""
     if result.growing:
         names = " and ".join(result.growing)
-        piles = any(name.startswith("the messages on") for name in result.growing)
-        grow = "keeps" if len(result.growing) == 1 and not piles else "keep"
+        messages_pile_up = any(name.startswith("the messages on") for name in result.growing)
+        grow = "keeps" if len(result.growing) == 1 and not messages_pile_up else "keep"
         print()
         terminal.say(
             f"{names} {grow} growing. Without a bound, the search never ends: set one. If there "
             "is one, --depth-max N searches N steps deep."
-            + (" --network set keeps only one copy of repeated messages." if piles else "")
+            + (
+                " --network set keeps only one copy of repeated messages."
+                if messages_pile_up
+                else ""
+            )
         )
     display.print_warnings(result.warnings)
 

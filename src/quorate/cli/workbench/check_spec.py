@@ -47,7 +47,7 @@ def spec_in(target: str) -> type[Spec] | None:
     return next(iter(known.values()))
 
 
-def check_file(
+def check_spec_file(
     target: str,
     spec: type[Spec],
     settings: Mapping[str, str],

@@ -15,12 +15,7 @@ from typing import Literal
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.properties.history.models import (
-    Model,
-    Operation,
-    fields_of,
-    validate_model,
-)
+from quorate.properties.history.models import Model, Operation, fields_of, validate_model
 from quorate.properties.history.wgl import Budget, BudgetExceeded, Counterexample, Search
 
 STEPS_MAX = 2_000_000  # each takes about 200 bytes

@@ -18,7 +18,8 @@ def with_type(value: Any) -> tuple[Any, Any]:
     return value, type(value) is bool
 
 
-_OTHER = re.compile(r"[-+]?\d+(\.\d+)?|–|None|True|False|.*[ (){}'\"].*")
+# Strings that would look like another value, or like several, without quotes.
+_AMBIGUOUS = re.compile(r"[-+]?\d+(\.\d+)?|–|None|True|False|.*[ (){}'\"].*")
 
 
 def format_value(value: Any) -> str:
@@ -27,8 +28,8 @@ def format_value(value: Any) -> str:
         return f"({' '.join(map(format_value, value))})"
     if type(value) is frozenset:
         return f"{{{' '.join(sorted(map(format_value, value)))}}}"
-    is_other = type(value) is bytes or (type(value) is str and _OTHER.fullmatch(value))
-    return repr(value) if is_other else brief(value)
+    needs_quotes = type(value) is bytes or (type(value) is str and _AMBIGUOUS.fullmatch(value))
+    return repr(value) if needs_quotes else brief(value)
 
 
 def to_json_value(value: Any) -> Any:

@@ -267,12 +267,10 @@ def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> 
     """Verdicts on properties of single states, and on handlers that raised errors."""
     evaluator = search.evaluator
     model = search.views.model
-    traces = {
-        name: Trace(msgspec.structs.replace(header, violated=name), records_of_path(model, path))
-        for name, path in (
-            (name, search.path(state)) for name, state in evaluator.violations.items()
-        )
-    }
+    traces: dict[str, Trace] = {}
+    for name, state in evaluator.violations.items():
+        records = records_of_path(model, search.path(state))
+        traces[name] = Trace(msgspec.structs.replace(header, violated=name), records)
     properties = [prop for prop in model.world.properties if prop.kind is not Kind.EVENTUALLY]
     failures = sorted(traces.keys() - {prop.name for prop in properties})
     found = [Verdict(name, Kind.ALWAYS.value, "violated", trace=traces[name]) for name in failures]

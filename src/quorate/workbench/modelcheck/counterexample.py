@@ -5,16 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import (
-    Event,
-    Message,
-    NodeId,
-    Record,
-    Timeout,
-    TraceEvent,
-    address,
-    digest,
-)
+from quorate.kernel import Event, Message, NodeId, Record, Timeout, TraceEvent, address, digest
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.state_vector import Path

@@ -9,6 +9,7 @@ from typing import Any, TypeVar, cast
 from quorate.kernel import Kind, NodeId, Property, View, grouped, noted, roles_of
 from quorate.workbench.lint.actor_access import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
+from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.world_model import Model
 
 Locals = tuple[int, ...]
@@ -20,7 +21,7 @@ A = TypeVar("A")
 
 def state_verdict(
     name: str, kind: Kind, evaluator: Any, stop_reason: str | None
-) -> tuple[str, str]:
+) -> tuple[Status, str]:
     """The verdict on a property of single states, with the reason.
 
     `stop_reason`: what ended the search early, if anything.
@@ -102,7 +103,7 @@ class _Predicate:
     def _ask(self, emitted: Emitted) -> bool:
         if self.prop.per is not None:
             view = View(HiddenActors(self.prop.name), emitted)
-            return all(map(self._group, grouped(self.prop.per, view)))
+            return all(map(self._holds_in_group, grouped(self.prop.per, view)))
         asked = _TrackingView(emitted, self.prop.name)
         holds = self.prop.holds_in(cast("View", asked))
         if not asked.kinds <= self._kinds:
@@ -110,7 +111,7 @@ class _Predicate:
             self._forget()
         return holds
 
-    def _group(self, group: View) -> bool:
+    def _holds_in_group(self, group: View) -> bool:
         known = self._groups.get(group.emitted)
         if known is None:
             noted.add(("judged", self.prop.name))
@@ -155,29 +156,29 @@ class Evaluator:
         return bool(self._resting.outputs)
 
     def check_state(self, state: Any, locals: Locals, observers: int = 0) -> None:
-        """Judge Always and Sometimes in a state. `observers`: their number in the model."""
-        self._look(self._everywhere, state, locals, observers)
+        """Check Always and Sometimes in a state. `observers`: their number in the model."""
+        self._evaluate(self._everywhere, state, locals, observers)
 
     def check_at_rest(self, state: Any, locals: Locals, observers: int = 0) -> None:
-        """Judge AtRest in a state in which nothing more can happen."""
-        self._look(self._resting, state, locals, observers)
+        """Check AtRest in a state in which nothing more can happen."""
+        self._evaluate(self._resting, state, locals, observers)
 
-    def _look(self, watch: _PropertyGroup, state: Any, locals: Locals, observers: int) -> None:
+    def _evaluate(self, group: _PropertyGroup, state: Any, locals: Locals, observers: int) -> None:
         outputs = tuple([self._model.outputs[p][local] for p, local in enumerate(locals)])
-        if outputs not in watch.outputs:
-            watch.outputs.add(outputs)
+        if outputs not in group.outputs:
+            group.outputs.add(outputs)
             self._record_failures(locals, state)
-            for predicate in tuple(watch.on_outputs):
-                if self._settles(predicate.prop, predicate.holds(outputs, locals), state):
-                    watch.on_outputs.remove(predicate)
-        if watch.on_states and (observers, locals) not in watch.states:
-            watch.states.add((observers, locals))
+            for predicate in tuple(group.on_outputs):
+                if self._decides(predicate.prop, predicate.holds(outputs, locals), state):
+                    group.on_outputs.remove(predicate)
+        if group.on_states and (observers, locals) not in group.states:
+            group.states.add((observers, locals))
             view = view_of(self._model, locals, observers)
-            for prop in tuple(watch.on_states):
-                if self._settles(prop, prop.holds_in(view), state):
-                    watch.on_states.remove(prop)
+            for prop in tuple(group.on_states):
+                if self._decides(prop, prop.holds_in(view), state):
+                    group.on_states.remove(prop)
 
-    def _settles(self, prop: Property, holds: bool, state: Any) -> bool:
+    def _decides(self, prop: Property, holds: bool, state: Any) -> bool:
         """Record a predicate's answer. Returns whether that settles the property."""
         if holds != (prop.kind is Kind.SOMETIMES):
             return False

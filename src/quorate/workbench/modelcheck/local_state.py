@@ -114,6 +114,8 @@ def _require_hashable(step: tuple[Actor, tuple[Effect, ...]]) -> tuple[Actor, tu
 
 def checked_step(actor: Actor, event: Event) -> tuple[Actor, tuple[Effect, ...], str]:
     """The actor after an event, its effects, and the text of the error if it failed."""
+    # The search handles each event once and trusts the result in every global state. A handler
+    # that is not a pure function would make that unsound, so it is run twice.
     was = hash(actor)
     try:
         first = _require_hashable(actor.step(event))

@@ -15,7 +15,7 @@ from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet,
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.symmetry.canonical import Canonicalizer
 
-Look = Callable[[StateRef, Locals, int], None]
+Evaluate = Callable[[StateRef, Locals, int], None]
 
 
 class NumpySearch(Search):
@@ -38,7 +38,7 @@ class NumpySearch(Search):
     def _prepare(self) -> None:
         """Set up the transitions, and the views of new states and of states at rest."""
         self._successors: Any = Successors(self.views, self.evaluator.checks_rest)
-        self._folding = None if self._orbits is None else Canonicalizer(self._orbits)
+        self._canonicalizer = None if self._orbits is None else Canonicalizer(self._orbits)
         shown = partial(_DistinctStates, self.views, self._successors)
         self._everywhere: Any = shown(self.evaluator.check_state, self.evaluator.reads_actors)
         self._resting: Any = shown(self.evaluator.check_at_rest, self.evaluator.rest_reads_states)
@@ -48,13 +48,14 @@ class NumpySearch(Search):
         self._states = RowSet(self._successors.fields)
         self._parents = np.empty(0, np.int32)
         columns = [np.array(values, np.int64) for values in zip(*self.initials, strict=True)]
-        if self._folding is not None:
-            columns = self._folding.canonical(columns)
+        if self._canonicalizer is not None:
+            columns = self._canonicalizer.canonical(columns)
         self._states.lay_out(self._successors.lay_out())
         self._add(self._successors.fields.pack(columns), np.arange(len(self.initials)))
         self._parents[: len(self)] = np.arange(len(self))  # numbers are not in this order
 
     def _expand(self, start: int, end: int) -> None:
+        # Columns are packed tightly, so a new value may force a wider layout and another try.
         while not self._try_expand(start, end):
             self._states.lay_out(self._successors.lay_out())
 
@@ -63,17 +64,18 @@ class NumpySearch(Search):
         rows = self._states.words[:, start:end]
         try:
             new, source, taken = self._successors.of(rows)
-            new = self._folded(new)
+            new = self._canonical(new)
             if self.evaluator.checks_rest:
                 resting, places = self._successors.resting(rows)
         except ColumnOverflow:
             return False
         if self.evaluator.checks_rest:
-            self._resting.show(resting, start + places)
+            self._resting.check(resting, start + places)
         self._transitions += self._successors.count(taken)
         targets = self._add(new, start + source)
         if self.kept is not None:
             targets, source, taken = self._with_unexplored(targets, source, taken)
+            # A chunk has fewer than 2**16 states, and numpy sorts 16-bit keys by radix, faster.
             order = source.astype(np.uint16).argsort(kind="stable")
             counts = np.bincount(source, minlength=end - start)
             targets = targets.take(order)
@@ -87,13 +89,13 @@ class NumpySearch(Search):
         """All transitions of the states just expanded, including any that lead UNEXPLORED."""
         return targets, source, taken
 
-    def _folded(self, rows: Words) -> Words:
+    def _canonical(self, rows: Words) -> Words:
         """The representatives of the rows' orbits. Raises ColumnOverflow."""
-        if self._folding is None:
+        if self._canonicalizer is None:
             return rows
         fields = self._successors.fields
         columns = [fields.get(rows, column) for column in range(len(self.views.columns))]
-        columns = self._folding.canonical(columns)
+        columns = self._canonicalizer.canonical(columns)
         self._check_overflow()
         packed: Words = fields.pack(columns)
         return packed
@@ -114,7 +116,7 @@ class NumpySearch(Search):
             parents[:size] = self._parents[:size]
             self._parents = parents
         self._parents[new] = source.take(places)
-        self._everywhere.show(self._states.words[:, size : len(self)], new)
+        self._everywhere.check(self._states.words[:, size : len(self)], new)
         return found
 
 
@@ -122,20 +124,22 @@ class _DistinctStates:
     """Shows states to the evaluator, but only one of each set that it cannot distinguish."""
 
     def __init__(
-        self, views: Views, successors: Successors, look: Look, reads_actors: bool
+        self, views: Views, successors: Successors, evaluate: Evaluate, reads_actors: bool
     ) -> None:
         self._views = views
         self._successors = successors
-        self._look = look
+        self._evaluate = evaluate
         self._reads_actors = reads_actors
         observed = reads_actors and views.observers_at is not None
         self._kinds = RowSet(RowLayout([1] * (views.processes + observed)))
 
-    def show(self, rows: Words, numbers: Numbers) -> None:
+    def check(self, rows: Words, numbers: Numbers) -> None:
         """Show some states to the evaluator, each named by a number and its row."""
         if not numbers.size:
             return
         _, places = self._kinds.add_columns(self._successors.kinds(rows, self._reads_actors))
         new = self._successors.fields.rows(rows.take(places, axis=1))
         for number, row in zip(numbers.take(places).tolist(), new, strict=True):
-            self._look(StateRef(number, row), self._views.locals(row), self._views.observers(row))
+            self._evaluate(
+                StateRef(number, row), self._views.locals(row), self._views.observers(row)
+            )

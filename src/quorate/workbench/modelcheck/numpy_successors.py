@@ -37,7 +37,9 @@ class _Process:
         self.first = np.zeros(1, np.int64)
         self.end = np.zeros(1, np.int64)  # the view at rest, _NONE or _SEVERAL
         self.ends: dict[int, list[int]] = {}  # where there are several
-        self.asks: dict[int, list[Actions]] = {}  # by view at rest: the actions of due transitions
+        self.asks: dict[
+            int, list[Actions]
+        ] = {}  # by view at rest: the actions of regular transitions
 
 
 class Successors:
@@ -56,7 +58,7 @@ class Successors:
         self._change = np.zeros(1, np.int64)
         self._step = np.zeros(1, np.uint64)
         self._acts = np.zeros(1, np.int64)
-        self._again: list[int] = []
+        self._duplicates: list[int] = []
         # By number of the actions of a transition, for each column:
         self._action = [np.full(1, _NEVER, np.int64) for _ in views.columns]
         self._acts_ids: dict[Actions, int] = {(): 0}
@@ -71,8 +73,8 @@ class Successors:
 
     def count(self, taken: Numbers) -> int:
         """How many of these transitions count: only one of those that lead to the same state."""
-        again = np.isin(taken, self._again).sum() if self._again else 0
-        return taken.size - int(again)
+        duplicates = np.isin(taken, self._duplicates).sum() if self._duplicates else 0
+        return taken.size - int(duplicates)
 
     def kinds(self, rows: Words, by_state: bool) -> list[Numbers]:
         """The number of each process's outputs in the model.
@@ -224,8 +226,8 @@ class Successors:
             self._change = _put(self._change, number, change)
             self._step = _put(self._step, number, step)
             self._acts = _put(self._acts, number, self._acts_number(transition.actions))
-            if transition.again:
-                self._again.append(number)
+            if transition.is_duplicate:
+                self._duplicates.append(number)
         mine.first = _put(mine.first, view, numbers.start)
         mine.count = _put(mine.count, view, len(numbers))
         if self._checks_rest:
@@ -234,7 +236,7 @@ class Successors:
             mine.end = _put(mine.end, view, end)
             for end in ends:
                 transitions = self.views.local_transitions(process, end)
-                mine.asks[end] = [t.actions for t in transitions if t.due and t.actions]
+                mine.asks[end] = [t.actions for t in transitions if t.is_regular and t.actions]
 
     def _acts_number(self, actions: Actions) -> int:
         number = self._acts_ids.get(actions)

@@ -50,7 +50,7 @@ class PythonSearch(Search):
             for each, after in self.views.successors(row):
                 targets.append(self._add(after, number))
                 taken.append(each)
-                self._transitions += not self.views.taken[each][1].again
+                self._transitions += not self.views.taken[each][1].is_duplicate
             counts.append(len(targets) - before)
             if self.evaluator.checks_rest:
                 self._check_rest(number, row)

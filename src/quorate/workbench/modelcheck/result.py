@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal
 
 import msgspec
 
-from quorate.kernel import (
-    Kind,
-    Trace,
-)
+from quorate.kernel import Kind, Trace
+
+Status = Literal["holds", "violated", "unknown"]
 
 
 class Verdict(msgspec.Struct, frozen=True):
@@ -26,7 +25,7 @@ class Verdict(msgspec.Struct, frozen=True):
 
     name: str
     kind: str
-    verdict: str
+    verdict: Status
     reason: str = ""
     trace: Trace | None = None
     limited: bool = False

@@ -21,9 +21,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from quorate.kernel import (
-    TraceEvent,
-)
+from quorate.kernel import TraceEvent
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.inbox import CapacityExceeded
 from quorate.workbench.modelcheck.state_vector import Path, Row, Views
@@ -140,7 +138,7 @@ class Search(ABC):
 
     @abstractmethod
     def _expand(self, start: int, end: int) -> None:
-        """Judge states at rest, and add all successors of the states with these numbers."""
+        """Check states at rest, and add all successors of the states with these numbers."""
 
     @abstractmethod
     def parent(self, number: int) -> int:
@@ -224,6 +222,7 @@ class Search(ABC):
             if not limits.depth_max and self._is_unbounded(depth):
                 return f"{len(self)} states"
             if self.kept is not None and limits.memory_is_full():
+                # Give up on liveness before giving up the search: the graph takes the most memory.
                 self.kept = None
                 self.keep_max = len(self)
             if limits.memory_is_full():
@@ -241,7 +240,7 @@ class Search(ABC):
         effort = self.effort() + 10 * depth
         if depth < PARTS or effort < self._next_growth_check:
             return False
-        self._next_growth_check = 2 * effort
+        self._next_growth_check = 2 * effort  # doubling keeps the cost of these tests small
         return bool(self.growing_fields())
 
     def effort(self) -> int:

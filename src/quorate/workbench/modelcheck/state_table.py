@@ -34,6 +34,7 @@ class RowLayout:
 
     def __init__(self, sizes: list[int]) -> None:
         needs = [max(size - 1, 0).bit_length() for size in sizes]
+        # First-fit decreasing, so that no column straddles two words and few words are needed.
         words: list[list[int]] = []
         for column in sorted(range(len(needs)), key=lambda c: -needs[c]):
             fits = (w for w in words if sum(needs[c] for c in w) + needs[column] <= WORD_BITS)
@@ -180,6 +181,8 @@ class RowSet:
 
     def _claim(self, slots: Numbers) -> Numbers:
         """The places of the rows that get their slot: the last of those that want the same one."""
+        # All rows write at once, and numpy keeps the last write to each slot; reading the slots
+        # back shows which rows won.
         mine = np.arange(slots.size, dtype=np.int32)
         self._table[slots] = mine
         return np.flatnonzero(self._table.take(slots) == mine)

@@ -34,20 +34,28 @@ TIME_PASSES: Arrival = (), -2
 
 
 class Transition(NamedTuple):
-    """A transition of one process: its view afterwards, and its actions on other columns.
+    """A transition of one process.
 
-    `due`: neither a crash nor a lie. `stays`: it leaves the view unchanged. A state is at rest if
-    all due transitions stay and have no actions. `invisible`: see reduction.py. `again`: another
-    event has the same result, and that one is counted. `sent`: envelopes.
+    A state is at rest if all its regular transitions stutter and have no actions.
+
+    Attributes:
+        to: The view of the process afterwards.
+        actions: Its actions on other columns.
+        is_regular: Whether it is neither a crash nor the arrival of a Byzantine message.
+        stutters: Whether it leaves the view unchanged.
+        invisible: Whether a reduced search may postpone it; see reduction.py.
+        trace_events: Its events, for a counterexample.
+        is_duplicate: Whether another event has the same result, and is counted in its place.
+        sent: The envelopes that it sends.
     """
 
     to: int
     actions: Actions
-    due: bool
-    stays: bool
+    is_regular: bool
+    stutters: bool
     invisible: bool
     trace_events: tuple[TraceEvent, ...]
-    again: bool = False
+    is_duplicate: bool = False
     sent: tuple[int, ...] = ()
 
 
@@ -185,16 +193,16 @@ class Views:
 
     def ends(self, process: int, view: int) -> list[int]:
         """The views in which a process may be at rest: this one, or none."""
-        due = (t for t in self.local_transitions(process, view) if t.due)
-        return [view] if all(transition.stays for transition in due) else []
+        regular = (t for t in self.local_transitions(process, view) if t.is_regular)
+        return [view] if all(transition.stutters for transition in regular) else []
 
     def rests(self, row: Row) -> bool:
-        """Whether no due transition changes anything."""
+        """Whether no regular transition changes anything."""
         return all(
             self.after(row, process, transition) in (row, None)
             for process in range(self.processes)
             for transition in self.local_transitions(process, row[process])
-            if transition.due
+            if transition.is_regular
         )
 
     def local(self, process: int, view: int) -> int:
@@ -226,9 +234,9 @@ class Views:
         events = model.moves_by_event(process, local) if self._by_event else ((None, counted),)
         for move in (move for _, moves in events for move in moves):
             if not (move.tick and inbox):
-                yield transition(inbox, move)._replace(again=move not in counted)
+                yield transition(inbox, move)._replace(is_duplicate=move not in counted)
         for move in model.byzantine_moves(process, local):
-            yield transition(inbox, move)._replace(due=False)
+            yield transition(inbox, move)._replace(is_regular=False)
         if not (model.crashes and model.crashable[process]):
             return
         for move in model.crash_moves(process, local):
@@ -259,9 +267,9 @@ class Views:
             actions.append((self.observers_at, shown))
         to = self.columns[process].number(self._view(process, move.local, own))
         # On a reliable link, every send adds a copy, even of a message that is never handled.
-        stays = to == view and not (self.model.reliable and move.sent)
+        stutters = to == view and not (self.model.reliable and move.sent)
         return Transition(
-            to, tuple(actions), not move.crashes, stays, False, move.trace_events, sent=move.sent
+            to, tuple(actions), not move.crashes, stutters, False, move.trace_events, sent=move.sent
         )
 
     def _later(self, process: int, view: int) -> Iterator[Transition]:

@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from quorate.kernel import (
-    Crash,
-    NodeId,
-    Record,
-)
+from quorate.kernel import Crash, NodeId, Record
 
 
 def unheard_steps(records: tuple[Record, ...]) -> set[int]:

@@ -16,14 +16,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import (
-    Emit,
-    Send,
-    Start,
-    brief,
-    core,
-    unwrapped,
-)
+from quorate.kernel import Emit, Send, Start, brief, core, unwrapped
 from quorate.workbench.traces.spacetime import SpaceTime, Step
 from quorate.workbench.traces.step_descriptions import describe_effect
 

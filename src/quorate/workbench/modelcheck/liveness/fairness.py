@@ -83,7 +83,8 @@ def explore_folded(of: Model, progress: Progress | None = None) -> Iterator[Fair
 
 
 class FairRuns:
-    """The runs in a graph of states, and verdicts on them. `whole`: the states where all nodes run.
+    """The runs in a graph of states, and verdicts on them. `all_running` marks the states in which
+    no node is down.
 
     `ballots`: given if the graph is folded; some states are then left out on purpose.
     """
@@ -92,7 +93,7 @@ class FairRuns:
         self.graph = graph
         self.ballots = ballots
         self.components = Components(graph, ballots)
-        self.whole = graph.all_up()
+        self.all_running = graph.all_up()
 
     @property
     def fairness(self) -> str:
@@ -101,7 +102,7 @@ class FairRuns:
 
     def judge(self, prop: Property, header: Header) -> Verdict:
         """The verdict on one Eventually property."""
-        fair = np.flatnonzero(self.whole & self.components.fair[self.components.of])
+        fair = np.flatnonzero(self.all_running & self.components.fair[self.components.of])
         try:
             holds = self.graph.where(prop.holds_in, prop.reads_actors, fair)
         except ActorsRead:
@@ -134,7 +135,7 @@ class FairRuns:
         """
         of = self.components.of
         starts = states[self.components.fair[of[states]]]
-        free = starts[self._free(starts)]
+        free = starts[self._unbounded(starts)]
         tried: set[int] = set()
         for start in free.tolist():
             # The first state of a component is the nearest; without folding, it is sufficient.
@@ -145,7 +146,7 @@ class FairRuns:
                     return lasso, False
         return None, len(starts) > len(free)
 
-    def _free(self, starts: Numbers) -> Numbers | slice:
+    def _unbounded(self, starts: Numbers) -> Numbers | slice:
         """The places of states whose component has a state in which no bound stops a role."""
         world = self.graph.model.world
         of = self.components.of

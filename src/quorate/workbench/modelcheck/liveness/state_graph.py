@@ -225,7 +225,7 @@ class StateGraph:
         return tuple(self.label_of((target[each], event(each))) for each in transition.sent)
 
     def _class_of(self, process: int, transition: Transition) -> int:
-        if not transition.due:
+        if not transition.is_regular:
             return NOT_FAIR
         event = transition.trace_events[0]
         inner = core(event)

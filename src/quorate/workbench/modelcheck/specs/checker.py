@@ -12,13 +12,7 @@ import numpy as np
 from quorate.errors import UsageError
 from quorate.kernel import Kind, truth
 from quorate.workbench.modelcheck.evaluator import state_verdict
-from quorate.workbench.modelcheck.search import (
-    GRAPH_MAX,
-    STATES_MAX,
-    Limits,
-    Progress,
-    gc_disabled,
-)
+from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress, gc_disabled
 from quorate.workbench.modelcheck.specs.lint import find_warnings
 from quorate.workbench.modelcheck.specs.result import Result, Step, Verdict
 from quorate.workbench.modelcheck.specs.search import SpecEvaluator, SpecSearch, SpecViews
@@ -89,7 +83,7 @@ def check_spec(
         raise UsageError(f"{type(spec).__name__} has no initial state within its limits")
     views = SpecViews(first, type(spec))
     if symmetry:
-        views.fold()
+        views.use_symmetry()
     properties = declared(type(spec), Property)
     evaluator: Any = SpecEvaluator(views.variables, properties)
     checks_liveness = not symmetry and any(prop.kind in LIVENESS_KINDS for prop in properties)
@@ -114,8 +108,8 @@ def check_spec(
 
 def _warnings(search: SpecSearch) -> Iterator[str]:
     taken = {label.name.partition("(")[0] for label in search.views.actions.labels}
-    asked = (search.evaluator.everywhere.asked | search.evaluator.resting.asked).items()
-    vacuous = [prop.name for prop, table in asked if table.reads_nothing]
+    undecided = (search.evaluator.everywhere.undecided | search.evaluator.resting.undecided).items()
+    vacuous = [prop.name for prop, table in undecided if table.reads_nothing]
     return find_warnings(search.views.spec, taken, [*vacuous, *search.vacuous])
 
 
@@ -138,7 +132,7 @@ def _verdicts(
         elif runs is None:
             why = f"this needs the graph of over {search.keep_max:,} states"
             why = why if stop_reason is None else f"the search ended at {stop_reason}"
-            if search.views.folding is not None:
+            if search.views.canonicalizer is not None:
                 why = "runs are not judged under symmetry: check without it"
             yield Verdict(prop.name, prop.kind, "unknown", why)
         else:

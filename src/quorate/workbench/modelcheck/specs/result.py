@@ -6,6 +6,7 @@ from typing import Any
 
 import msgspec
 
+from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.spec import Spec
 
 
@@ -35,7 +36,7 @@ class Verdict(msgspec.Struct, frozen=True):
 
     name: str
     kind: str
-    verdict: str
+    verdict: Status
     reason: str = ""
     steps: tuple[Step, ...] = ()
     loop: int | None = None

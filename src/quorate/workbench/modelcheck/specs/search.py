@@ -9,10 +9,7 @@ import numpy as np
 
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
-from quorate.workbench.modelcheck.search import (
-    UNEXPLORED,
-    StateRef,
-)
+from quorate.workbench.modelcheck.search import UNEXPLORED, StateRef
 from quorate.workbench.modelcheck.specs.memo import predicate_table
 from quorate.workbench.modelcheck.specs.successors import Actions, Successors
 from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Canonicalizer, trimmed
@@ -32,6 +29,7 @@ SAMPLED = 1_000
 class SpecViews:
     """The states of a specification in the form that a search needs."""
 
+    # A specification has no processes, so the parts of a search that are about them do nothing.
     processes = 0
     model = None
     observers_at = None
@@ -41,23 +39,23 @@ class SpecViews:
         self.variables = Variables(spec)
         self._initials = [self.variables.row(state) for state in initials]
         self.actions = Actions(self.variables, self._initials)
-        self.folding: Canonicalizer | None = None
+        self.canonicalizer: Canonicalizer | None = None
 
-    def fold(self) -> None:
+    def use_symmetry(self) -> None:
         """Let one state represent all that differ by a permutation of interchangeable values."""
         if not self.spec.symmetric:
             raise UsageError(f"{self.spec.__name__} names no symmetric values")
-        self.folding = Canonicalizer(self.actions, self.spec.symmetric)
-        self.folding.require_symmetric_actions(self._initials[:SAMPLE])
+        self.canonicalizer = Canonicalizer(self.actions, self.spec.symmetric)
+        self.canonicalizer.require_symmetric_actions(self._initials[:SAMPLE])
 
     def run_through(self, rows: list[Row]) -> list[Row]:
         """The states of a run through the orbits that these rows represent."""
-        if self.folding is None:
+        if self.canonicalizer is None:
             return rows
         run = rows[:1]
         for orbit in rows[1:]:
             after = [found for _, found in self.actions.after(run[-1])]
-            orbits = self.folding.orbits(after)
+            orbits = self.canonicalizer.orbits(after)
             run.append(after[orbits.index(trimmed(orbit))])
         return run
 
@@ -78,19 +76,19 @@ class SpecViews:
 
 
 class SpecEvaluator:
-    """Shows states to the properties about single states."""
+    """Evaluates the properties that are about single states."""
 
     def __init__(self, variables: Variables, properties: list[Property]) -> None:
         self.violations: dict[str, StateRef] = {}
         self.witnesses: dict[str, StateRef] = {}
         self.everywhere = _PropertyGroup(self, variables, properties, "always", "sometimes")
         self.resting = _PropertyGroup(self, variables, properties, "at rest")
-        self.checks_rest = bool(self.resting.asked)
+        self.checks_rest = bool(self.resting.undecided)
 
     @property
     def has_rested(self) -> bool:
         """Whether any state at rest was reached."""
-        return any(table.was_called for table in self.resting.asked.values())
+        return any(table.was_called for table in self.resting.undecided.values())
 
 
 class _PropertyGroup:
@@ -105,22 +103,22 @@ class _PropertyGroup:
     ) -> None:
         self._evaluator = evaluator
         self.successors: Successors
-        self.asked = {
+        self.undecided = {
             prop: predicate_table(variables, prop.name, prop.holds)
             for prop in properties
             if prop.kind in kinds
         }
 
-    def show(self, words: Words, numbers: Numbers) -> None:
-        """Show some states, each with its number."""
+    def check(self, words: Words, numbers: Numbers) -> None:
+        """Evaluate the undecided properties on some states, each given with its number."""
         rows = self.successors.rows(words)
-        for prop, table in list(self.asked.items()):
-            sought = prop.kind == "sometimes"
-            places = np.flatnonzero(table.of(rows) == sought)
+        for prop, table in list(self.undecided.items()):
+            seeks_witness = prop.kind == "sometimes"
+            places = np.flatnonzero(table.of(rows) == seeks_witness)
             if places.size:
-                found = self._evaluator.witnesses if sought else self._evaluator.violations
+                found = self._evaluator.witnesses if seeks_witness else self._evaluator.violations
                 found[prop.name] = StateRef(int(numbers[places[0]]), ())
-                del self.asked[prop]
+                del self.undecided[prop]
 
 
 class SpecSearch(NumpySearch):
@@ -136,10 +134,11 @@ class SpecSearch(NumpySearch):
         within = predicate_table(variables, "within", spec.within) if bounded else None
         self._columns_at_first = len(self.views.columns)
         self._successors = Successors(self.views.actions, within)
-        self._folding = self.views.folding
+        self._canonicalizer = self.views.canonicalizer
         self._everywhere = self.evaluator.everywhere
         self._resting = self.evaluator.resting
-        self._everywhere.successors = self._resting.successors = self._successors
+        self._everywhere.successors = self._successors
+        self._resting.successors = self._successors
         self.vacuous: list[str] = []
         """The properties about runs that read no variable."""
 
@@ -177,15 +176,15 @@ class SpecSearch(NumpySearch):
         """
         some = np.linspace(0, len(self) - 1, min(SAMPLE, len(self)), dtype=np.int64)
         rows = self.rows(some.tolist())
-        predicates = [*self.evaluator.everywhere.asked.values()]
+        predicates = [*self.evaluator.everywhere.undecided.values()]
         for table in (*self.views.actions.tables, *predicates):
             table.require_deterministic(rows[::4])
-        folding = self.views.folding
-        if folding is not None:
-            folding.require_symmetric_actions(rows)
+        canonicalizer = self.views.canonicalizer
+        if canonicalizer is not None:
+            canonicalizer.require_symmetric_actions(rows)
             for start in range(0, len(self), BLOCK):
                 numbers = np.arange(start, min(start + BLOCK, len(self)))
-                folding.require_symmetric_predicates(predicates, self.columns(numbers))
+                canonicalizer.require_symmetric_predicates(predicates, self.columns(numbers))
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
         """The states in which a predicate holds."""

@@ -210,7 +210,7 @@ class OrbitEvaluator(Evaluator):
         self._check_orbit(True, state, locals, observers)
 
     def _check_orbit(self, rests: bool, state: Any, locals: Locals, observers: int) -> None:
-        """Judge all members of an orbit that look different to properties."""
+        """Check all members of an orbit that look different to properties."""
         check = super().check_at_rest if rests else super().check_state
         todo = [(self._symmetry.identity, locals, observers)]
         while todo:

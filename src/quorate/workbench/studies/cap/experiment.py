@@ -176,7 +176,7 @@ def _keep_what_they_saw(transcript: Transcript) -> bool:
         sessions = Sessions("sessions")
         for node, output in transcript:
             sessions = sessions.see(node, output)
-        return not sessions.broken.intersection(promise.name for promise in bayou.SESSIONS)
+        return not sessions.broken.intersection(guarantee.name for guarantee in bayou.SESSIONS)
     saw: dict[NodeId, set[tuple[Value, Value]]] = {}
     lost: set[tuple[Value, Value]] = set()
     called: dict[NodeId, Called] = {}

@@ -198,7 +198,7 @@ class _Search:
             first = int(np.flatnonzero(self._disagree)[0])
             stem = tuple(self._runs.graph.path(first)[1])
             yield DISAGREES, self._trace(Lasso(first, stem, ()), DISAGREES, header)
-        whole = self._runs.whole
+        whole = self._runs.all_running
         for violation, states in (
             (BLOCKS, self._waiting & ~whole),
             (NEVER, self._undecided & whole),

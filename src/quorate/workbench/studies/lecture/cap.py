@@ -146,8 +146,8 @@ CLAIMS = (
         show=lambda: (
             simulated("all four guarantees", BAYOU, 20, faults=CUT_OFF),
             *(
-                checked(f"a replica that {does}", BAYOU, promise, "violated", mutant=mutant)
-                for does, promise, mutant in (
+                checked(f"a replica that {does}", BAYOU, guarantee, "violated", mutant=mutant)
+                for does, guarantee, mutant in (
                     ("is behind but still answers", "read your writes", "reads_anyway"),
                     ("is behind but still accepts writes", "monotonic writes", "writes_anyway"),
                 )
