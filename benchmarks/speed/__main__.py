@@ -7,7 +7,13 @@ import typer
 from benchmarks.speed import byzantine_replicas, checker, failover, service, simulator, store
 from quorate.errors import QuorateError
 
-app = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)
+# Each command returns its exit code.
+app = typer.Typer(
+    result_callback=sys.exit,
+    add_completion=False,
+    pretty_exceptions_enable=False,
+    rich_markup_mode=None,
+)
 app.command("byzantine")(byzantine_replicas.byzantine_command)
 app.command("check")(checker.check_command)
 app.command("failover")(failover.failover_command)

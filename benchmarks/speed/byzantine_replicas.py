@@ -23,7 +23,7 @@ import msgspec
 import typer
 
 from benchmarks.speed.load import load
-from benchmarks.speed.users import User
+from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster

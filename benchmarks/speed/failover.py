@@ -18,7 +18,7 @@ from typing import Annotated, Any
 
 import typer
 
-from benchmarks.speed.faults import FAULTS, FailingCluster
+from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
 from quorate._util import terminal
 from quorate.runtime.event_loop import run
 from quorate.service.api.errors import ServiceError
@@ -76,12 +76,12 @@ async def _gaps(directory: Path, fault: str, times: int) -> list[float]:
             for writer in writers:
                 writer.reset()
             struck = time.monotonic()
-            cluster.strike(fault, leader)
+            cluster.inject(fault, leader)
             await asyncio.sleep(FAULT_S)
             while any(writer.begun < struck + FAULT_S / 2 for writer in writers):
                 await asyncio.sleep(PAUSE_S)
             gaps.append(max(writer.gap_s for writer in writers))
-            cluster.mend()
+            cluster.heal()
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)

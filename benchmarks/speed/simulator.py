@@ -188,9 +188,7 @@ def simulate_command(
     json: terminal.Json = False,
 ) -> int:
     """Measure deliveries and seeds a second of the simulator, on Multi-Paxos with five replicas."""
-    script = Path("benchmarks/peers/simloop/load.py")
-    if simloop is not None and not script.exists():
-        raise UsageError(f"{script} is not here: run this in a checkout of Quorate")
+    script = Path(__file__).parents[1] / "peers" / "simloop" / "load.py"
     data = {"machine": terminal.machine()} | measure(seconds, simloop, simloop_python, script)
     if json:
         terminal.print_json(data)

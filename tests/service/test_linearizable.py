@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from benchmarks.speed.users import User
+from benchmarks.speed.recorded_user import User
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from benchmarks.speed.users import User
+from benchmarks.speed.recorded_user import User
 from quorate import Unsupported
 from quorate._util.terminal import CONSENT
 from quorate.cli import run as quorate

@@ -5,8 +5,9 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import Callable
+from typing import Any
 
-from quorate.testing import Host, World
+from quorate.testing import Host, World, run_seed
 
 PORT = 8080
 
@@ -57,3 +58,11 @@ async def here(world: World, name: str, call: Callable[[], object]) -> object:
         return call()
 
     return await world.host(name).run(program)
+
+
+def run(scenario: Any, seed: int = 1) -> Any:
+    """The result of a scenario."""
+    done = run_seed(scenario, seed)
+    if done.error is not None:
+        raise done.error
+    return done.result

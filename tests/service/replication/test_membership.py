@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from benchmarks.speed.users import User
+from benchmarks.speed.recorded_user import User
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.cluster import UNAVAILABLE

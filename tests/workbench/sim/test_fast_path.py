@@ -1,4 +1,4 @@
-"""The fast path gives the same results as the careful one, which runs with a trace take."""
+"""The fast path gives the same results as the general one, which a traced run takes."""
 
 from __future__ import annotations
 

@@ -15,8 +15,7 @@ from pathlib import Path
 import pytest
 
 from quorate.testing import Host, World
-from testing.programs import append, here
-from testing.test_hosts import run
+from testing.programs import append, here, run
 
 
 def test_numbers_are_written_as_bytes() -> None:

@@ -15,15 +15,8 @@ from typing import Any
 
 import pytest
 
-from quorate.testing import SimulationError, World, run_seed
-
-
-def run(scenario: Any, seed: int = 1) -> Any:
-    """The result of a scenario."""
-    done = run_seed(scenario, seed)
-    if done.error is not None:
-        raise done.error
-    return done.result
+from quorate.testing import SimulationError, World
+from testing.programs import run
 
 
 def test_an_hour_takes_no_real_time() -> None:

@@ -15,22 +15,23 @@ from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
 from quorate.testing.cluster import FaultyCluster
 
+ROOT = Path(__file__).resolve().parents[2]
 FAULTS = ("killed", "paused", "cut off", "slow disk")
 SLOW_S = 3.0
 SLOW = ".slow"
 
 
 def serve() -> None:
-    """`quorate serve`, with a disk that takes SLOW_S to force while DIRECTORY.slow exists."""
+    """`quorate serve`, with a disk that takes SLOW_S for each fsync while NODE.slow exists."""
     path = Path(sys.argv[sys.argv.index("--config") + 1])
     mark = path.with_suffix(SLOW)
-    force = Disk.sync
+    real_sync = Disk.sync
 
     def sync(disk: Disk, fd: int) -> None:
         end = time.monotonic() + SLOW_S
         while mark.exists() and time.monotonic() < end:
             time.sleep(0.01)
-        force(disk, fd)
+        real_sync(disk, fd)
 
     Disk.sync = sync  # type: ignore[assignment,method-assign]
     runpy.run_module("quorate", run_name="__main__")
@@ -39,13 +40,17 @@ def serve() -> None:
 class FailingCluster(FaultyCluster):
     """Three replicas, each of which may have one fault at a time."""
 
-    program = ("-c", "from benchmarks.speed.faults import serve; serve()")
+    # Replicas may start in another directory, where they would not find `benchmarks`.
+    program = (
+        "-c",
+        f"import sys; sys.path.insert(0, {str(ROOT)!r}); from {__name__} import serve; serve()",
+    )
 
     def __init__(self, directory: Path) -> None:
         super().__init__(directory)
         self._faults = contextlib.ExitStack()
 
-    def strike(self, fault: str, node: NodeId) -> None:
+    def inject(self, fault: str, node: NodeId) -> None:
         """Inject one of FAULTS into a replica."""
         if fault == "killed":
             self.kill(node)
@@ -59,7 +64,7 @@ class FailingCluster(FaultyCluster):
             mark.touch()
             self._faults.callback(mark.unlink)
 
-    def mend(self) -> None:
+    def heal(self) -> None:
         """Undo all faults."""
         self._faults.close()
         self.spawn()

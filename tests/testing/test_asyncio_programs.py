@@ -27,8 +27,7 @@ from quorate import AsyncClient, Unavailable
 from quorate.errors import UsageError
 from quorate.testing import SimulationError, World
 from quorate.testing.programs import Program
-from testing.programs import here
-from testing.test_hosts import run
+from testing.programs import here, run
 
 
 async def _tasks() -> set[asyncio.Future[int]]:
