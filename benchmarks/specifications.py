@@ -1,6 +1,6 @@
 """Compares the checker with TLC and Stateright: processor time and memory, as JSON.
 
-Usage: python benchmarks/specifications.py --tlc COMMAND --examples DIR --stateright DIR
+Usage: python -m benchmarks.specifications --tlc COMMAND --examples DIR --stateright DIR
 
 COMMAND runs TLC, for example "java -XX:+UseParallelGC -cp tla2tools.jar tlc2.TLC". The first DIR is
 a clone of tlaplus/Examples, the second the folder of Stateright's examples, built by `cargo build
@@ -22,6 +22,7 @@ import tempfile
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from benchmarks.machine import describe_machine
 from quorate._util import terminal
 
 GALLERY = Path(__file__).parents[1] / "examples" / "gallery"
@@ -151,7 +152,7 @@ def main() -> None:
         shown = (f"{k} {v['cpu_s']} s {v['peak_mb']} MB" for k, v in row.items() if k != "model")
         print(row["model"], f"{counts.pop():,} states:", ", ".join(shown), file=sys.stderr)
     note = "All in one run of `benchmarks/specifications.py`."
-    print(json.dumps({"machine": terminal.machine(), "note": note, "rows": rows}, indent=2))
+    print(json.dumps({"machine": describe_machine(), "note": note, "rows": rows}, indent=2))
 
 
 if __name__ == "__main__":

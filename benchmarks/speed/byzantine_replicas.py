@@ -22,6 +22,7 @@ from typing import Annotated
 import msgspec
 import typer
 
+from benchmarks.machine import describe_machine
 from benchmarks.speed.load import load
 from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
@@ -100,7 +101,7 @@ def byzantine_command(
     with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:
         served = list(_served(Path(scratch), clients, seconds))
         attacked = list(_attacked(Path(scratch), names, clients, seconds))
-    figures = ByzantineFigures(terminal.machine(), clients, seconds, served, attacked)
+    figures = ByzantineFigures(describe_machine(), clients, seconds, served, attacked)
     if json:
         terminal.print_json(figures)
     else:
@@ -121,7 +122,7 @@ def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
             for operation in ("put", "get"):
                 before = run(_ordered(cluster))
                 work = load(
-                    str(cluster.members), clients=clients, seconds=seconds, operation=operation
+                    str(cluster.cluster_file), clients=clients, seconds=seconds, operation=operation
                 )
                 found = run(work)
                 sent, requests = map(operator.sub, run(_ordered(cluster)), before)
@@ -148,7 +149,7 @@ def _attacked(scratch: Path, names: list[str], clients: int, seconds: float) -> 
     rows = [("", "", ""), ("", "", VICTIM), *((name, TRAITOR, VICTIM) for name in names)]
     base = 0.0
     for number, (name, traitor, victim) in enumerate(rows):
-        options = {traitor: ("--adversary", name, terminal.CONSENT)} if name else {}
+        options = {traitor: ("--adversary", name, "--allow-byzantine")} if name else {}
         directory = scratch / f"attack-{number}"
         with LocalCluster(directory, 4, PORT, protocol="pbft", options=options) as cluster:
             began = time.perf_counter()
@@ -175,7 +176,7 @@ async def _use(
     ended = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         links = [
-            await stack.enter_async_context(AsyncClient(str(cluster.members), TIMEOUT_S))
+            await stack.enter_async_context(AsyncClient(str(cluster.cluster_file), TIMEOUT_S))
             for _ in range(CONNECTIONS)
         ]
         users = [User(i, links[i % CONNECTIONS], recorder) for i in range(clients)]
@@ -184,7 +185,7 @@ async def _use(
         await asyncio.sleep(seconds / 4)
         if victim:
             cluster.kill(victim)
-            cluster.spawn()
+            cluster.start(wait=False)
         await asyncio.sleep(max(0.0, end - time.perf_counter()))
         ended.set()
         await asyncio.gather(*work)

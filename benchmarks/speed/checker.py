@@ -17,6 +17,7 @@ from typing import Annotated, Any
 
 import typer
 
+from benchmarks.machine import describe_machine
 from quorate._util import terminal
 from quorate.protocols import build_world
 from quorate.workbench.modelcheck import check
@@ -50,7 +51,7 @@ def check_command(
     rows = list(terminal.progress(measure(participants_max), _name))
     growing = [r for r in rows if r["protocol"] == "two_phase_commit" and r["distinct"] > LARGE]
     data: Row = {
-        "machine": terminal.machine(),
+        "machine": describe_machine(),
         "rows": rows,
         "exponent": {
             engine: slope([r for r in growing if r["engine"] == engine])

@@ -40,14 +40,13 @@ def serve() -> None:
 class FailingCluster(FaultyCluster):
     """Three replicas, each of which may have one fault at a time."""
 
-    # Replicas may start in another directory, where they would not find `benchmarks`.
-    program = (
-        "-c",
-        f"import sys; sys.path.insert(0, {str(ROOT)!r}); from {__name__} import serve; serve()",
-    )
-
     def __init__(self, directory: Path) -> None:
         super().__init__(directory)
+        # Replicas may start in another directory, where they would not find `benchmarks`.
+        self._supervisor.program = (
+            "-c",
+            f"import sys; sys.path.insert(0, {str(ROOT)!r}); from {__name__} import serve; serve()",
+        )
         self._faults = contextlib.ExitStack()
 
     def inject(self, fault: str, node: NodeId) -> None:
@@ -67,7 +66,7 @@ class FailingCluster(FaultyCluster):
     def heal(self) -> None:
         """Undo all faults."""
         self._faults.close()
-        self.spawn()
+        self.start(wait=False)
 
     async def settled(self) -> NodeId:
         """Wait until all replicas follow one leader, and return its name."""

@@ -18,6 +18,7 @@ from typing import Annotated, Any
 
 import typer
 
+from benchmarks.machine import describe_machine
 from benchmarks.speed.failing_cluster import FAULTS, FailingCluster
 from quorate._util import terminal
 from quorate.runtime.event_loop import run
@@ -107,7 +108,7 @@ def failover_command(
         p50, p99 = (gaps[round(share * (len(gaps) - 1))] for share in (0.5, 0.99))
         rows.append({"leader": fault, "times": times, "p50_s": p50, "p99_s": p99})
     if json:
-        terminal.print_json({"machine": terminal.machine(), "clients": CLIENTS, "rows": rows})
+        terminal.print_json({"machine": describe_machine(), "clients": CLIENTS, "rows": rows})
         return 0
     cells = [(r["leader"], str(times), f"{r['p50_s']:.2f}", f"{r['p99_s']:.2f}") for r in rows]
     terminal.table(("leader", "times", "p50 s", "p99 s"), cells)

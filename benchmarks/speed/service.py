@@ -25,6 +25,7 @@ from typing import Annotated, Any
 import msgspec
 import typer
 
+from benchmarks.machine import describe_machine
 from benchmarks.speed.load import load
 from quorate._util import terminal
 from quorate.errors import UsageError
@@ -63,13 +64,13 @@ def service_command(
                 tries = [[each(operation, **settings) for each in loads] for _ in range(times)]
                 rows += [_median(list(of_one)) for of_one in zip(*tries, strict=True)]
     if json:
-        terminal.print_json({"machine": terminal.machine(), "rows": rows})
+        terminal.print_json({"machine": describe_machine(), "rows": rows})
         return 0
     names = ("system", "operation", "clients", "connections")
     shown = ("per_second", "p50_ms", "p99_ms", "cpu_us")
     cells = [(*(str(r[n]) for n in names), *(f"{r[n]:,.2f}" for n in shown)) for r in rows]
     terminal.table((*names, "per second", "p50 ms", "p99 ms", "CPU µs"), cells)
-    print(terminal.machine())
+    print(describe_machine())
     return 0
 
 

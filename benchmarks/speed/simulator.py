@@ -19,6 +19,7 @@ from typing import Annotated, Any
 import msgspec
 import typer
 
+from benchmarks.machine import describe_machine
 from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.protocols import build_world
@@ -189,7 +190,7 @@ def simulate_command(
 ) -> int:
     """Measure deliveries and seeds a second of the simulator, on Multi-Paxos with five replicas."""
     script = Path(__file__).parents[1] / "peers" / "simloop" / "load.py"
-    data = {"machine": terminal.machine()} | measure(seconds, simloop, simloop_python, script)
+    data = {"machine": describe_machine()} | measure(seconds, simloop, simloop_python, script)
     if json:
         terminal.print_json(data)
     else:

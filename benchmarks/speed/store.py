@@ -18,6 +18,7 @@ from typing import Annotated, Any
 
 import typer
 
+from benchmarks.machine import describe_machine
 from quorate._util import terminal
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
@@ -90,7 +91,7 @@ class _Store:
         """Start a replica, and return how long it takes until it votes and has caught up."""
         leader = await self.leader()
         began = time.perf_counter()
-        await asyncio.to_thread(self._cluster.spawn)
+        await asyncio.to_thread(self._cluster.start, wait=False)
         while True:
             await asyncio.sleep(0.05)
             try:
@@ -149,7 +150,7 @@ def store_command(
     ):
         figures = run(_measure(cluster, keys, value_bytes))
     if json:
-        terminal.print_json({"machine": terminal.machine()} | figures)
+        terminal.print_json({"machine": describe_machine()} | figures)
     else:
         terminal.table(("figure", "value"), [(n, f"{v:,.2f}") for n, v in figures.items()])
     return 0

@@ -7,7 +7,7 @@ import importlib
 from docsite.markup import block, escape, fill, printed, table
 from lint_docstrings import PUBLIC_MODULES
 from quorate.cli import run
-from quorate.cli.commands import COMMANDS
+from quorate.cli.commands import SECTIONS
 from quorate.protocols import paragraphs
 
 
@@ -54,7 +54,7 @@ def _rank(member: object) -> int:
 
 def _command_line() -> str:
     parts = []
-    for group, commands in COMMANDS.items():
+    for group, commands in SECTIONS.items():
         parts.append(f"## {group}\n")
         for name in commands:
             parts += [f"### quorate {name}\n", block(output_of(*name.split(), "--help"))]

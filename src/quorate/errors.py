@@ -24,9 +24,13 @@ class StorageError(QuorateError):
 
 
 class DataLost(StorageError):
-    """A node has lost data that it had on disk; other members may have copies."""
+    """A node has lost data that it had on disk; other members may have copies.
+
+    Attributes:
+        problem: What was lost, without the advice.
+    """
 
     def __init__(self, problem: str, node: str) -> None:
-        advice = f"`quorate member replace {node}` lets this node begin anew"
-        super().__init__(f"{problem}. If the other members are well, {advice}")
+        advice = f"`quorate member replace {node}` rebuilds this node from them"
+        super().__init__(f"{problem}. If the other members are healthy, {advice}")
         self.problem = problem

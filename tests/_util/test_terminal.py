@@ -56,3 +56,30 @@ def test_only_terminals_get_colour_and_no_color_is_honoured(
     monkeypatch.setenv("NO_COLOR", no_color)
     terminal.table(("verdict",), [("violated",)])
     assert ("\x1b[1;31m" in out.getvalue()) is coloured
+
+
+def test_a_table_that_does_not_fit_becomes_a_list(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("COLUMNS", "20")
+    terminal.table(("name", "is", "states", "", ""), [("paxos", "holds", "1,000", "", "cut off")])
+    assert capsys.readouterr().out.split() == [
+        "name:", "paxos", "is:", "holds", "states:", "1,000", "cut", "off",
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize("columns", range(40, 121, 10))
+def test_a_table_fits_without_breaking_a_word_or_a_number(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, columns: int
+) -> None:
+    monkeypatch.setenv("COLUMNS", str(columns))
+    headings = ("endpoint", "role", "messages per write", "revision", "note")
+    rows = [
+        ("db-1.internal.example:7001", "follower", "1,234,567", "98765432109876", "up to date"),
+        ("db-2:7001", "no answer", "0.25", "7", "quorum_too_small is well-known to break it"),
+    ]
+    terminal.table(headings, rows)
+    out = capsys.readouterr().out
+    assert max(map(len, out.splitlines())) <= columns
+    assert {word for row in rows for cell in row for word in cell.split()} <= set(out.split())
+    assert ("─" in out) is (columns >= 90), "it is stacked only if the words do not fit in a row"

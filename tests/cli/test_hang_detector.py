@@ -32,7 +32,7 @@ def world():
 def test_a_handler_that_does_not_end_is_named(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, command: str, does: str
 ) -> None:
-    monkeypatch.setattr(hang_detector, "LOOK_S", 0.02)
+    monkeypatch.setattr(hang_detector, "INTERVAL_S", 0.02)
     (tmp_path / "endless.py").write_text(ENDLESS.replace('ctx.send("b", None)', does))
     code, _, err = quorate(command, tmp_path / "endless.py")
     assert code == BAD_ARGUMENTS
@@ -44,5 +44,6 @@ def test_a_handler_that_does_not_end_is_noticed_in_other_processes() -> None:
     with parallel.executor_for(2, begin=hang_detector.watch) as pool:
         assert pool is not None
         assert (
-            pool.submit(signal.getitimer, signal.ITIMER_VIRTUAL).result()[1] == hang_detector.LOOK_S
+            pool.submit(signal.getitimer, signal.ITIMER_VIRTUAL).result()[1]
+            == hang_detector.INTERVAL_S
         )

@@ -5,20 +5,14 @@ from __future__ import annotations
 import io
 import json
 import re
-import signal
-import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
-from quorate.cli import run, terminal
-from quorate.cli.commands import COMMANDS, EXTRAS, all_commands, load
-from quorate.cli.hang_detector import watch
-from quorate.cli.service.cluster import plain
-from quorate.cli.service.locks import _news
-from quorate.service.api.items import Change, Item
-from quorate.service.config import split_endpoints
+from quorate._util import terminal
+from quorate.cli import run, streams
+from quorate.cli.commands import all_commands
 from quorate.workbench import display
 
 STREAMS = (("ascii", 20), ("cp1252", 40), ("latin-1", 80), ("utf-8", 200), ("ascii", 80))
@@ -49,7 +43,7 @@ def written(
         patch.setenv("COLUMNS", str(columns))
         patch.setattr(sys, "stdout", out)
         patch.setattr(sys, "stderr", errors)
-        terminal.print_in_any_encoding()
+        streams.use_ascii_fallbacks()
         code = run(arguments)
         out.flush()
         errors.flush()
@@ -112,116 +106,8 @@ def test_json_keeps_every_character_in_any_encoding(monkeypatch: pytest.MonkeyPa
         assert [json.loads(line)["key"] for line in lines] == TEXTS
 
 
-def test_a_table_that_does_not_fit_becomes_a_list(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setenv("COLUMNS", "20")
-    terminal.table(("name", "is", "states", "", ""), [("paxos", "holds", "1,000", "", "cut off")])
-    assert capsys.readouterr().out.split() == [
-        "name:", "paxos", "is:", "holds", "states:", "1,000", "cut", "off",
-    ]  # fmt: skip
-
-
-@pytest.mark.parametrize(
-    "typed",
-    ["a:1,b:2", "a:1, b:2", "a:1,b:2,", '"a:1, b:2"', "'a:1','b:2'", " a:1 b:2\n", "a:1;b:2"],
-)
-def test_endpoints_are_read_as_people_type_them(typed: str) -> None:
-    assert split_endpoints(typed) == ["a:1", "b:2"]
-
-
 def test_a_setting_may_have_spaces_around_its_sign() -> None:
     assert display.parse_settings(["nodes = 3", "a= b"]) == {"nodes": "3", "a": "b"}
-
-
-def test_the_list_of_commands_matches_their_functions() -> None:
-    for group in COMMANDS.values():
-        for name, (_, about) in group.items():
-            assert load(name).help, name
-            assert about.endswith(".")
-
-
-def loaded_by(*arguments: str) -> tuple[int, str, set[str]]:
-    """The exit code, the errors, and the modules that a command line has loaded when it ends."""
-    code = (
-        "import sys; from quorate.cli import run; "
-        f"code = run({list(arguments)}); print(); print(*sys.modules); sys.exit(code)"
-    )
-    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True)
-    return ran.returncode, ran.stderr, set(ran.stdout.splitlines()[-1].split())
-
-
-HEAVY = {*EXTRAS, "rich", "quorate.kernel", "quorate.protocols", "quorate.service.server"}
-
-
-@pytest.mark.parametrize(
-    "command",
-    ["--version", "--help", "bench", "get k --timeout 0.1", "status", "put k v --timeout 0.1"],
-)
-def test_a_client_command_loads_neither_kernel_nor_workbench(command: str) -> None:
-    words = command.split()
-    if words[0] in ("get", "put", "status"):
-        words += ["--endpoints", "127.0.0.1:1"]
-    assert not HEAVY & loaded_by(*words)[2]
-
-
-def test_a_server_loads_no_extra() -> None:
-    assert not set(EXTRAS) & loaded_by("serve", "--config", "no.such.file")[2]
-
-
-@pytest.mark.parametrize(
-    ("package", "extra", "command"),
-    [
-        ("numpy", "lab", ["check", "paxos"]),
-        ("cryptography", "byzantine", ["up", "--protocol", "pbft", "--dir", "data"]),
-    ],
-)
-def test_a_command_names_the_missing_extra(
-    package: str, extra: str, command: list[str], tmp_path: Path
-) -> None:
-    code = (
-        f"import sys; sys.modules[{package!r}] = None; "
-        f"from quorate.cli import run; sys.exit(run({command}))"
-    )
-    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
-    assert ran.returncode == 254, ran.stderr
-    assert ran.stderr == f"quorate: this needs {package}: pip install 'quorate[{extra}]'\n"
-
-
-def test_json_names_a_key_the_same_whatever_its_value() -> None:
-    text, other = (plain(Item(b"photo", value, 1, 1, 1)) for value in (b"none", b"\x89PNG"))
-    assert text["key"] == other["key"] == "photo"
-    assert (text["encoding"], other["encoding"]) == ("utf-8", "base64")
-
-
-def test_a_watch_shows_what_another_store_has_at_the_same_revision() -> None:
-    """After removing a folder, running the same program again creates the same revisions."""
-    known: dict[bytes, int] = {}
-    for value in (b"former", b"new"):
-        item = Item(b"key", value, 1, 1, 1)
-        present = Change(b"", None, 1, (item,))
-        assert [*_news(known, present)] == [(b"key", item, 1)]
-        assert [*_news(known, present)] == []
-
-
-@pytest.mark.parametrize("command", [["lock", "a", "true"], ["up", "--dir", "data"]])
-def test_clients_and_the_workbench_need_nothing_that_windows_lacks(
-    command: list[str], tmp_path: Path
-) -> None:
-    code = (
-        "import signal, sys; sys.modules.update(fcntl=None, resource=None); "
-        "del signal.pthread_sigmask; from quorate.cli import run; from quorate.cli.commands import "
-        "load; [*map(load, ('protocols', 'check', 'simulate', 'replay', 'member list'))]; "
-        f"sys.exit(run({command}))"
-    )
-    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
-    assert (ran.returncode, ran.stderr[:24]) == (254, "quorate: Windows cannot "), ran.stderr
-
-
-def test_simulation_processes_can_start_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:
-    for name in ("SIGVTALRM", "ITIMER_VIRTUAL", "setitimer"):
-        monkeypatch.delattr(signal, name)
-    watch()
 
 
 UNTAGGED = """

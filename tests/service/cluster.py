@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import itertools
 import os
 import socket
-from collections.abc import AsyncIterator, Mapping
+import time
+from collections.abc import AsyncIterator, Callable, Mapping
 from functools import partial
 from pathlib import Path
 
-from quorate.cli.service.cluster import as_traitor
+from quorate.cli.service.serve import as_traitor
 from quorate.kernel import NodeId
 from quorate.service.admin.bootstrap import prepare
+from quorate.service.api.messages import Report
+from quorate.service.client.rpc.admin import reports_of
 from quorate.service.config import CLUSTER_FILE, Members, load_config, load_members
 from quorate.service.server.replica import Server, as_it_is
+from service.counting import HANG_S
 
 # Below the ports that the system assigns, and different for each process that runs tests.
 _worker = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
@@ -74,3 +79,14 @@ async def replicas(
     finally:
         for server in servers.values():
             await server.stop()
+
+
+def wait_for_report(endpoint: str, wanted: Callable[[Report], bool] = lambda _: True) -> Report:
+    """The status of a replica, once it answers and `wanted` accepts it."""
+    deadline = time.monotonic() + HANG_S
+    while time.monotonic() < deadline:
+        for report in asyncio.run(reports_of([endpoint], HANG_S)):
+            if wanted(report):
+                return report
+        time.sleep(0.05)
+    raise AssertionError(f"{endpoint} has not reached the wanted state after {HANG_S} s")

@@ -17,7 +17,7 @@ from collections import Counter
 from pathlib import Path
 
 from quorate.service.client.sync_client import Client
-from quorate.service.server.embedded import holder
+from quorate.service.server.embedded import lock_holder
 
 HANG_S = 60.0
 
@@ -36,7 +36,7 @@ def server_of(folder: Path) -> int:
     if not (folder / "lock").exists():
         return 0
     with (folder / "lock").open("r+") as lock:
-        return holder(lock.fileno())
+        return lock_holder(lock.fileno())
 
 
 class Workers:

@@ -16,15 +16,14 @@ import pytest
 
 from quorate import InvalidArgument
 from quorate.cli import run as quorate
-from quorate.errors import UsageError
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
 from quorate.service.client.sync_client import Client
 from quorate.service.config import address, save_config
-from service.cluster import free_port
+from service.cluster import free_port, wait_for_report
+from service.counting import HANG_S
 from service.results import changed
 from workbench.traces.test_export import check_clocks, shiviz_log
 
@@ -39,7 +38,7 @@ def cluster(tmp_path: Path) -> Iterator[LocalCluster]:
 
 
 def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
-    with Client(cluster.endpoints) as client:
+    with Client(cluster.endpoints, HANG_S) as client:
         assert client.put("k", "v") == 1
         item = client.get("k")
         assert item is not None
@@ -63,7 +62,7 @@ def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
 
 def test_many_callers_share_one_client(cluster: LocalCluster) -> None:
     async def work() -> list[int]:
-        async with AsyncClient(cluster.endpoints) as client:
+        async with AsyncClient(cluster.endpoints, HANG_S) as client:
             return list(await asyncio.gather(*(client.put(f"k{i}", "v") for i in range(2000))))
 
     assert sorted(asyncio.run(work())) == list(range(1, 2001))
@@ -77,7 +76,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
     done = threading.Event()
 
     def write() -> None:
-        with Client(cluster.endpoints, timeout=30) as client:
+        with Client(cluster.endpoints, HANG_S) as client:
             while not done.is_set():
                 number = attempted[0] = attempted[0] + 1
                 try:
@@ -104,7 +103,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
         done.set()
         writer.join()
     assert acknowledged
-    with Client(cluster.endpoints) as client:
+    with Client(cluster.endpoints, HANG_S) as client:
         for key, number in acknowledged.items():
             item = client.get(key)
             assert item is not None
@@ -113,7 +112,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
 
 
 def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
-    with Client(cluster.endpoints) as client:
+    with Client(cluster.endpoints, HANG_S) as client:
         assert client.put("k", "1") == 1
         old = cluster.leader()
         cluster.kill(old)
@@ -125,30 +124,35 @@ def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
 
 
 def test_everything_is_there_after_all_were_killed_and_restarted(cluster: LocalCluster) -> None:
-    with Client(cluster.endpoints) as client:
+    with Client(cluster.endpoints, HANG_S) as client:
         for number in range(100):
             client.put(f"k{number:02}", str(number))
     for node in sorted(cluster.processes):
         cluster.kill(node)
     cluster.start()
-    with Client(cluster.endpoints) as client:
+    with Client(cluster.endpoints, HANG_S) as client:
         assert [int(item.value) for item in client.range("k")] == list(range(100))
 
 
 def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one(
     cluster: LocalCluster,
 ) -> None:
-    with Client(cluster.endpoints, timeout=1.0) as client:
-        client.put("k", "1")
-        for node in cluster.processes.keys() - {cluster.leader()}:
-            cluster.kill(node)
-        with pytest.raises(OutcomeUnknown) as caught:
-            client.put("k", "2")
-        cluster.start()
-        happened = client.resolve(caught.value, 20)
+    with Client(cluster.endpoints, HANG_S) as client:
+        unknown = None
+        while unknown is None:
+            revision = client.put("k", "1")
+            for node in cluster.processes.keys() - {cluster.leader()}:
+                cluster.kill(node)
+            # On a slow machine, the write may not reach the leader while it still leads.
+            with pytest.raises((OutcomeUnknown, Unavailable)) as caught:
+                client.put("k", "2", timeout=1.0)
+            if isinstance(caught.value, OutcomeUnknown):
+                unknown = caught.value
+            cluster.start()
+        happened = client.resolve(unknown, HANG_S)
         item = client.get("k")
     assert item is not None
-    assert (item.value, happened) in [(b"1", None), (b"2", changed(2))]
+    assert (item.value, happened) in [(b"1", None), (b"2", changed(revision + 1))]
 
 
 def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
@@ -158,7 +162,7 @@ def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
 
 def test_a_value_that_is_too_long_is_refused_before_it_is_sent(cluster: LocalCluster) -> None:
     with (
-        Client(cluster.endpoints) as client,
+        Client(cluster.endpoints, HANG_S) as client,
         pytest.raises(InvalidArgument, match="at most 524288 bytes"),
     ):
         client.put("k", b"x" * (messages.VALUE_BYTES_MAX + 1))
@@ -170,85 +174,20 @@ def test_garbage_on_either_port_ends_only_its_own_connection(
 ) -> None:
     replica = cluster.configs[0].replicas["n1"]
     for text in (replica.client, replica.peer):
-        with socket.create_connection(address(text), timeout=20) as link:
+        with socket.create_connection(address(text), timeout=HANG_S) as link:
             link.sendall(garbage)
             link.shutdown(socket.SHUT_WR)
             while link.recv(4096):
                 pass
-    with Client(cluster.endpoints) as client:
+    with Client(cluster.endpoints, HANG_S) as client:
         assert client.put("k", "v") == 1
-
-
-def test_a_port_in_use_is_named(tmp_path: Path) -> None:
-    port = free_port()
-    with socket.socket() as squatter:
-        squatter.bind(("127.0.0.1", port))
-        squatter.listen()
-        with pytest.raises(UsageError, match=f"port {port} is in use"):
-            LocalCluster(tmp_path / "data", 3, port).__enter__()
-
-
-def test_a_cluster_that_gets_another_port_is_otherwise_the_same(tmp_path: Path) -> None:
-    LocalCluster(tmp_path, 5, 0, protocol="pbft")
-    cluster = LocalCluster(tmp_path, port=free_port())  # the first one never ran
-    assert [config.protocol for config in cluster.configs] == ["pbft"] * 5
-
-
-def test_the_directory_of_a_cluster_of_another_size_or_port_is_refused(tmp_path: Path) -> None:
-    port = free_port()
-    LocalCluster(str(tmp_path), 5, port + 1)
-    LocalCluster(str(tmp_path), 3, port)  # the first one never ran: its ports may have been in use
-    (tmp_path / "n1").mkdir()
-    with pytest.raises(UsageError, match="holds a cluster with --nodes 3"):
-        LocalCluster(tmp_path, 5, port)
-    with pytest.raises(UsageError, match=f"holds a cluster with --port {port}"):
-        LocalCluster(tmp_path, 3, port + 1)
-    (tmp_path / "n2.toml").rename(tmp_path / "n2 (copy).toml")
-    assert len(LocalCluster(tmp_path, 3, port).configs) == 2, "two replicas of three are enough"
-
-
-def test_only_one_process_at_a_time_runs_a_cluster(tmp_path: Path) -> None:
-    """Two that start at the same time would each find the ports free, and share the replicas."""
-    port = free_port(1)
-    one, other = (LocalCluster(tmp_path, 1, port) for _ in range(2))
-    with one, pytest.raises(UsageError, match="running already"):
-        other.spawn()
-    with other:
-        pass
-
-
-def test_a_replica_that_another_process_runs_does_not_stop_the_others_from_starting(
-    tmp_path: Path,
-) -> None:
-    with LocalCluster(tmp_path, 3, free_port()) as cluster:
-        apart = cluster.processes.pop("n3")
-        try:
-            cluster.kill("n1")
-            cluster.start()
-            assert sorted(cluster.processes) == ["n1", "n2"]
-        finally:
-            cluster.processes["n3"] = apart
-
-
-def test_replicas_stop_when_asked_and_keep_everything(tmp_path: Path) -> None:
-    port = free_port()
-    with LocalCluster(tmp_path, 3, port) as cluster:
-        with Client(cluster.endpoints) as client:
-            client.put("k", "v")
-        processes = list(cluster.processes.values())
-        cluster.stop()
-        assert [process.returncode for process in processes] == [0, 0, 0]
-    with LocalCluster(tmp_path, 3, port) as cluster, Client(cluster.endpoints) as client:
-        item = client.get("k")
-    assert item is not None
-    assert item.value == b"v"
 
 
 def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_not(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with LocalCluster(tmp_path, 3, free_port(), record=True) as cluster:
-        with Client(cluster.endpoints) as client:
+        with Client(cluster.endpoints, HANG_S) as client:
             for number in range(50):
                 client.put(f"k{number}", "v")
                 client.get(f"k{number}")
@@ -312,19 +251,8 @@ def test_a_replica_with_another_secret_is_kept_out(tmp_path: Path) -> None:
     with cluster:  # all replicas are needed to start
         pass
     stranger = msgspec.structs.replace(cluster.configs[0], secret="x" * 32, directory="n1")
-    save_config(stranger, cluster.paths[0])
-    with cluster, Client(cluster.endpoints) as client:
+    save_config(stranger, cluster.directory / "n1.toml")
+    with cluster, Client(cluster.endpoints, HANG_S) as client:
         assert client.put("k", "v") == 1
-        report = asyncio.run(status(cluster.endpoints[0]))
+        report = wait_for_report(cluster.endpoints[0])
         assert (report.leads, report.revision) == (False, 0)
-
-
-def test_a_data_directory_of_another_cluster_is_refused(tmp_path: Path) -> None:
-    with LocalCluster(tmp_path / "a", 3, free_port()):
-        pass
-    other = LocalCluster(tmp_path / "b", 3, free_port())
-    for node in ("n1", "n2"):
-        (tmp_path / "a" / node).rename(tmp_path / "b" / node)
-    with pytest.raises(UsageError, match=r"replica n1 ended: .*cluster"):
-        other.start()
-    other.stop()

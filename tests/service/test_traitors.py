@@ -10,8 +10,8 @@ import pytest
 
 from benchmarks.speed.recorded_user import User
 from quorate import Unsupported
-from quorate._util.terminal import CONSENT
 from quorate.cli import run as quorate
+from quorate.cli.service.serve import ALLOW_BYZANTINE
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
@@ -68,14 +68,14 @@ def test_the_first_primary_is_a_traitor(tmp_path: Path, name: str) -> None:
 def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
     tmp_path: Path,
 ) -> None:
-    options = {"n4": ("--adversary", "equivocator", CONSENT)}
+    options = {"n4": ("--adversary", "equivocator", ALLOW_BYZANTINE)}
     with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft", options=options) as cluster:
 
         def kill() -> None:
             cluster.kill("n1")
             cluster.start()
 
-        judge(run(use(load_members(cluster.members), kill)))
+        judge(run(use(load_members(cluster.cluster_file), kill)))
     assert "n4 is a traitor: equivocator" in (tmp_path / "n4.log").read_text()
 
 
@@ -84,13 +84,13 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
     """The replicas recover from the last checkpoint and from what they accepted after it."""
     count = INTERVAL + 10
     with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster:
-        with Client(str(cluster.members), PATIENT_S) as client:
+        with Client(str(cluster.cluster_file), PATIENT_S) as client:
             for number in range(count):
                 client.put(f"k{number:03}", str(number))
         for node in sorted(cluster.processes):
             cluster.kill(node)
         cluster.start()
-        with Client(str(cluster.members), PATIENT_S) as client:
+        with Client(str(cluster.cluster_file), PATIENT_S) as client:
             assert [int(item.value) for item in client.range("k")] == list(range(count))
 
 
@@ -98,7 +98,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
 def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path: Path) -> None:
     with (
         LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
-        Client(cluster.members, PATIENT_S) as client,
+        Client(cluster.cluster_file, PATIENT_S) as client,
     ):
         client.put("key", "value")
         cluster.stop()
@@ -158,9 +158,15 @@ def test_a_traitor_is_refused_without_consent(
     up = ["up", "--protocol", "pbft", "--dir", str(tmp_path), "--port", str(free_port(4))]
     wrong = [
         (["--nodes", "3"], "3 replicas tolerate no traitor: take 4 or more"),
-        (["--adversary", "n4=silent"], f"if you mean it, add {CONSENT}"),
-        (["--adversary", "n4=liar", CONSENT], "there is no adversary 'liar'. There is: silent, "),
-        (["--adversary", "n5=silent", CONSENT], "there is no replica 'n5'. There is: n1, n2, n3"),
+        (["--adversary", "n4=silent"], f"if you mean it, add {ALLOW_BYZANTINE}"),
+        (
+            ["--adversary", "n4=liar", ALLOW_BYZANTINE],
+            "there is no adversary 'liar'. There is: silent, ",
+        ),
+        (
+            ["--adversary", "n5=silent", ALLOW_BYZANTINE],
+            "there is no replica 'n5'. There is: n1, n2, n3",
+        ),
     ]
     for options, why in wrong:
         assert quorate([*up, *options]) == 254

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
+import signal
 import time
 import warnings
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -23,7 +27,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]
 
 def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
     former = cluster.leader()
-    with cluster.client(30) as client:
+    with cluster.client(60) as client:
         with cluster.cut(former):
             assert cluster.leader() != former  # the former leader has not noticed yet
             client.put("colour", "green")
@@ -65,15 +69,15 @@ def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
         pytest.raises(Unavailable),
     ):
         client.get("colour")
-    with cluster.client(30) as client:
+    with cluster.client(60) as client:
         client.put("colour", "green")
 
 
 def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
     cluster: FaultyCluster,
 ) -> None:
-    with cluster.client(30) as client, cluster.cut("clients", former := cluster.leader()):
-        client.put("colour", "green", timeout=10)
+    with cluster.client(60) as client, cluster.cut("clients", former := cluster.leader()):
+        client.put("colour", "green")
         assert cluster.leader() == former
         with cluster.cut("clients"), pytest.raises(Unavailable):
             client.get("colour", timeout=0.5)
@@ -86,7 +90,7 @@ def test_a_fault_of_an_unknown_replica_is_refused(cluster: FaultyCluster) -> Non
 
 
 def test_cuts_add_up(cluster: FaultyCluster) -> None:
-    with cluster.client(30) as client, cluster.cut("n1", "n2"), cluster.cut("n1", "n3"):
+    with cluster.client(60) as client, cluster.cut("n1", "n2"), cluster.cut("n1", "n3"):
         with cluster.cut("n2", "n3", one_way=True):
             pass
         client.put("colour", "green")
@@ -95,20 +99,20 @@ def test_cuts_add_up(cluster: FaultyCluster) -> None:
 
 def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster) -> None:
     """Its clients find it at the same addresses."""
-    with cluster.client() as client:
+    with cluster.client(60) as client:
         client.put("key", "value")
         with cluster.cut("leader"):
-            client.put("key", "other", timeout=20)
+            client.put("key", "other")
         cluster.stop()
         cluster.start()
         with cluster.cut("leader"):
-            item = client.get("key", timeout=20)
+            item = client.get("key")
         assert item is not None
         assert item.value == b"other"
 
 
 def test_a_test_finds_no_key_of_an_earlier_test(cluster: FaultyCluster) -> None:
-    with cluster.client() as client:
+    with cluster.client(60) as client:
         client.put("colour", "green")
         with client.lock("invoices"):
             cluster.clear()
@@ -122,3 +126,16 @@ def test_keys_are_removed_while_a_test_has_frozen_the_clock(
     cluster.kill("leader")
     cluster.clear()
     cluster.start()
+
+
+def test_a_fork_does_not_disturb_the_links_of_a_cluster(tmp_path: Path) -> None:
+    cluster = FaultyCluster(tmp_path, 1)
+    assert cluster.endpoints
+    if not (child := os.fork()):
+        signal.alarm(60)  # ends the fork if it waits for something that only its parent has
+        with contextlib.suppress(UsageError), cluster.cut("n1"):
+            os._exit(1)
+        cluster.stop()  # as at the end of the parent's `with` block
+        os._exit(0)
+    assert os.waitpid(child, 0)[1] == 0
+    cluster.stop()

@@ -19,12 +19,12 @@ def needs_with(function: Callable[P, T]) -> Callable[P, T]:
     @functools.wraps(function)
     def call(*args: P.args, **options: P.kwargs) -> T:
         block: Any = function(*args, **options)
-        weakref.finalize(block, _look, function.__name__, block.gen).atexit = False
+        weakref.finalize(block, _warn_if_unused, function.__name__, block.gen).atexit = False
         return block  # type: ignore[no-any-return]
 
     return call
 
 
-def _look(name: str, block: Generator[None]) -> None:
+def _warn_if_unused(name: str, block: Generator[None]) -> None:
     if inspect.getgeneratorstate(block) == inspect.GEN_CREATED:
         warnings.warn(f"`{name}` does nothing without `with`", RuntimeWarning, stacklevel=3)

@@ -1,74 +1,223 @@
-"""The commands: their modules and summaries, so that `--help` can list them without importing."""
+"""The table of commands. Help and completion list them without importing their modules."""
 
 from __future__ import annotations
 
 import importlib
-from typing import Any
+from typing import Any, NamedTuple
 
-SERVICE, MEMBERS = "quorate.cli.service.cluster", "quorate.cli.service.members"
-LOCKS, DOCTOR = "quorate.cli.service.locks", "quorate.cli.service.doctor"
-CLI, STUDIES = "quorate.cli", "quorate.workbench.studies"
-COMMANDS: dict[str, dict[str, tuple[str, str]]] = {
+import typer
+from typer.core import TyperCommand
+
+
+class Command(NamedTuple):
+    """An entry of the table.
+
+    Attributes:
+        function: The function that runs the command, as module:function.
+        summary: One sentence for the list of commands.
+        examples: Command lines for its help. The first one also appears in the help of its group.
+    """
+
+    function: str
+    summary: str
+    examples: list[str]
+
+
+SERVICE = "quorate.cli.service"
+WORKBENCH = "quorate.cli.workbench"
+STUDIES = "quorate.workbench.studies"
+
+SECTIONS: dict[str, dict[str, Command]] = {
     "Service": {
-        "up": (f"{SERVICE}:up_command", "Run a cluster on this machine, until Ctrl-C."),
-        "serve": (f"{SERVICE}:serve_command", "Run one replica until SIGTERM or Ctrl-C."),
-        "status": (f"{SERVICE}:status_command", "Show the status of each replica."),
-        "put": (f"{SERVICE}:put_command", "Set a key to a value."),
-        "get": (f"{SERVICE}:get_command", "Print the value of a key."),
-        "del": (f"{SERVICE}:del_command", "Remove a key."),
-        "range": (f"{SERVICE}:range_command", "Print keys and values in key order."),
-        "lock": ("quorate.cli.service.lock:lock_command", "Run a command while holding a lock."),
-        "locks": (f"{LOCKS}:locks_command", "List locks, their holders, and who waits for them."),
-        "watch": (f"{LOCKS}:watch_command", "Print each change to keys."),
-        "doctor": (f"{DOCTOR}:doctor_command", "Find out what is wrong with a cluster."),
-        "grow": (f"{CLI}.service.backup:grow_command", "Turn a folder into a cluster."),
-        "backup": (f"{CLI}.service.backup:backup_command", "Copy a store into a new folder."),
-        "member list": (f"{MEMBERS}:list_command", "List the members of a cluster."),
-        "member add": (f"{MEMBERS}:add_command", "Add a node to a cluster."),
-        "member remove": (f"{MEMBERS}:remove_command", "Remove a member."),
-        "member lead": (f"{MEMBERS}:lead_command", "Let a member take over as leader."),
-        "member replace": (f"{MEMBERS}:replace_command", "Rebuild a damaged member's data."),
+        "up": Command(
+            f"{SERVICE}.serve:up_command",
+            "Run a cluster on this machine, until Ctrl-C.",
+            ["quorate up", "quorate up --nodes 5 --dir ./five --port 8001"],
+        ),
+        "serve": Command(
+            f"{SERVICE}.serve:serve_command",
+            "Run one replica until SIGTERM or Ctrl-C.",
+            ["quorate serve --config /etc/quorate/n1.toml"],
+        ),
+        "status": Command(
+            f"{SERVICE}.status:status_command",
+            "Show the status of each replica.",
+            ["quorate status --endpoints host1,host2,host3"],
+        ),
+        "put": Command(
+            f"{SERVICE}.keys:put_command",
+            "Set a key to a value.",
+            ["quorate put colour green", "quorate put config/app - < app.json"],
+        ),
+        "get": Command(
+            f"{SERVICE}.keys:get_command",
+            "Print the value of a key.",
+            ["quorate get colour", "quorate get config/app --raw > app.json"],
+        ),
+        "del": Command(f"{SERVICE}.keys:del_command", "Remove a key.", ["quorate del colour"]),
+        "range": Command(
+            f"{SERVICE}.keys:range_command",
+            "Print keys and values in key order.",
+            ["quorate range", "quorate range a n --limit 10 --json"],
+        ),
+        "watch": Command(
+            f"{SERVICE}.keys:watch_command",
+            "Print each change to keys.",
+            ["quorate watch config/"],
+        ),
+        "lock": Command(
+            f"{SERVICE}.locks:lock_command",
+            "Run a command while holding a lock.",
+            [
+                "quorate lock migrate -- python manage.py migrate",
+                "quorate lock backup --wait 0 -- pg_dump -f shop.sql shop",
+            ],
+        ),
+        "locks": Command(
+            f"{SERVICE}.locks:locks_command",
+            "List locks with their holders and waiters.",
+            ["quorate locks", "quorate locks --json"],
+        ),
+        "doctor": Command(
+            f"{SERVICE}.doctor:doctor_command",
+            "Find out what is wrong with a cluster.",
+            ["quorate doctor --endpoints host1,host2,host3"],
+        ),
+        "grow": Command(
+            f"{SERVICE}.grow:grow_command",
+            "Turn a folder into a cluster.",
+            ["quorate grow ./.quorate host1 host2 host3"],
+        ),
+        "backup": Command(
+            f"{SERVICE}.backup:backup_command",
+            "Copy a store into a new folder.",
+            [
+                "quorate backup ./monday --endpoints host1,host2,host3",
+                "quorate backup ./rescued --survivor quorate-data/n2",
+            ],
+        ),
+        "member list": Command(
+            f"{SERVICE}.members:list_command",
+            "List the members of a cluster.",
+            ["quorate member list --endpoints host1,host2,host3"],
+        ),
+        "member add": Command(
+            f"{SERVICE}.members:add_command",
+            "Add a node to a cluster.",
+            ["quorate member add n4 --peer host4:7101 --client host4:7001 --like n1.toml"],
+        ),
+        "member remove": Command(
+            f"{SERVICE}.members:remove_command", "Remove a member.", ["quorate member remove n4"]
+        ),
+        "member lead": Command(
+            f"{SERVICE}.members:lead_command",
+            "Let a member take over as leader.",
+            ["quorate member lead n2"],
+        ),
+        "member replace": Command(
+            f"{SERVICE}.members:replace_command",
+            "Rebuild a damaged member's data.",
+            ["quorate member replace n3 --dir /etc/quorate"],
+        ),
     },
     "Workbench": {
-        "protocols": (f"{CLI}.workbench.protocols:protocols", "List the protocols."),
-        "show": (
-            f"{CLI}.workbench.protocols:show",
+        "protocols": Command(
+            f"{WORKBENCH}.protocols:protocols", "List the protocols.", ["quorate protocols"]
+        ),
+        "show": Command(
+            f"{WORKBENCH}.protocols:show",
             "Describe a protocol: messages, properties, cost.",
+            ["quorate show paxos", "quorate show two_phase_commit --source"],
         ),
-        "check": (f"{CLI}.workbench.check:check_command", "Explore every schedule of a protocol."),
-        "simulate": (
-            f"{CLI}.workbench.simulate:simulate_command",
+        "check": Command(
+            f"{WORKBENCH}.check:check_command",
+            "Explore every schedule of a protocol.",
+            [
+                "quorate check paxos --set proposers=1",
+                "quorate check paxos --mutant quorum_too_small --trace bug.html",
+                "quorate check my_protocol.py",
+            ],
+        ),
+        "simulate": Command(
+            f"{WORKBENCH}.simulate:simulate_command",
             "Run a protocol under seeded faults.",
+            [
+                "quorate simulate paxos --seeds 100",
+                "quorate simulate paxos --seed 7 --set loss=0.2 --trace run.json",
+            ],
         ),
-        "replay": (f"{CLI}.workbench.replay:replay_command", "Run a recorded trace again."),
-        "check-history": (
-            f"{CLI}.workbench.check_history:history_command",
+        "replay": Command(
+            f"{WORKBENCH}.replay:replay_command",
+            "Run a recorded trace again.",
+            ["quorate replay run.json", "quorate replay server.ndjson --model server.py"],
+        ),
+        "check-history": Command(
+            f"{WORKBENCH}.check_history:history_command",
             "Check a recorded history for linearizability or isolation.",
+            [
+                "quorate check-history history.jsonl --model register",
+                "quorate check-history txns.edn --model list-append --isolation serializable",
+            ],
         ),
     },
     "Studies": {
-        "lecture": (f"{STUDIES}.lecture.command:lecture_command", "Show claims of the lecture."),
-        "flp": (f"{STUDIES}.flp.command:flp_command", "Show what a protocol gives up under FLP."),
-        "impossible": (
+        "lecture": Command(
+            f"{STUDIES}.lecture.command:lecture_command",
+            "Show claims of the lecture.",
+            ["quorate lecture --list", "quorate lecture three-generals"],
+        ),
+        "flp": Command(
+            f"{STUDIES}.flp.command:flp_command",
+            "Show what a protocol gives up under FLP.",
+            ["quorate flp two_phase_commit"],
+        ),
+        "impossible": Command(
             f"{STUDIES}.three_generals.command:impossible_command",
             "Show that no three can agree if one may lie.",
+            ["quorate impossible"],
         ),
-        "bench cost": (f"{STUDIES}.cost:cost_command", "Measure messages and forced writes."),
-        "bench detectors": (
+        "bench cost": Command(
+            f"{STUDIES}.cost:cost_command",
+            "Measure messages and forced writes.",
+            ["quorate bench cost two_phase_commit"],
+        ),
+        "bench detectors": Command(
             f"{STUDIES}.detectors.command:detectors_command",
             "Compare the failure detectors.",
+            ["quorate bench detectors --seeds 5"],
         ),
-        "bench timeouts": (
+        "bench timeouts": Command(
             f"{STUDIES}.paxos_timeouts:timeouts_command",
             "Measure how timeouts slow Paxos down.",
+            ["quorate bench timeouts --plot timeouts.svg"],
         ),
-        "bench uniformity": (
+        "bench uniformity": Command(
             f"{STUDIES}.uniformity_cost:uniformity_command",
             "Measure the cost of uniform delivery.",
+            ["quorate bench uniformity --seeds 5"],
+        ),
+    },
+    "Shell": {
+        "completion": Command(
+            "quorate.cli.completion:completion_command",
+            "Print a completion script for bash, zsh or fish.",
+            [
+                "quorate completion bash >> ~/.bashrc",
+                "quorate completion zsh >> ~/.zshrc",
+                "quorate completion fish > ~/.config/fish/completions/quorate.fish",
+            ],
         ),
     },
 }
-"""The function of each command, as module:function, and its summary, by group and name."""
+"""The commands by name, in the sections of `quorate --help`."""
+
+GROUPS = {
+    "member": "Show and change the members of a cluster.",
+    "bench": "Measure protocols in virtual time.",
+}
+"""The summary of each word that has subcommands."""
+
+HELP_FLAGS = ("-h", "--help")
 
 EXTRAS = {
     "numpy": "lab",
@@ -81,21 +230,39 @@ EXTRAS = {
 """Optional packages, and the extra that installs each."""
 
 
-def all_commands() -> dict[str, tuple[str, str]]:
-    """Every command by its name."""
-    return {name: entry for group in COMMANDS.values() for name, entry in group.items()}
+def all_commands() -> dict[str, Command]:
+    """Return every command by its name."""
+    return {name: command for section in SECTIONS.values() for name, command in section.items()}
+
+
+def split_command(words: list[str]) -> tuple[str, list[str]]:
+    """Split a command line into the name of its command or group, and the arguments."""
+    length = 2 if words and words[0] in GROUPS else 1
+    return " ".join(words[:length]), words[length:]
+
+
+def format_examples(examples: list[str]) -> str:
+    """Return the section of a help text that shows these command lines."""
+    heading = "Example:" if len(examples) == 1 else "Examples:"
+    return "\n  ".join((heading, *examples))
+
+
+class _CommandWithExamples(TyperCommand):
+    def format_epilog(self, ctx: Any, formatter: Any) -> None:
+        # Typer would wrap the lines, and then they could not be copied.
+        formatter.write(f"\n{self.epilog}\n")
 
 
 def load(name: str) -> Any:
-    """The command of that name, ready to run; only its own modules are imported."""
-    import typer
-
-    where, function = all_commands()[name][0].split(":")
+    """Import one command, and return Typer's object for it."""
+    command = all_commands()[name]
+    module, function = command.function.split(":")
     app = typer.Typer(
         add_completion=False,
         pretty_exceptions_enable=False,
         rich_markup_mode=None,
-        context_settings={"help_option_names": ["-h", "--help"]},
+        context_settings={"help_option_names": list(HELP_FLAGS)},
     )
-    app.command()(getattr(importlib.import_module(where), function))
+    register = app.command(cls=_CommandWithExamples, epilog=format_examples(command.examples))
+    register(getattr(importlib.import_module(module), function))
     return typer.main.get_command(app)

@@ -7,67 +7,75 @@ import signal
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from types import FrameType
 
 from quorate.errors import UsageError
 
-LOOK_S = 5.0  # of processor time, or of waiting
+INTERVAL_S = 5.0
+"""The time between two samples: processor time for one timer, real time for the other."""
 
 
-def own_files() -> set[str | None]:
-    """The user's own files that are loaded: the names of their modules are paths."""
+def user_files() -> set[str | None]:
+    """Return the user's own files that are loaded. Only their modules have a colon in the name."""
     return {
         getattr(module, "__file__", None) for name, module in [*sys.modules.items()] if ":" in name
     }
 
 
-class _Endless(BaseException):
-    """Leaves a call that does not end. It is not an Exception, so that no handler catches it."""
+class _Hang(BaseException):
+    """Unwinds a call that hangs. It is not an Exception, so that the call does not catch it."""
+
+
+class _Sampler:
+    """A signal handler that raises _Hang if it finds the same call three times in a row.
+
+    With `idle_only`, a sample counts only if the process has done hardly anything since the last
+    one: a call that computes may just be slow because the machine is busy.
+    """
+
+    def __init__(self, *, idle_only: bool) -> None:
+        self._idle_only = idle_only
+        self._processor_s = time.process_time()
+        self._last_calls: tuple[FrameType | None, FrameType | None] = (None, None)
+
+    def __call__(self, _signal: int, frame: FrameType | None) -> None:
+        used_s = time.process_time() - self._processor_s
+        self._processor_s += used_s
+        is_busy = used_s > INTERVAL_S / 20
+        frames = [] if self._idle_only and is_busy else _user_frames(frame)
+        call = frames[-1] if frames else None
+        if call is not None and all(call is earlier for earlier in self._last_calls):
+            code = frames[0].f_code
+            where = f"{code.co_filename}, line {frames[0].f_lineno}, in {code.co_name}"
+            raise _Hang(f"a call has not ended after {2 * INTERVAL_S:g} s in {where}")
+        self._last_calls = (call, self._last_calls[0])
+
+
+def _user_frames(frame: FrameType | None) -> list[FrameType]:
+    """Return the frames of the user's functions on a stack, the innermost first."""
+    files = user_files()
+    frames = []
+    while frame is not None:
+        if frame.f_code.co_filename in files and frame.f_code.co_name != "<module>":
+            frames.append(frame)
+        frame = frame.f_back
+    return frames
 
 
 def watch() -> None:
-    """From now on, end a call of the user's own code that is still running at three checks in a
-    row, whether it computes or waits."""
+    """From now on, interrupt any call of the user's code that hangs, computing or waiting."""
     if not hasattr(signal, "setitimer"):  # as on Windows
         return
-    for timer, number in (
-        (signal.ITIMER_VIRTUAL, signal.SIGVTALRM),
-        (signal.ITIMER_REAL, signal.SIGALRM),
-    ):
-        signal.signal(number, _looking(idle=number == signal.SIGALRM))
-        signal.setitimer(timer, LOOK_S, LOOK_S)
-
-
-def _looking(idle: bool) -> Callable[[int, FrameType | None], None]:
-    """The signal handler that checks where the user's own code is. With `idle`, it counts only
-    checks between which the process did hardly anything: a busy machine may slow down a call."""
-    seen: list[FrameType | None] = [None, None]
-    worked_s = time.process_time()
-
-    def look(_: int, frame: FrameType | None) -> None:
-        nonlocal worked_s
-        files, call, place = own_files(), None, ""
-        earlier_s, worked_s = worked_s, time.process_time()
-        if idle and worked_s - earlier_s > LOOK_S / 20:
-            frame = None
-        while frame is not None:
-            code = frame.f_code
-            if code.co_filename in files and code.co_name != "<module>":
-                call = frame  # the outermost
-                place = place or f"{code.co_filename}, line {frame.f_lineno}, in {code.co_name}"
-            frame = frame.f_back
-        if call is not None and call is seen[0] is seen[1]:
-            raise _Endless(f"a call has not ended after {2 * LOOK_S:g} s in {place}")
-        seen[:] = call, seen[0]
-
-    return look
+    signal.signal(signal.SIGVTALRM, _Sampler(idle_only=False))
+    signal.setitimer(signal.ITIMER_VIRTUAL, INTERVAL_S, INTERVAL_S)
+    signal.signal(signal.SIGALRM, _Sampler(idle_only=True))
+    signal.setitimer(signal.ITIMER_REAL, INTERVAL_S, INTERVAL_S)
 
 
 @contextlib.contextmanager
-def watched() -> Iterator[None]:
-    """Raise UsageError if a call of the user's own code does not end, here or in a worker process
-    that has called `watch`."""
+def detect_hangs() -> Iterator[None]:
+    """Raise UsageError if the user's code hangs, here or in a worker that has called `watch`."""
     if threading.current_thread() is not threading.main_thread() or sys.platform == "win32":
         yield  # only the main thread gets signals
         return
@@ -75,8 +83,8 @@ def watched() -> Iterator[None]:
     watch()
     try:
         yield
-    except _Endless as endless:
-        raise UsageError(str(endless)) from None
+    except _Hang as hang:
+        raise UsageError(str(hang)) from None
     finally:
         for timer in (signal.ITIMER_VIRTUAL, signal.ITIMER_REAL):
             signal.setitimer(timer, 0)

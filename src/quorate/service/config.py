@@ -1,4 +1,6 @@
-"""The configuration of a replica, in a TOML file.
+"""The configuration files of a cluster, and the ways to name its replicas.
+
+Each replica has a TOML file:
 
 node = "n1"
 secret = "…"                       # at least 16 characters, the same on every replica
@@ -33,21 +35,26 @@ import msgspec
 
 from quorate.errors import UsageError
 
+DEFAULT_PORT = 7001
+PEER_PORT_OFFSET = 100
+"""The usual distance from a replica's port for clients to its port for the other replicas."""
+DEFAULT_FOLDER = "./.quorate"
+CLUSTER_FILE = "cluster.toml"
 SECRET_MIN = 16
 KEY_BYTES = 32
-DEFAULT_PORT = 7001
-DEFAULT_FOLDER, CLUSTER_FILE = "./.quorate", "cluster.toml"
+
 HOST = re.compile(
     r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
 )
 """A host name or IP address. A bare number is a port; an IPv6 address has at least two colons."""
-SURROUNDING = " \t\r\n,;'\""
+STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
 ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
 """Text that is meant as an address, although it has a slash, as a path does."""
 Address = tuple[str, int]
 """Host and port; or the path of a folder that is used instead of a cluster, and 0."""
 Where = str | os.PathLike[str] | Sequence[str] | None
+"""How a caller names a store; see `locate`."""
 Protocol = Literal["multi_paxos", "pbft"]
 
 
@@ -90,7 +97,7 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     bootstrap: bool = True
 
 
-Kind = TypeVar("Kind", bound=Members)
+ConfigT = TypeVar("ConfigT", bound=Members)
 
 
 def address(text: str) -> Address:
@@ -103,7 +110,7 @@ def address(text: str) -> Address:
 
 def split_endpoints(text: str) -> list[str]:
     """The addresses in a list that is separated by commas, spaces or quotes."""
-    return re.split(r"""[\s,;'"]+""", text.strip(SURROUNDING))
+    return re.split(r"""[\s,;'"]+""", text.strip(STRAY_CHARACTERS))
 
 
 def locate(where: Where) -> str | list[str]:
@@ -116,11 +123,11 @@ def locate(where: Where) -> str | list[str]:
     if isinstance(where, os.PathLike):
         where = os.path.join(".", os.path.expanduser(where))
     if not isinstance(where, str):
-        places = list(where) if isinstance(where, Iterable) else [where]
-        if any(not isinstance(each, str) for each in places):
+        endpoints = list(where) if isinstance(where, Iterable) else [where]
+        if any(not isinstance(each, str) for each in endpoints):
             raise TypeError(f"name a folder, or replicas as in host1:7001, not {where!r}")
-        return places
-    where = where.strip(SURROUNDING)
+        return endpoints
+    where = where.strip(STRAY_CHARACTERS)
     if _is_path(where):  # nothing has expanded ~ after --endpoints= or in an environment file
         return os.path.abspath(os.path.expanduser(where))
     return split_endpoints(where)
@@ -146,8 +153,10 @@ def find_cluster(path: Where) -> Members | None:
 
 
 def check_same_cluster(named: Where, cluster: str) -> None:
-    """Raise UsageError if `cluster` answered a client that had `named` the file or folder of
-    another one. Addresses name no cluster."""
+    """Raise UsageError if `named` is the file or folder of another cluster than `cluster`.
+
+    Another cluster may have taken over the ports. Plain addresses match any cluster.
+    """
     expected = None
     with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
         expected = find_cluster(named)
@@ -178,7 +187,7 @@ def load_config(path: Path) -> Config:
     if config.node not in config.replicas:
         raise UsageError(f"{path}: node {config.node!r} is not among the replicas")
     if config.protocol == "pbft":
-        _refuse_no_key(path, "the secret", config.secret)
+        _check_key(path, "the secret", config.secret)
     elif len(config.secret) < SECRET_MIN:
         raise UsageError(f"{path}: the secret has fewer than {SECRET_MIN} characters")
     directory = path.parent / os.path.expanduser(config.directory)
@@ -190,38 +199,41 @@ def load_members(path: Path) -> Members:
     return _read(path, Members)
 
 
-def _read(path: Path, kind: type[Kind]) -> Kind:
+def _read(path: Path, kind: type[ConfigT]) -> ConfigT:
     try:
-        told = tomllib.loads(path.read_text(encoding="utf-8-sig"))
-        if kind is Members:
-            told = {name: it for name, it in told.items() if name not in Config.__annotations__}
-        read = msgspec.convert(told, kind)
-        for replica in read.replicas.values():
-            address(replica.peer), address(replica.client)  # raises UsageError if one is invalid
+        fields = tomllib.loads(path.read_text(encoding="utf-8-sig"))
+        if kind is Members:  # a replica's own file will do, too
+            fields = {name: it for name, it in fields.items() if name not in Config.__annotations__}
+        config = msgspec.convert(fields, kind)
+        for replica in config.replicas.values():
+            address(replica.peer)  # raises UsageError if it is invalid
+            address(replica.client)
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror}") from error
     except (
         tomllib.TOMLDecodeError, UnicodeDecodeError, msgspec.ValidationError, UsageError
     ) as error:  # fmt: skip
         raise UsageError(f"{path}: {error}") from error
-    for node, replica in read.replicas.items():
-        if read.protocol == "pbft":
-            _refuse_no_key(path, f"the key of {node}", replica.key)
-    return read
+    for node, replica in config.replicas.items():
+        if config.protocol == "pbft":
+            _check_key(path, f"the key of {node}", replica.key)
+    return config
 
 
-def _refuse_no_key(path: Path, what: str, text: str) -> None:
+def _check_key(path: Path, what: str, text: str) -> None:
     try:
-        good = len(bytes.fromhex(text)) == KEY_BYTES
+        is_valid = len(bytes.fromhex(text)) == KEY_BYTES
     except ValueError:
-        good = False
-    if not good:
+        is_valid = False
+    if not is_valid:
         raise UsageError(f"{path}: {what} is not {2 * KEY_BYTES} hexadecimal digits")
 
 
 def save_config(members: Members, path: Path) -> None:
-    """Write a configuration. Only its owner can read it, because it may contain a secret. The owner
-    is that of the former file, or of the directory, even if root writes it."""
+    """Write a configuration atomically. Only its owner can read it: it may contain a secret.
+
+    The owner is that of the former file, or of the directory, even if root writes it.
+    """
     lines = [
         f"{name} = {msgspec.json.encode(value).decode()}"
         for name, value in msgspec.structs.asdict(members).items()

@@ -18,16 +18,17 @@ from quorate._util.contexts import needs_with
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.fault_proxy import Link, Switch
-from quorate.service.admin.local_cluster import READY_S, LocalCluster
+from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.admin.supervisor import LEADER_TIMEOUT_S
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.config import address, save_config
 
 CLIENTS = "clients"
-TCP = Path("/proc/net/tcp")
+TCP_SOCKETS = Path("/proc/net/tcp")
 T = TypeVar("T")
 
 
-class _Outside(Switch):
+class _ClientProxy(Switch):
     """The links between clients and replicas, and those by which replicas relay clients."""
 
     def __init__(
@@ -40,14 +41,14 @@ class _Outside(Switch):
         self, link: Link, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
         if not (self._open[link].is_set() and self._open[link[::-1]].is_set()):
-            link = self._dialler(writer.get_extra_info("peername")[1]), link[1]
+            link = self._origin(writer.get_extra_info("peername")[1]), link[1]
         await super()._connect(link, reader, writer)
 
-    def _dialler(self, port: int) -> NodeId:
+    def _origin(self, port: int) -> NodeId:
         """The node that connected from a port. Only Linux can tell replicas from clients."""
-        if not TCP.exists():
+        if not TCP_SOCKETS.exists():
             return CLIENTS
-        rows = map(str.split, TCP.read_text().splitlines())
+        rows = map(str.split, TCP_SOCKETS.read_text().splitlines())
         sockets = {f"socket:[{row[9]}]" for row in rows if row[1].endswith(f":{port:04X}")}
         for node, process in [*self._processes.items()]:
             with contextlib.suppress(OSError):  # it has just ended
@@ -58,36 +59,50 @@ class _Outside(Switch):
 
 
 class FaultyCluster(LocalCluster):
-    """A cluster of processes on this machine, which can be paused, killed and cut off.
+    """A `LocalCluster` on free ports whose network can fail, too.
 
-    It uses free ports. Clients that connect to `endpoints` can be cut off, too.
+    All traffic passes through proxies in this process, including that of clients that connect to
+    `endpoints`. The pytest fixture `quorate_cluster` provides a running one.
+
+    Args:
+        directory: The directory for the configuration, data and logs of the replicas.
+        nodes: The number of replicas.
+
+    Attributes:
+        names: The names of the replicas: "n1", "n2", and so on.
+
+    Example:
+        >>> from quorate.testing import FaultyCluster
+        >>> with FaultyCluster("data") as cluster:
+        ...     former = cluster.leader()
+        ...     with cluster.cut(former):
+        ...         cluster.leader() == former
+        False
     """
 
-    def __init__(self, directory: Path, nodes: int = 3) -> None:
+    def __init__(self, directory: str | os.PathLike[str], nodes: int = 3) -> None:
         super().__init__(directory, nodes, 0)
         self.names = tuple(config.node for config in self.configs)
-        self._between = Switch(self.names)
-        self._outside = _Outside((CLIENTS, *self.names), self.processes)
+        self._peer_proxy = Switch(self.names)
+        self._client_proxy = _ClientProxy((CLIENTS, *self.names), self.processes)
         self._cuts: list[frozenset[Link]] = []
-        self._loop: asyncio.AbstractEventLoop
+        self._loop: asyncio.AbstractEventLoop  # runs the proxies, in `_thread`
         self._thread: threading.Thread | None = None
 
     @property
     def endpoints(self) -> list[str]:
-        """The addresses for clients."""
-        self._begin()
-        return [f"{host}:{port}" for host, port in self._outside.peers(CLIENTS).values()]
+        """The addresses to give to a client. They lead through the proxies."""
+        self._start_proxies()
+        return [f"{host}:{port}" for host, port in self._client_proxy.peers(CLIENTS).values()]
 
-    def spawn(self) -> None:
-        """Start every replica that is not running."""
-        self._begin()
-        super().spawn()
+    def start(self, *, wait: bool = True) -> None:
+        self._start_proxies()
+        super().start(wait=wait)
 
     def stop(self) -> None:
-        """Stop every replica, and kill those that do not stop in time."""
         super().stop()
         if self._thread is not None and self._thread.is_alive():  # not in a forked child
-            for switch in (self._between, self._outside):
+            for switch in (self._peer_proxy, self._client_proxy):
                 self._run(switch.stop())
             self._loop.call_soon_threadsafe(self._loop.stop)
             self._thread.join()
@@ -95,53 +110,65 @@ class FaultyCluster(LocalCluster):
             self._loop.close()
 
     def clear(self) -> None:
-        """Remove every key."""
+        """Remove every key, including those of locks.
+
+        Raises:
+            Unavailable: If there is no leader for 30 seconds.
+        """
         self._run(self._clear())
 
     async def _clear(self) -> None:
-        async with AsyncClient(self.endpoints, READY_S) as client:
+        async with AsyncClient(self.endpoints, LEADER_TIMEOUT_S) as client:
             items = await client.range()
             await asyncio.gather(*(client.delete(item.key) for item in items))
 
     @needs_with
     @contextlib.contextmanager
-    def cut(self, source: str, target: str = "", *, one_way: bool = False) -> Iterator[None]:
-        """Cut a link for a while: `with cluster.cut("n1", "leader"): …`.
+    def cut(
+        self, source: str, target: str | None = None, *, one_way: bool = False
+    ) -> Iterator[None]:
+        """Cut network links during a `with` block. Cuts may be nested, and add up.
 
-        `source` and `target` are replicas, the "leader" or the "clients". Without `target`, all
-        links of `source` are cut. With `one_way`, only data from `source` is held back. Connections
-        stay open, and the data arrives afterwards, as over TCP when a network recovers.
+        Connections stay open, and their data arrives afterwards, as when a real network recovers.
+
+        Args:
+            source: The name of a replica, "leader" or "clients".
+            target: The other end, named likewise. Without it, all links of `source` are cut.
+            one_way: Whether only data from `source` is held back.
+
+        Raises:
+            UsageError: If there is no such replica, or another process started the cluster.
         """
-        one = self._named(source)
-        others = {self._named(target)} if target else {CLIENTS, *self.names} - {one}
+        one = self._resolve(source)
+        others = {self._resolve(target)} if target else {CLIENTS, *self.names} - {one}
         links = {(one, other) for other in others}
         if not one_way:
             links |= {(other, one) for other in others}
-        self._cuts.append(held := frozenset(links))
-        self._run(self._apply())
+        held = frozenset(links)
+        self._cuts.append(held)
+        self._run(self._apply_cuts())
         try:
             yield
         finally:
             self._cuts.remove(held)
-            self._run(self._apply())
+            self._run(self._apply_cuts())
 
-    def _named(self, node: str) -> str:
-        return node if node == CLIENTS else super()._named(node)
+    def _resolve(self, node: str) -> str:
+        return node if node == CLIENTS else super()._resolve(node)
 
-    def _candidates(self) -> list[str]:
-        """The addresses of replicas that can reach a majority. A replica that cannot may still
-        believe that it leads. Links to clients do not matter."""
+    def _leader_candidates(self) -> list[str]:
+        # Only replicas that reach a majority: one that does not may still believe that it leads.
         pairs = {frozenset(link) for cut in self._cuts for link in cut}
         return [
-            place
-            for node, place in self.addresses.items()
+            endpoint
+            for node, endpoint in self.addresses.items()
             if 2 * sum(frozenset((node, other)) in pairs for other in self.names) < len(self.names)
         ]
 
-    async def _apply(self) -> None:
+    async def _apply_cuts(self) -> None:
         closed = frozenset[Link]().union(*self._cuts)
-        self._between.cut(closed)
-        self._outside.cut(closed)
+        self._peer_proxy.cut(closed)
+        self._client_proxy.cut(closed)
 
     def _run(self, work: Coroutine[Any, Any, T]) -> T:
         if self._thread is None or not self._thread.is_alive():
@@ -149,8 +176,8 @@ class FaultyCluster(LocalCluster):
             raise UsageError("this process did not start the cluster: do this in the one that did")
         return asyncio.run_coroutine_threadsafe(work, self._loop).result()
 
-    def _begin(self) -> None:
-        """Create the links between all, and write their addresses into the configuration files."""
+    def _start_proxies(self) -> None:
+        """Create the proxies, and write their addresses into the configuration files."""
         if self._thread is not None:
             return
         self._loop = asyncio.new_event_loop()
@@ -159,27 +186,27 @@ class FaultyCluster(LocalCluster):
             target=self._loop.run_forever, name="links of a cluster", daemon=True
         )
         self._thread.start()
-        self._run(self._plug())
-        outside = self._outside.peers(CLIENTS)
-        for path, config in zip(self.paths, self.configs, strict=True):
-            between = self._between.peers(config.node)
+        self._run(self._connect_proxies())
+        clients = self._client_proxy.peers(CLIENTS)
+        for config in self.configs:
+            peers = self._peer_proxy.peers(config.node)
             replicas = {
                 name: msgspec.structs.replace(
                     replica,
-                    peer="{}:{}".format(*between[name]),
-                    client="{}:{}".format(*outside[name]),
+                    peer="{}:{}".format(*peers[name]),
+                    client="{}:{}".format(*clients[name]),
                 )
                 if name != config.node
                 else replica
                 for name, replica in config.replicas.items()
             }
             changed = msgspec.structs.replace(config, directory=config.node, replicas=replicas)
-            save_config(changed, path)
+            save_config(changed, self.directory / f"{config.node}.toml")
 
-    async def _plug(self) -> None:
-        await self._between.start()
-        await self._outside.start()
+    async def _connect_proxies(self) -> None:
+        await self._peer_proxy.start()
+        await self._client_proxy.start()
         for config in self.configs:
             me: NodeId = config.node
-            self._between.plug(me, address(config.replicas[me].peer))
-            self._outside.plug(me, address(config.replicas[me].client))
+            self._peer_proxy.plug(me, address(config.replicas[me].peer))
+            self._client_proxy.plug(me, address(config.replicas[me].client))

@@ -1,4 +1,4 @@
-"""`quorate member replace`, depending on what the other members report."""
+"""`quorate member`, depending on what the replicas report."""
 
 from __future__ import annotations
 
@@ -12,7 +12,8 @@ import msgspec
 import pytest
 
 from quorate.cli import BAD_ARGUMENTS, run
-from quorate.cli.service import cluster, members
+from quorate.cli.service import failures, members
+from quorate.service.admin import reconfigure
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Done, Report
@@ -46,8 +47,8 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    places = dict.fromkeys(NAMES, "127.0.0.1:1")
-    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
+    endpoints = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in endpoints.items()})
     save_config(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
     log = tmp_path / "n1/000000000001.wal"
     log.parent.mkdir()
@@ -57,12 +58,24 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
         voters, cluster = dict.fromkeys(NAMES, "voter"), "another" if "another" in roles else "c"
         return {
             node: Report(
-                node, cluster, role, "", "", 1, 1, 1, 1, 0, places, members=voters, peers=places
+                node,
+                cluster,
+                role,
+                "",
+                "",
+                1,
+                1,
+                1,
+                1,
+                0,
+                endpoints,
+                members=voters,
+                peers=endpoints,
             )
             for node, role in roles.items()
         }
 
-    monkeypatch.setattr(members, "_reports", reports)
+    monkeypatch.setattr(members, "reports_by_node", reports)
     assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == code
     assert log.exists() is (code != 0)
     assert ("n1 is running" in capsys.readouterr().err) is ("n1" in roles)
@@ -77,12 +90,12 @@ def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
     )
     leader = Report("n1", "another", "leader", "", "", 1, 1, 1, 1, 0, place)
     monkeypatch.setattr(admin, "status", AsyncMock(return_value=leader))
-    monkeypatch.setattr(members, "ask", AsyncMock(side_effect=AssertionError))
+    monkeypatch.setattr(reconfigure, "ask", AsyncMock(side_effect=AssertionError))
     where = str(tmp_path / "c.toml")
     for words in (["remove", "n1"], ["list"]):
         assert run(["member", *words, "--endpoints", where]) == BAD_ARGUMENTS
         assert "another cluster answers at" in " ".join(capsys.readouterr().err.split())
-    for command, code in (("status", cluster.UNAVAILABLE), ("doctor", 1)):
+    for command, code in (("status", failures.UNAVAILABLE), ("doctor", 1)):
         assert run([command, "--endpoints", where]) == code
         said = " ".join("".join(capsys.readouterr()).split())
         assert said.count("another cluster answers at") == 1
@@ -93,8 +106,8 @@ def test_data_are_set_aside_wherever_they_are(
     file: str, data: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """They may be next to the configuration, or on a volume, which cannot be renamed."""
-    places = dict.fromkeys(NAMES, "127.0.0.1:1")
-    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
+    endpoints = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in endpoints.items()})
     directory = tmp_path / "etc"
     directory.mkdir()
     mine = msgspec.structs.replace(config.of("n1", "a secret of all replicas"), directory=data)
@@ -104,13 +117,13 @@ def test_data_are_set_aside_wherever_they_are(
     (volume / "000000000001.wal").touch()
     before = volume.stat().st_ino, (directory / file).read_text()
     report = Report(
-        "n2", "c", "leader", "", "", 1, 1, 1, 1, 0, places, members=places, peers=places
+        "n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints, peers=endpoints
     )
 
     async def reports(_: list[str]) -> dict[str, Report]:
         return {"n2": report}
 
-    monkeypatch.setattr(members, "_reports", reports)
+    monkeypatch.setattr(members, "reports_by_node", reports)
     assert run(["member", "replace", "n1", "--dir", str(directory)]) == 0
     assert (volume.stat().st_ino, (directory / file).read_text()) == before
     assert not list(volume.glob("*.wal"))
@@ -120,17 +133,17 @@ def test_data_are_set_aside_wherever_they_are(
 def test_what_prevents_a_new_file_or_a_copy_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    places = dict.fromkeys(NAMES, "127.0.0.1:1")
-    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in places.items()})
+    endpoints = dict.fromkeys(NAMES, "127.0.0.1:1")
+    config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in endpoints.items()})
     save_config(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
     (tmp_path / "n1").mkdir()
     (tmp_path / "n1/000000000001.wal").write_bytes(bytes(200))
-    report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, places, members=places)
+    report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints)
 
     async def reports(_: list[str]) -> dict[str, Report]:
         return {"n2": report}
 
-    monkeypatch.setattr(members, "_reports", reports)
+    monkeypatch.setattr(members, "reports_by_node", reports)
     with monkeypatch.context() as full:
         full.setattr("os.mkdir", Mock(side_effect=OSError(errno.ENOSPC, "No space left")))
         assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == BAD_ARGUMENTS
@@ -184,7 +197,7 @@ def test_a_folder_must_grow_before_other_members_can_join(
 def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    places = {"n1": "host1:7001", "n2": "host2:7001", "n3": "host3:7001"}
+    endpoints = {"n1": "host1:7001", "n2": "host2:7001", "n3": "host3:7001"}
     asked = []
 
     async def status(endpoint: str) -> Report:
@@ -193,7 +206,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
         if node == "n3":
             raise Unavailable("it is down")
         role = "leader" if node == "n2" else "follower"
-        return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, places)
+        return Report(node, "c", role, "n2", "", 1, 1, 1, 1, 0, endpoints)
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
     assert run(["status", "--endpoints", "host1"]) == 0
@@ -217,13 +230,12 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
         asked.append(way)
         if way == "n1":
             leads[:] = ["n2"]
-            await asyncio.sleep(1)
-            raise Unavailable("n1 does not answer")
+            await asyncio.Event().wait()
         return Done()
 
-    monkeypatch.setattr(members, "ask_all", ask_all)
-    monkeypatch.setattr(members, "ask", ask)
-    monkeypatch.setattr(members, "LEADER_S", 0.0)
-    monkeypatch.setattr(members, "LOOK_S", 0.01)
+    monkeypatch.setattr(reconfigure, "ask_all", ask_all)
+    monkeypatch.setattr(reconfigure, "ask", ask)
+    monkeypatch.setattr(reconfigure, "LEADER_TIMEOUT_S", 0.0)
+    monkeypatch.setattr(reconfigure, "POLL_INTERVAL_S", 0.01)
     assert run(["member", "remove", "n3", "--endpoints", "host1,host2"]) == 0
     assert asked == ["n1", "n2"]

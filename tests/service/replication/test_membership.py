@@ -13,7 +13,7 @@ import pytest
 from benchmarks.speed.recorded_user import User
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
-from quorate.cli.service.cluster import UNAVAILABLE
+from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
@@ -61,7 +61,7 @@ async def replace_everybody(cluster: LocalCluster, port: int) -> None:
         await member(cluster, "add", node, *there, "--like", str(cluster.directory / "n3.toml"))
         cluster.configs.append(load_config(cluster.directory / f"{node}.toml"))
         assert cluster.configs[-1].replicas.keys() == {"n1", "n2", "n3", "n4", node}
-        await asyncio.to_thread(cluster.spawn)
+        await asyncio.to_thread(cluster.start, wait=False)
         await until(cluster, node, lambda it, node=node: it.members.get(node) == "voter")  # type: ignore[misc]
         await member(cluster, "lead", "n4")
         await until(cluster, "n4", lambda it: it.leads)
@@ -73,7 +73,7 @@ async def replace_everybody(cluster: LocalCluster, port: int) -> None:
         )
         == 0
     )
-    await asyncio.to_thread(cluster.spawn)
+    await asyncio.to_thread(cluster.start, wait=False)
     await until(cluster, "n3", lambda it: it.role == "follower" and it.members["n3"] == "voter")
     for node in ("n1", "n2"):
         await member(cluster, "remove", node)
@@ -120,8 +120,13 @@ def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> 
         cluster.kill("n2")
         new = ("--peer", f"127.0.0.1:{port + 103}", "--client", f"127.0.0.1:{port + 3}")
         assert quorate(["member", "remove", "n2", *there]) == 0
-        assert quorate(["member", "add", "n2", *new, "--like", str(cluster.paths[0]), *there]) == 0
-        cluster.configs[1] = load_config(cluster.paths[1])
+        assert (
+            quorate(
+                ["member", "add", "n2", *new, "--like", str(cluster.directory / "n1.toml"), *there]
+            )
+            == 0
+        )
+        cluster.configs[1] = load_config(cluster.directory / "n2.toml")
         cluster.start()
         assert cluster.addresses["n2"] == new[-1]
         asyncio.run(until(cluster, "n2", lambda it: it.role == "follower"))

@@ -7,8 +7,8 @@ import socket
 from typing import Any
 from unittest import mock
 
-from quorate.cli.service import members
-from quorate.cli.service.doctor import diagnose
+from quorate.service.admin.diagnosis import diagnose
+from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, Reconfigure
 from quorate.service.client.rpc.admin import ask_all, status
 from quorate.service.server.relay import relay
@@ -87,14 +87,14 @@ async def test_operators_who_reach_one_replica_can_change_members_and_see_the_le
     """This happens when the other addresses are valid only inside containers."""
     start_replicas(world)
     await asyncio.sleep(2)
-    leader = next(it.node for it in (await members._reports(ENDPOINTS)).values() if it.leads)
+    leader = next(it.node for it in (await reports_by_node(ENDPOINTS)).values() if it.leads)
     here, other = (name for name in NAMES if name != leader)
     world.partition(["scenario"], [leader, other])
-    assert leader in await members._reports([f"{here}:7001"])
+    assert leader in await reports_by_node([f"{here}:7001"])
     answers = await ask_all([here, leader])
     assert [it.endpoint for it in answers] == [here, leader, f"{other}:7001"]
     assert [it.report and it.report.role for it in answers] == ["follower", "leader", None]
     found = diagnose(await ask_all([f"{here}:7001"]))
     assert [it.problem.split(":")[0] for it in found] == [f"{other} is missing"]
-    assert await members._ask_leaders(f"{here}:7001", Reconfigure(MemberAction.LEAD, here)) is None
+    await reconfigure(f"{here}:7001", Reconfigure(MemberAction.LEAD, here))
     assert (await status(f"{here}:7001")).leads

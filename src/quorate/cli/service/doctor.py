@@ -4,256 +4,43 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Iterator, Sequence
-from itertools import permutations
 
-import msgspec
-
-from quorate.cli import terminal
-from quorate.cli.service.cluster import DEFAULT, Endpoints, places
-from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.api.messages import Report
+from quorate._util import terminal
+from quorate.cli.service.options import Endpoints, replica_endpoints
+from quorate.service.admin.diagnosis import BrokenLinks, diagnose
 from quorate.service.client.rpc.admin import Answer, ask_all
-from quorate.service.config import locate
+from quorate.service.config import DEFAULT_FOLDER, locate
 
-CLOCKS_S = 1.0
-"""The greatest harmless difference between clocks: schedules and logs compare times of hosts."""
-DISK_MIN = 256 << 20
-CLIENTS_MIN = 900
-CUT = "do not reach each other"
-REDIAL_S = 1.5
+RECONNECT_S = 1.5
 """How long replicas that have just started may take to reach each other."""
-SAVE = (
-    "if the disks are lost for good, save what is left: see --survivor in `quorate backup --help`"
-)
 
 
-class Finding(msgspec.Struct, frozen=True):
-    """A problem, and what to do about it."""
-
-    problem: str
-    advice: str
-
-
-def doctor_command(endpoints: Endpoints = DEFAULT, json: terminal.Json = False) -> int:
+def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Check each replica, and say what is wrong and what to do. Exit code 1 if anything is wrong.
 
     This finds missing replicas, a missing leader and its cause, broken links, different states and
     versions, full disks, clocks that disagree, and a limit on open files that is too low.
     """
-    for pause_s in (REDIAL_S, 0.0):
-        answers = asyncio.run(ask_all(places(endpoints), locate(endpoints)))
-        findings = list(diagnose(answers))
-        if not any(CUT in finding.problem for finding in findings):
-            break
-        time.sleep(pause_s)
+    answers = _ask_replicas(endpoints)
+    if any(isinstance(finding, BrokenLinks) for finding in diagnose(answers)):
+        time.sleep(RECONNECT_S)
+        answers = _ask_replicas(endpoints)
+    findings = list(diagnose(answers))
     if json:
         terminal.print_json(findings)
-        return bool(findings)
-    for finding in findings:
-        terminal.say(f"✗ {finding.problem}")
-        print(terminal.wrapped(f"  → {finding.advice}", "    "))
-    if not findings:
-        leader = next(each.report.node for each in answers if each.report and each.report.leads)
-        count = len({each.report.node for each in answers if each.report})
-        who = f"{count} replicas answer, {leader} leads" if count > 1 else "it answers"
-        terminal.say(f"✓ {who}, and nothing is wrong.")
-    return bool(findings)
-
-
-def diagnose(answers: Sequence[Answer]) -> Iterator[Finding]:
-    """All problems, the worst first."""
-    others = [answer.why for answer in answers if isinstance(answer.why, IncompatibleVersion)]
-    yield from (Finding(other.problem, other.advice) for other in others)
-    if others and not (answers := [answer for answer in answers if answer.why not in others]):
-        return
-    found = [answer.report for answer in answers if answer.report]
-    # A replica may answer at two addresses, such as localhost and 127.0.0.1.
-    reports = [*{(report.cluster, report.node): report for report in found}.values()]
-    if not reports:
-        reasons = dict.fromkeys(str(answer.why) for answer in answers)
-        yield Finding(
-            f"no replica answers: {'; '.join(reasons)}",
-            "start the cluster (quorate up, or quorate serve on each host), or name the right one "
-            "with --endpoints",
-        )
-        return
-    yield from _leadership(reports)
-    leader = next((report for report in reports if report.leads), None)
-    names = {place: node for report in reports for node, place in report.endpoints.items()}
-    whole = leader is not None and leader.members.keys() <= {report.node for report in reports}
-    for answer in answers:
-        if answer.report is None and whole:
-            yield Finding(
-                f"there is no member at {answer.endpoint}",
-                "remove this address from --endpoints, and from QUORATE where your programs run",
-            )
-        elif answer.report is None:
-            yield Finding(
-                f"{names.get(answer.endpoint, 'a replica')} is missing: {answer.why}",
-                "start it (quorate serve); if it is running, read its log, and look for a firewall "
-                "in between; if its data is lost: quorate member replace",
-            )
-    if leader is not None:
-        yield from _outsiders(leader, reports)
-        yield from _cut_links(leader, reports)
-    yield from _differences(reports)
-    yield from _clocks([answer for answer in answers if answer.report])
-    for report in reports:
-        yield from _resources(report)
-
-
-def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
-    """Why there is no leader, if there is none."""
-    if any(report.leads for report in reports):
-        return
-    known = max((report.members for report in reports), key=len)
-    voters = [node for node, role in known.items() if role == "voter"]
-    up = sorted({report.node for report in reports if report.node in voters})
-    waiting = sorted({report.node for report in reports if report.role == "joining"})
-    blank = sorted({report.node for report in reports if not report.members} & {*voters})
-    down = ", ".join(sorted({*voters} - {*up}))
-    traitors = (len(voters) - 1) // 3 if any(r.role == "backup" for r in reports) else 0
-    needed = (len(voters) + traitors) // 2 + 1
-    absent = sorted(known.keys() - {report.node for report in reports})
-    waits = len(up) < len(voters) or 2 * len(absent) >= len(known)  # if its data is a copy
-    if not voters:
-        yield Finding(
-            f"the cluster has not begun: so far, there is only {', '.join(waiting)}",
-            "start all replicas: a new cluster needs them all. If it was made from a folder, start "
-            "n1 in that folder, where the data is. If all are running, compare the `peer` "
-            "addresses and `secret` in their files. If all disks are empty: `quorate grow` a "
-            "backup",
-        )
-    elif len(up) < needed:
-        yield Finding(
-            "there is no leader, so nothing can be written or read: "
-            f"{len(up)} of {len(voters)} voters answer, but {needed} are needed",
-            f"start at least {needed - len(up)} of: {down}" + ("" if traitors else f"; {SAVE}"),
-        )
-    elif {(r.role, r.leader in up) for r in reports} == {("backup", False)}:
-        return  # with PBFT, a primary that has ended is replaced only when there is a request
-    elif waits and {*up} <= {*waiting}:
-        yield Finding(
-            f"there is no leader: {', '.join(up)} seem to run on copies of their data, as "
-            f"after a move, and wait for {', '.join(absent)}",
-            "start the missing ones; if their data is lost or damaged: quorate member replace",
-        )
-    elif len(up) < len(voters) and waiting:
-        yield Finding(
-            f"there is no leader, and {', '.join(waiting)} may not vote yet: the disk there is "
-            "new or out of date",
-            f"start {down}, which will bring the disk up to date; {SAVE}",
-        )
+    elif findings:
+        for finding in findings:
+            print(terminal.wrapped(f"✗ {finding.problem}", "  "))
+            print(terminal.wrapped(f"  → {finding.advice}", "    "))
     else:
-        yield _no_leader_of_all({*voters}, up, blank, waiting, needed)
-
-
-def _no_leader_of_all(
-    voters: set[str], up: list[str], blank: list[str], waiting: list[str], needed: int
-) -> Finding:
-    """Why there is no leader although enough voters answer."""
-    if len(voters) - len(blank) < needed:
-        return Finding(
-            f"there is no leader: {', '.join(blank)} lost their disks, and the others are too few "
-            "to let them in again",
-            f"if one of these disks still exists, start its replica on it, not on a copy; {SAVE}",
+        reports = {it.report.node: it.report for it in answers if it.report}
+        leader = next(node for node, report in reports.items() if report.leads)
+        who = (
+            f"{len(reports)} replicas answer, {leader} leads" if len(reports) > 1 else "it answers"
         )
-    if 0 < len(voters.difference(waiting)) < needed:
-        return Finding(
-            f"there is no leader: {', '.join(waiting)} seem to run on copies of their data, and "
-            "the others are too few to let them in again",
-            "if this persists, start them where their data was before; or, if these copies are "
-            f"complete, move the data of the others, too; {SAVE}",
-        )
-    return Finding(
-        f"there is no leader, although {len(up)} of {len(voters)} voters answer",
-        "wait a second, and try again; if this persists, they do not reach each other: compare "
-        "the `peer` addresses and `secret` in their files, and open these ports between them",
-    )
+        terminal.say(f"✓ {who}, and nothing is wrong.")
+    return 1 if findings else 0
 
 
-def _outsiders(leader: Report, reports: Sequence[Report]) -> Iterator[Finding]:
-    """Replicas that are running, but do not take part."""
-    for report in reports:
-        if report.cluster != leader.cluster:
-            continue
-        if report.node not in leader.members:
-            yield Finding(
-                f"{report.node} is running, but is no longer a member",
-                "remove its TOML file, so that `quorate up` does not start it again, and end its "
-                "process; or add it again: quorate member add",
-            )
-        elif report.role == "joining":
-            yield Finding(
-                f"{report.node} is running, but has no vote yet",
-                "wait until it has caught up; if this persists, read its log, and compare the "
-                "`peer` addresses and `secret` in its file with those of the others",
-            )
-
-
-def _cut_links(leader: Report, reports: Sequence[Report]) -> Iterator[Finding]:
-    """Members that do not reach each other. Nobody notices this while all others are up."""
-    members = [r for r in reports if r.cluster == leader.cluster and r.node in leader.members]
-    missed = {
-        " and ".join(sorted((one.node, other.node)))
-        for one, other in permutations(members, 2)
-        if one.linked is not None and other.node not in one.linked
-    }
-    if missed:
-        yield Finding(
-            f"{', '.join(sorted(missed))} {CUT}: if another member fails, there may be no leader",
-            "open the ports of their `peer` addresses between them, and compare these addresses "
-            "and `secret` in their files",
-        )
-
-
-def _differences(reports: Sequence[Report]) -> Iterator[Finding]:
-    """Replicas of different clusters, states or versions."""
-    clusters = _by([(report.cluster, report.node) for report in reports])
-    if len(clusters) > 1:
-        yield Finding(f"these are different clusters: {_listed(clusters)}", "correct --endpoints")
-    for warning in sorted({report.warning for report in reports if report.warning}):
-        yield Finding(warning, "run `quorate member replace` for the wrong one, on its host")
-    versions = _by([(report.version or "an old one", report.node) for report in reports])
-    if len(versions) > 1:
-        yield Finding(
-            f"the versions differ: {_listed(versions)}",
-            "bring all replicas to the same version, one at a time, the leader last",
-        )
-
-
-def _clocks(answers: Sequence[Answer]) -> Iterator[Finding]:
-    slow, fast = (choose(answers, key=lambda each: each.ahead_s) for choose in (min, max))
-    apart_s = fast.ahead_s - slow.ahead_s
-    if apart_s - fast.error_s - slow.error_s > CLOCKS_S and fast.report and slow.report:
-        yield Finding(
-            f"the clock of {fast.report.node} is {apart_s:.1f} s ahead of that of "
-            f"{slow.report.node}",
-            "run an NTP client (chrony, systemd-timesyncd) on each host: schedules and logs depend "
-            "on correct clocks, but locks do not",
-        )
-
-
-def _resources(report: Report) -> Iterator[Finding]:
-    if not report.version:
-        return  # too old to say
-    if report.disk_free < DISK_MIN:
-        yield Finding(
-            f"the disk of {report.node} has {report.disk_free >> 20} MB left",
-            "free some space: otherwise, large writes are refused",
-        )
-    if report.clients_max < CLIENTS_MIN or report.clients > 0.9 * report.clients_max:
-        yield Finding(
-            f"{report.node} can serve {report.clients_max} clients, and has {report.clients}",
-            "raise its limit on open files: ulimit -n 65536, or LimitNOFILE=65536 in its unit file",
-        )
-
-
-def _by(pairs: Sequence[tuple[str, str]]) -> dict[str, list[str]]:
-    """The nodes for each value that they report."""
-    return {key: [node for said, node in pairs if said == key] for key, _ in sorted(set(pairs))}
-
-
-def _listed(groups: dict[str, list[str]]) -> str:
-    return ", ".join(f"{key} ({' '.join(nodes)})" for key, nodes in groups.items())
+def _ask_replicas(endpoints: str) -> list[Answer]:
+    return asyncio.run(ask_all(replica_endpoints(endpoints), locate(endpoints)))

@@ -1,140 +1,226 @@
-"""Live views of a cluster: `quorate locks` and `quorate watch`."""
+"""`quorate lock` runs a command while holding a lock; `quorate locks` lists the locks."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-import errno
 import os
-import stat
+import signal
+import subprocess
 import sys
 import time
-from collections.abc import Iterator
-from typing import Annotated
+from typing import Annotated, Self
 
-import msgspec
 import typer
 
-from quorate.cli import terminal
-from quorate.cli.service.cluster import (
-    DEFAULT,
-    Endpoints,
-    TimeoutS,
-    explained,
-    plain,
-    raw,
-    there,
-    typed,
-    use_client,
-)
-from quorate.service.api.items import Change, Item
+from quorate._util import terminal
+from quorate.cli.service import watchdog
+from quorate.cli.service.failures import exit_on_service_error, fail
+from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.errors import UsageError
+from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import QueueEntry
+from quorate.service.client.recipes.lock import Lock, QueueEntry
 from quorate.service.client.sync_client import Client
+from quorate.service.config import DEFAULT_FOLDER
+
+# The exit codes of `quorate lock` itself. The first three follow sysexits.h, the others shells.
+NO_SERVICE = 69
+TAKEN = 75
+LOST = 76
+NOT_EXECUTABLE = 126
+NOT_FOUND = 127
+
+FORWARDED_SIGNALS = [
+    signal.Signals[name]
+    for name in ("SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2")
+    if name in signal.Signals.__members__  # Windows has two of them
+]
+
+
+def lock_command(
+    name: Annotated[str, typer.Argument(help="The name of the lock.")],
+    command: Annotated[list[str], typer.Argument(metavar="-- COMMAND", help="What to run.")],
+    ttl: Annotated[
+        float, typer.Option(min=0.1, help="Seconds until others get the lock if this host fails.")
+    ] = 10.0,
+    wait: Annotated[
+        float | None,
+        typer.Option(
+            min=0, help="Seconds to wait for the lock; 0 tries once.", show_default="no limit"
+        ),
+    ] = None,
+    grace: Annotated[
+        float, typer.Option(min=0, help="Seconds between SIGTERM and SIGKILL if the lock is lost.")
+    ] = 5.0,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+) -> int:
+    """Run a command while holding a lock, which only one process in the cluster can hold at a time.
+
+    The environment variable QUORATE_TOKEN has the fencing token of the lock. It rises from holder
+    to holder, so a database can refuse late writes by former holders. Signals are passed on to the
+    command, and its exit code is returned. If the lock is lost or this process is killed, the
+    command is stopped.
+
+    Other exit codes: 75, the lock was not free within --wait; 76, it was lost; 69, no cluster
+    answers; 126 and 127, the command cannot be run.
+    """
+    if not hasattr(signal, "pthread_sigmask"):
+        raise UsageError("Windows cannot run this; a program in Python can hold the lock there")
+    require_store(endpoints, may_create=True)
+    client = AsyncClient(endpoints, timeout)
+    return asyncio.run(_LockedCommand(command, grace).run(client, name, ttl, wait))
 
 
 def locks_command(
-    endpoints: Endpoints = DEFAULT, timeout: TimeoutS = 5.0, json: terminal.Json = False
-) -> int:
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+) -> None:
     """List the processes that hold a lock or wait for one, in the order of the queue.
 
     `since` is when a process asked for the lock, on its own clock. Several processes can hold a
     semaphore.
     """
-
-    def show(client: Client) -> None:
-        places = client.locks()
-        if json:
-            terminal.print_json(places)
-            return
-        headings = ("lock", "", "process", "since", "token")
-        terminal.table(headings, [_row(place) for place in places])
-
-    return use_client(there(endpoints), timeout, show)
-
-
-def _row(place: QueueEntry) -> tuple[str, ...]:
-    holder = place.holder
-    since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
-    does = "held by" if place.holds else "waits"
-    return place.lock, does, f"{holder.host}:{holder.pid}", since, str(place.token)
-
-
-def watch_command(
-    prefix: Annotated[str, typer.Argument(help="The start of the keys; none: all keys.")] = "",
-    endpoints: Endpoints = DEFAULT,
-    timeout: TimeoutS = 5.0,
-    json: terminal.Json = False,
-) -> int:
-    """Print the present keys, and then each change, one line each, until Ctrl-C.
-
-    A line has the revision, the key, and the value, separated by tabs. If there is no value, the
-    key was removed. No change is left out or repeated when the leader changes. After an outage of
-    many minutes, the lines show only the differences.
-    """
-    with contextlib.suppress(KeyboardInterrupt):
-        return explained(
-            endpoints,
-            lambda: asyncio.run(_watch(AsyncClient(there(endpoints), timeout), prefix, json)),
-        )
-    return 0
-
-
-async def _watch(client: AsyncClient, prefix: str, json: bool) -> None:
-    known: dict[bytes, int] = {}
-    async with client:
-        with _being_read():
-            async for change in client.watch(typed(prefix)):
-                for key, item, revision in _news(known, change):
-                    raw(_line(key, item, revision, json))
-
-
-@contextlib.contextmanager
-def _being_read() -> Iterator[None]:
-    """Raise BrokenPipeError when the reader of stdout has gone, as after `| head -1`. Otherwise,
-    this would show only at the next change, which may never come."""
-    loop, task, gone = asyncio.get_running_loop(), asyncio.current_task(), asyncio.Event()
-    assert task is not None
-
-    def end() -> None:
-        loop.remove_reader(out)
-        gone.set()
-        task.cancel()
-
-    out = sys.stdout.fileno()
-    if stat.S_ISFIFO(os.fstat(out).st_mode):
-        with contextlib.suppress(NotImplementedError):  # as on Windows
-            loop.add_reader(out, end)  # called when the reader closes the pipe
-    try:
-        yield
-    except asyncio.CancelledError:
-        if gone.is_set():
-            raise BrokenPipeError(errno.EPIPE, "nobody reads this") from None
-        raise
-
-
-def _line(key: bytes, item: Item | None, revision: int, json: bool) -> bytes:
-    if not json:
-        return b"\t".join((b"%d" % revision, key, *([item.value] if item else [])))
-    told = plain(item or Item(key, b"", 0, revision, 0)) | {"revision": revision}
-    return msgspec.json.encode(told if item else told | {"value": None})
-
-
-def _news(known: dict[bytes, int], change: Change) -> Iterator[tuple[bytes, Item | None, int]]:
-    """The differences between a change and `known`, which has a hash of each item and is updated.
-    Revisions cannot be compared, because a new store numbers them anew."""
-    if change.items is None:
-        found = [(change.key, change.item, change.revision)]
+    require_store(endpoints)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+        entries = client.locks()
+    if json:
+        terminal.print_json(entries)
     else:
-        present = {item.key: item for item in change.items}
-        gone = [(key, None, change.revision) for key in known.keys() - present.keys()]
-        found = [(item.key, item, item.mod_revision) for item in change.items]
-        found = sorted(gone + found, key=lambda news: news[2])
-    for key, item, revision in found:
-        if item is None:
-            known.pop(key, None)
-        elif known.get(key) == hash(item):
-            continue
-        else:
-            known[key] = hash(item)
-        yield key, item, revision
+        terminal.table(("lock", "state", "process", "since", "token"), map(_row, entries))
+
+
+def _row(entry: QueueEntry) -> tuple[str, ...]:
+    holder = entry.holder
+    since = time.strftime("%Y-%m-%d %H:%M:%S", time.localtime(holder.since))
+    state = "holding" if entry.holds else "waiting"
+    return entry.lock, state, f"{holder.host}:{holder.pid}", since, str(entry.token)
+
+
+class _LockedCommand:
+    """A command that runs while a lock is held."""
+
+    def __init__(self, command: list[str], grace_s: float) -> None:
+        self._command = command
+        self._grace_s = grace_s
+        # Without a terminal, the command joins the watchdog's process group, so that signals reach
+        # its children, too. With one, it must stay in this group to read from the terminal.
+        self._joins_watchdog = not (sys.stdin.isatty() or _in_foreground())
+        self._process: asyncio.subprocess.Process | None = None
+        self._signal_target = 0  # for os.kill: the command, or its negated group
+        self._last_signal = 0
+
+    async def run(self, client: AsyncClient, name: str, ttl: float, wait: float | None) -> int:
+        """Wait for the lock, run the command, and return the exit code."""
+        task = asyncio.current_task()
+        assert task is not None
+        for number in FORWARDED_SIGNALS:
+            if signal.getsignal(number) != signal.SIG_IGN:  # under nohup, the command ignores it
+                asyncio.get_running_loop().add_signal_handler(number, self._forward, number, task)
+        try:
+            async with client, client.lock(name, ttl, wait) as lock:
+                with _Watchdog(lock, self._grace_s) as dog:
+                    return await self._run_command(lock, ttl, dog)
+        except asyncio.CancelledError:
+            return 128 + self._last_signal
+        except TimeoutError:
+            return fail(f"lock {name!r} is held by another process", TAKEN)
+        except LockLost as error:
+            return fail(str(error), LOST)
+        except UsageError:
+            raise
+        except ServiceError as error:
+            return fail(f"{error}; the command was not run", NO_SERVICE)
+
+    def _forward(self, number: int, task: asyncio.Task[int]) -> None:
+        """Pass a signal on to the command; if it was not started yet, stop waiting for the lock."""
+        self._last_signal = number
+        got_it_from_terminal = number == signal.SIGINT and not self._joins_watchdog
+        if self._process is None:
+            task.cancel()
+        elif self._process.returncode is None and not got_it_from_terminal:
+            os.kill(self._signal_target, number)
+
+    async def _run_command(self, lock: Lock, ttl: float, dog: _Watchdog) -> int:
+        try:
+            process = await asyncio.create_subprocess_exec(
+                *self._command,
+                env={**os.environ, "QUORATE_TOKEN": str(lock.token)},
+                process_group=dog.pid if self._joins_watchdog else None,
+            )
+        except OSError as error:
+            code = NOT_FOUND if isinstance(error, FileNotFoundError) else NOT_EXECUTABLE
+            return fail(f"{self._command[0]}: {error.strerror}", code)
+        self._process = process
+        self._signal_target = -dog.pid if self._joins_watchdog else process.pid
+        guarded = watchdog.OWN_GROUP if self._joins_watchdog else process.pid
+        feeding = asyncio.create_task(dog.feed(guarded, interval_s=ttl / 20))
+        try:
+            code = await process.wait()
+        except asyncio.CancelledError:  # the lock is lost
+            dog.set_deadline(guarded, 0.0)
+            await process.wait()
+            if self._joins_watchdog:  # otherwise the watchdog stops what the command left behind
+                os.killpg(dog.pid, signal.SIGKILL)
+            raise
+        finally:
+            feeding.cancel()
+        return code if code >= 0 else 128 - code  # as shells report a signal
+
+
+class _Watchdog:
+    """A process that stops the command when the lock may be lost, even if this one is paused."""
+
+    def __init__(self, lock: Lock, grace_s: float) -> None:
+        self._lock = lock
+        # It inherits the mask, and so survives the signals that are sent to the command's group.
+        mask = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED_SIGNALS)
+        try:
+            self._process = subprocess.Popen(
+                [sys.executable, "-IS", watchdog.__file__, str(self._lease_end()), str(grace_s)],
+                bufsize=0,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.DEVNULL,
+                stderr=subprocess.DEVNULL,
+                process_group=0,
+            )
+        finally:
+            signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+        self.pid = self._process.pid
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        with self._process:  # closes the pipe, and waits for the process
+            self.set_deadline(watchdog.OWN_GROUP, watchdog.NEVER)
+
+    async def feed(self, pid: int, interval_s: float) -> None:
+        """Keep moving the deadline to the time until which the lock is certainly held."""
+        while True:
+            self.set_deadline(pid, self._lease_end())
+            await asyncio.sleep(interval_s)
+
+    def set_deadline(self, pid: int, deadline: float) -> None:
+        """Have a process stopped at a time on the monotonic clock."""
+        assert self._process.stdin is not None
+        with contextlib.suppress(BrokenPipeError):  # it has stopped the command already
+            self._process.stdin.write(watchdog.MESSAGE.pack(pid, deadline))
+
+    def _lease_end(self) -> float:
+        return time.monotonic() + self._lock.expires_in
+
+
+def _in_foreground() -> bool:
+    """Return whether this process may read from a terminal, even if its stdin is something else.
+
+    A command may ask for a password there.
+    """
+    try:
+        tty = os.open("/dev/tty", os.O_RDWR)
+    except OSError:
+        return False
+    try:
+        return os.tcgetpgrp(tty) == os.getpgrp()
+    finally:
+        os.close(tty)

@@ -2,7 +2,7 @@
 
 `quorate lock` runs this file as a separate program, because its own process may be paused or
 killed, and could not stop the command then. The program does not import Quorate, so that it starts
-at once. The command is in its process group, so that it never runs without a guard.
+at once. The command is in its process group, so that it never runs unwatched.
 """
 
 from __future__ import annotations
@@ -16,32 +16,37 @@ import sys
 import time
 from collections.abc import Iterator
 
-ORDER = struct.Struct("=id")
-"""The process to stop, or 0 for the group of this process, and the time on the monotonic clock at
-which to stop it, unless another order comes before. Infinity: never, because the command ended."""
+MESSAGE = struct.Struct("=id")
+"""The process to stop, and the time on the monotonic clock at which to stop it."""
+OWN_GROUP = 0
+"""In place of a process: the whole process group of the watchdog."""
 NEVER = float("inf")
-LOOK_S = 0.02
+"""In place of a time: the command has ended, so the watchdog exits."""
+POLL_INTERVAL_S = 0.02
 
 
-def main(until: float, grace_s: float) -> None:
-    """Follow the orders on stdin. When the time is up, or stdin ends, stop the command: send
-    SIGTERM, and SIGKILL `grace_s` seconds later."""
-    process = 0
-    while (left_s := until - time.monotonic()) > 0:
+def main(deadline: float, grace_s: float) -> None:
+    """Read new deadlines from stdin, and stop the command when one passes or stdin is closed."""
+    pid = OWN_GROUP
+    while (left_s := deadline - time.monotonic()) > 0:
         if select.select([0], [], [], min(left_s, 3600))[0]:
-            order = os.read(0, ORDER.size)
-            if len(order) < ORDER.size:
+            message = os.read(0, MESSAGE.size)
+            if len(message) < MESSAGE.size:
                 break
-            process, until = ORDER.unpack(order)
-            if until == NEVER:
+            pid, deadline = MESSAGE.unpack(message)
+            if deadline == NEVER:
                 return
-    begun = _family(process) if process else [0]
-    _send(begun, signal.SIGTERM)  # this process blocks the signal
-    _send(begun, signal.SIGCONT)  # a stopped process could not end
-    end = time.monotonic() + grace_s
-    while _send(begun, 0) and time.monotonic() < end:
-        time.sleep(LOOK_S)
-    _send(begun, signal.SIGKILL)
+    _stop([OWN_GROUP] if pid == OWN_GROUP else _process_tree(pid), grace_s)
+
+
+def _stop(processes: list[int], grace_s: float) -> None:
+    """Send SIGTERM, and SIGKILL to those that are left after `grace_s` seconds."""
+    _send(processes, signal.SIGTERM)  # this process blocks the signal
+    _send(processes, signal.SIGCONT)  # a stopped process could not exit
+    deadline = time.monotonic() + grace_s
+    while _send(processes, 0) and time.monotonic() < deadline:
+        time.sleep(POLL_INTERVAL_S)
+    _send(processes, signal.SIGKILL)
 
 
 def _send(processes: list[int], number: int) -> bool:
@@ -55,7 +60,7 @@ def _send(processes: list[int], number: int) -> bool:
     return found
 
 
-def _family(process: int) -> list[int]:
+def _process_tree(process: int) -> list[int]:
     """A process and all its descendants."""
     children: dict[int, list[int]] = {}
     for child, parent in _parents():

@@ -1,31 +1,27 @@
-"""Creates the configuration files of a cluster on this machine."""
+"""Creates the configuration files of a new cluster on this machine."""
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
-import errno
 import logging
 import secrets
 import shlex
 import socket
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service.api.errors import RequestFailed
 from quorate.service.api.paths import data_directories, lock_directory
-from quorate.service.client.rpc.admin import status
 from quorate.service.config import (
     CLUSTER_FILE,
     DEFAULT_PORT,
     KEY_BYTES,
+    PEER_PORT_OFFSET,
     Config,
     Members,
     Protocol,
     Replica,
-    address,
     client_address,
     load_config,
     save_config,
@@ -33,90 +29,111 @@ from quorate.service.config import (
 from quorate.service.server.replica import initial_state
 
 log = logging.getLogger(__name__)
-HOST, LOCAL = "127.0.0.1", "local-"
-PORTS = range(10_000, 32_000)
+
+HOST = "127.0.0.1"
+NAME_PREFIX = "local-"
+"""The start of the name of each cluster that is created here."""
+FREE_PORTS = range(10_000, 32_000)
+"""Below the ports that the system hands out for outgoing connections."""
+
+
+class _Settings(NamedTuple):
+    """The options of `quorate up`. A false value means that the option was not given."""
+
+    nodes: int
+    protocol: Protocol | None
+    signed: bool
+    port: int | None
 
 
 def prepare(
     directory: Path, nodes: int, port: int | None, protocol: Protocol | None, signed: bool
 ) -> list[Path]:
-    """Return the configuration files of a local cluster, and create them if there are none.
+    """Return the files of the replicas in a directory, and create them if there are none.
 
-    Clients use the ports `port`, `port` + 1, …; replicas use those 100 above. With port 0, all are
-    any free ports. With 0 nodes, the cluster has the smallest size that tolerates the failure of
-    one replica. Raises UsageError if the directory holds a cluster that has already run with
-    another size, protocol or port.
+    The arguments are those of `LocalCluster`. A cluster with other settings is replaced only if it
+    has never run.
+
+    Raises:
+        UsageError: If the directory cannot be written, or its cluster has run with other settings.
     """
     try:
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
-        lock = lock_directory(directory)  # or the files exist: another process runs the cluster
+        # If the lock stays taken, another process runs the cluster, so the files exist.
+        lock = lock_directory(directory)
     except OSError as error:
         raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
+    wanted = _Settings(nodes, protocol, signed, port)
     with lock:
-        return _prepare(directory, nodes, port, protocol, signed)
+        files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
+        return _reuse(directory, files, wanted) if files else _create(directory, wanted)
 
 
-def _prepare(
-    directory: Path, nodes: int, port: int | None, protocol: Protocol | None, signed: bool
-) -> list[Path]:
-    files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
-    if files:
-        present = [path for path in files if _is_whole(path)]
-        there = load_config((present or files)[0])
-        sizes = len(files), len(there.replicas)  # a file may be missing or outdated
-        size = nodes if nodes in sizes else max(sizes)
-        for asked, name, found in (
-            (nodes, "nodes", size),
-            (protocol, "protocol", there.protocol),
-            (signed, "signed", there.signed),
-            (port, "port", client_address(next(iter(there.clients().values())))[1]),
-        ):
-            if asked and asked != found:
-                if _never_ran(files, there):
-                    break
-                raise UsageError(
-                    f"{directory} holds a cluster with --{name} {found}; start it with that, or "
-                    "name another --dir"
-                )
-        else:
-            return present
-        if protocol in (None, there.protocol):  # otherwise the default size may differ
-            nodes = nodes or size
-        protocol, signed = protocol or there.protocol, signed or there.signed
-        for file in files:
-            file.unlink()
+def _reuse(directory: Path, files: list[Path], wanted: _Settings) -> list[Path]:
+    valid = [file for file in files if _is_valid(file)]
+    config = load_config((valid or files)[0])
+    sizes = (len(files), len(config.replicas))  # a file may be missing or outdated
+    _, first_port = client_address(next(iter(config.clients().values())))
+    found = _Settings(
+        nodes=wanted.nodes if wanted.nodes in sizes else max(sizes),
+        protocol=config.protocol,
+        signed=config.signed,
+        port=first_port,
+    )
+    conflicts = [
+        f"--{name} {actual}"
+        for name, asked, actual in zip(_Settings._fields, wanted, found, strict=True)
+        if asked and asked != actual
+    ]
+    if not conflicts:
+        return valid
+    if not _has_never_run(files, config):
+        raise UsageError(
+            f"{directory} holds a cluster with {conflicts[0]}; start it with that, or name "
+            "another --dir"
+        )
+    for file in files:
+        file.unlink()
+    keeps_protocol = wanted.protocol in (None, found.protocol)  # another has its own default size
+    merged = _Settings(
+        nodes=wanted.nodes or (found.nodes if keeps_protocol else 0),
+        protocol=wanted.protocol or found.protocol,
+        signed=wanted.signed or found.signed,
+        port=wanted.port,
+    )
+    return _create(directory, merged)
+
+
+def _create(directory: Path, settings: _Settings) -> list[Path]:
     if data_directories(directory):
         raise UsageError(
             f"programs use {directory} without a cluster: `quorate grow "
             f"{shlex.quote(str(directory))}` turns it into a cluster, and keeps its data"
         )
-    if signed and protocol != "pbft":
+    if settings.signed and settings.protocol != "pbft":
         raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
-    members, private = _plan(
-        nodes, DEFAULT_PORT if port is None else port, protocol or "multi_paxos", signed
-    )
-    initial_state(members.of("n1", private["n1"]))  # raises an error if the cluster is impossible
-    paths = [directory / f"{name}.toml" for name in private]
+    members, secret_of = _new_cluster(settings)
+    initial_state(members.of("n1", secret_of["n1"]))  # raises if the cluster is impossible
+    files = {node: directory / f"{node}.toml" for node in secret_of}
     try:
         save_config(members, directory / CLUSTER_FILE)
-        for path, (name, secret) in zip(paths, private.items(), strict=True):
-            save_config(members.of(name, secret), path)
+        for node, file in files.items():
+            save_config(members.of(node, secret_of[node]), file)
     except OSError as error:
-        for path in paths:  # some alone would look like a whole cluster
-            path.unlink(missing_ok=True)
+        for file in files.values():  # some of them alone would look like a whole cluster
+            file.unlink(missing_ok=True)
         raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
-    return paths
+    return list(files.values())
 
 
-def _never_ran(files: list[Path], config: Config) -> bool:
-    """Whether the files were created here, but no replica ever ran, for example because another
-    cluster used their ports."""
-    traces = (file.with_suffix(end) for file in files for end in ("", ".used", ".log"))
-    return config.cluster.startswith(LOCAL) and not any(trace.exists() for trace in traces)
+def _has_never_run(files: list[Path], config: Config) -> bool:
+    """Return whether the files were created here but never used, say, because a port was taken."""
+    remains = (file.with_suffix(suffix) for file in files for suffix in ("", ".used", ".log"))
+    return config.cluster.startswith(NAME_PREFIX) and not any(path.exists() for path in remains)
 
 
-def _is_whole(file: Path) -> bool:
-    """Whether a replica can start from this file. Otherwise logs a warning: others may suffice."""
+def _is_valid(file: Path) -> bool:
+    """Return whether a replica can start from a file. If not, only warn: others may suffice."""
     try:
         load_config(file)
     except UsageError as error:
@@ -125,75 +142,48 @@ def _is_whole(file: Path) -> bool:
     return True
 
 
-def _plan(
-    nodes: int, port: int, protocol: Protocol, signed: bool
-) -> tuple[Members, dict[NodeId, str]]:
-    """A new cluster, and the secret of each replica, which may be the same for all."""
-    keyed = protocol == "pbft"
-    names = [f"n{i}" for i in range(1, (nodes or (4 if keyed else 3)) + 1)]
-    private = {name: secrets.token_bytes(KEY_BYTES) for name in names}
-    count = len(names)
-    ports = [port + i for i in (*range(100, 100 + count), *range(count))] if port else []
-    ports = ports or _free_ports(2 * count)
+def _new_cluster(settings: _Settings) -> tuple[Members, dict[NodeId, str]]:
+    """Return the public configuration of a new cluster, and the secret of each replica."""
+    is_pbft = settings.protocol == "pbft"
+    count = settings.nodes or (4 if is_pbft else 3)
+    nodes = [f"n{number}" for number in range(1, count + 1)]
+    if is_pbft:
+        from quorate.runtime.keys import public_of  # needs the extra "byzantine"
+
+        secret_of = {node: secrets.token_hex(KEY_BYTES) for node in nodes}
+        key_of = {node: public_of(bytes.fromhex(secret_of[node])).hex() for node in nodes}
+    else:
+        secret_of = dict.fromkeys(nodes, secrets.token_hex(KEY_BYTES))
+        key_of = dict.fromkeys(nodes, "")
     replicas = {
-        name: Replica(
-            f"{HOST}:{ports[i]}", f"{HOST}:{ports[count + i]}", _public(private[name], keyed)
-        )
-        for i, name in enumerate(names)
+        node: Replica(f"{HOST}:{peer}", f"{HOST}:{client}", key_of[node])
+        for node, (peer, client) in zip(nodes, _choose_ports(count, settings.port), strict=True)
     }
     members = Members(
-        cluster=f"{LOCAL}{secrets.token_hex(4)}",
-        protocol=protocol,
-        signed=signed,
+        cluster=NAME_PREFIX + secrets.token_hex(4),
+        protocol=settings.protocol or "multi_paxos",
+        signed=settings.signed,
         replicas=replicas,
     )
-    return members, {name: private[name if keyed else names[0]].hex() for name in names}
+    return members, secret_of
 
 
-def _public(private: bytes, keyed: bool) -> str:
-    if not keyed:
-        return ""
-    from quorate.runtime.keys import public_of  # it needs another package
-
-    return public_of(private).hex()
+def _choose_ports(count: int, first: int | None) -> list[tuple[int, int]]:
+    """Return the peer port and the client port of each replica."""
+    if first == 0:
+        ports = _free_ports(2 * count)
+        return list(zip(ports[:count], ports[count:], strict=True))
+    first = first or DEFAULT_PORT
+    return [(port + PEER_PORT_OFFSET, port) for port in range(first, first + count)]
 
 
 def _free_ports(count: int) -> list[int]:
-    """Different free ports. They are below those that the system uses for outgoing connections."""
-    with contextlib.ExitStack() as stack:
-        free: list[int] = []
-        while len(free) < count:
-            port, probe = PORTS.start + secrets.randbelow(len(PORTS)), socket.socket()
-            stack.enter_context(probe)
+    with contextlib.ExitStack() as probes:  # they stay bound, so that the ports differ
+        ports: list[int] = []
+        while len(ports) < count:
+            port = secrets.choice(FREE_PORTS)
+            probe = probes.enter_context(socket.socket())
             with contextlib.suppress(OSError):
                 probe.bind((HOST, port))
-                free.append(port)
-        return free
-
-
-def runs_apart(config: Config) -> bool:
-    """Whether a replica is already running. Raises UsageError if another program uses its ports."""
-    replica = config.replicas[config.node]
-    for text in (replica.peer, replica.client):
-        host, port = address(text)
-        with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as probe:
-            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            try:
-                probe.bind((host, port))
-                continue
-            except OSError as error:
-                problem = error
-        if problem.errno != errno.EADDRINUSE:
-            raise UsageError(
-                f"{config.node} cannot listen on {text} here: {problem.strerror}"
-            ) from problem
-        with contextlib.suppress(RequestFailed), ThreadPoolExecutor(1) as thread:
-            # In a thread, because the caller's thread may have an event loop.
-            report = thread.submit(asyncio.run, status(replica.client, 1.0)).result()
-            if (report.cluster, report.node) == (config.cluster, config.node):
-                return True
-        raise UsageError(
-            f"port {port} is in use by another program: stop that, or make a new cluster with "
-            "another --dir and --port"
-        ) from problem
-    return False
+                ports.append(port)
+        return ports

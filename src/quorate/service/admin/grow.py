@@ -1,105 +1,106 @@
-"""Turn a folder into a cluster, and keep its data."""
+"""Turns a folder into a cluster, and keeps its data."""
 
 from __future__ import annotations
 
 import asyncio
-import os
 import secrets
-import signal
-import time
 from collections.abc import Sequence
 from pathlib import Path
 
-import msgspec
+from msgspec.structs import replace
 
 from quorate.errors import UsageError
 from quorate.service.api.messages import MemberAction, Reconfigure, Refused
+from quorate.service.api.paths import LOCK_FILE
 from quorate.service.client.rpc.admin import ask, status
 from quorate.service.config import (
     CLUSTER_FILE,
     KEY_BYTES,
+    PEER_PORT_OFFSET,
     Members,
     Replica,
     address,
     client_address,
     save_config,
 )
-from quorate.service.server.embedded import configuration, holder
+from quorate.service.server.embedded import folder_config, kill_server
 
-PEERS = 100
-"""The distance from a replica's port for clients to its port for other replicas."""
-CHANGE_S = 30.0
+TIMEOUT_S = 30.0
 
 
 async def grow(folder: Path, hosts: Sequence[str]) -> Members:
-    """Turn a folder into a cluster. Replica n1 keeps the folder's data, and the others copy it.
+    """Turn a folder, which may be new, into a cluster with one replica on each host.
 
-    The folder may be new. Afterwards it holds the configuration files of all replicas. The replicas
-    may start in any order: n1 admits the others, and none of them votes before that. After a crash,
-    call this again. Raises UsageError and Unavailable.
+    Replica n1 keeps the folder's data, and the others copy it. Afterwards the folder holds the
+    configuration files of all replicas. They may start in any order: n1 admits the others, and none
+    of them votes before that. After a crash, call this again.
+
+    Raises:
+        UsageError: If the folder or the hosts are not suitable.
+        Unavailable: If the folder's server does not answer.
     """
     folder = folder.absolute()
+    _check_folder(folder)
+    replicas = _replicas_on(hosts)
+    while not (report := await status(str(folder), TIMEOUT_S)).members:  # it has just started
+        await asyncio.sleep(0.05)
+    for change in _changes(report.endpoints, replicas):
+        answer = await ask(str(folder), change, TIMEOUT_S)
+        if isinstance(answer, Refused):
+            raise UsageError(f"{change.action} {change.node}: {answer.message}")
+    members = Members(cluster=folder_config(folder).cluster, replicas=replicas)
+    try:
+        _save_configs(members, folder, bootstrap=report.revision == 0)
+    except OSError as error:
+        raise UsageError(
+            f"cannot write to {folder}: {error.strerror}; when this is fixed, run this again"
+        ) from error
+    kill_server(folder)
+    return members
+
+
+def _check_folder(folder: Path) -> None:
     if (folder / CLUSTER_FILE).exists():
         raise UsageError(
             f"{folder} is a cluster already: see {folder / CLUSTER_FILE}. If its hosts are "
             "wrong and no replica has run yet, move the TOML files away and run this again"
         )
-    there = {path.name for path in folder.iterdir()} if folder.exists() else set()
-    if "lock" not in there and there - {"lost+found"}:  # a new disk has it
+    names = {path.name for path in folder.iterdir()} if folder.exists() else set()
+    if LOCK_FILE not in names and names - {"lost+found"}:  # a new disk has that
         raise UsageError(
             f"{folder} is not a folder that clients have used: name such a folder, or a new one"
         )
-    replicas = _replicas(hosts)
-    while not (report := await status(str(folder), CHANGE_S)).members:  # it has just started
-        await asyncio.sleep(0.05)
-    wanted = {("n1", report.endpoints["n1"])}
-    wanted |= {(name, replica.client) for name, replica in replicas.items() if name != "n1"}
-    seated = {*report.endpoints.items()}
-    changes = [
-        Reconfigure(MemberAction.REMOVE, name) for name, _ in seated - wanted
-    ]  # from an earlier call
-    changes += [
-        Reconfigure(MemberAction.ADD, name, replicas[name].peer, replicas[name].client)
-        for name, _ in sorted(wanted - seated)
-    ]
-    for change in changes:
-        answer = await ask(str(folder), change, CHANGE_S)
-        if isinstance(answer, Refused):
-            raise UsageError(f"{change.action} {change.node}: {answer.message}")
-    members = Members(cluster=configuration(folder).cluster, replicas=replicas)
-    try:
-        _write(members, folder, bootstrap=report.revision == 0)
-    except OSError as error:
-        raise UsageError(
-            f"cannot write to {folder}: {error.strerror}; when this is fixed, run this again"
-        ) from error
-    with (folder / "lock").open("r+") as lock:
-        while (process := holder(lock.fileno())) > 0:
-            os.kill(process, signal.SIGKILL)
-            time.sleep(0.01)
-    return members
 
 
-def _replicas(hosts: Sequence[str]) -> dict[str, Replica]:
+def _replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
     replicas = {
-        f"n{number}": Replica(f"{host}:{port + PEERS}", f"{host}:{port}")
+        f"n{number}": Replica(f"{host}:{port + PEER_PORT_OFFSET}", f"{host}:{port}")
         for number, (host, port) in enumerate(map(client_address, hosts), 1)
     }
-    taken = [
-        address(each) for replica in replicas.values() for each in (replica.peer, replica.client)
-    ]
-    if len(set(taken)) < len(taken):
+    used = [address(at) for replica in replicas.values() for at in (replica.peer, replica.client)]
+    if len(set(used)) < len(used):
         raise UsageError("replicas on one host need different ports: host1:7001 host1:7002")
     return replicas
 
 
-def _write(members: Members, folder: Path, bootstrap: bool) -> None:
-    """Write the files of all replicas, then that of the cluster. After that, no new process serves
-    the folder."""
+def _changes(endpoints: dict[str, str], replicas: dict[str, Replica]) -> list[Reconfigure]:
+    """Return the changes that turn the present members into `replicas`. Replica n1 stays."""
+    present = {(node, at) for node, at in endpoints.items() if node != "n1"}  # of an earlier call
+    wanted = {(node, replica.client) for node, replica in replicas.items() if node != "n1"}
+    removals = [Reconfigure(MemberAction.REMOVE, node) for node, _ in present - wanted]
+    additions = [
+        Reconfigure(MemberAction.ADD, node, replicas[node].peer, client)
+        for node, client in sorted(wanted - present)
+    ]
+    return removals + additions
+
+
+def _save_configs(members: Members, folder: Path, bootstrap: bool) -> None:
     secret = secrets.token_hex(KEY_BYTES)
-    for name in members.replicas:
-        config = msgspec.structs.replace(members.of(name, secret), bootstrap=bootstrap)
-        if name == "n1":
-            config = msgspec.structs.replace(config, directory=members.cluster)
-        save_config(config, folder / f"{name}.toml")
+    for node in members.replicas:
+        config = replace(members.of(node, secret), bootstrap=bootstrap)
+        if node == "n1":
+            config = replace(config, directory=members.cluster)
+        save_config(config, folder / f"{node}.toml")
+    # This file comes last: once it exists, no new process serves the folder.
     save_config(members, folder / CLUSTER_FILE)

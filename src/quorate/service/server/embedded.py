@@ -14,6 +14,7 @@ replaces its child.
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import fcntl
 import os
@@ -27,54 +28,92 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:  # not loaded if another process already serves the folder
+from quorate.service.api.paths import (
+    DATA_PREFIX,
+    HEALTH_SOCKET,
+    LOCK_FILE,
+    LOG_FILE,
+    SOCKET,
+    data_directories,
+)
+
+# All other imports are in the functions: most of these processes find the folder served, and exit.
+if TYPE_CHECKING:
     from quorate.service.config import Config
 
-PATIENCE_S, GIVE_UP_S = 2.0, 5.0
-"""How long a process may be silent before it is killed, and before killing it counts as failed. No
-thread answers while the process sorts the keys that it has loaded: 0.8 s for 5 million keys."""
-IDLE_S = 10.0
+HANG_TIMEOUT_S = 2.0
+"""How long a server may miss health checks before it is killed. No thread answers while the server
+sorts the keys that it has loaded, which takes 0.8 s for 5 million keys."""
+KILL_TIMEOUT_S = 5.0
+"""How long a server may miss health checks before the attempt to kill it counts as failed."""
+IDLE_TIMEOUT_S = 10.0
 """How long a server waits for a new client after the last one has gone."""
-WATCH_S = 0.25
+HEALTH_INTERVAL_S = 0.25
 """How often the parent checks its server."""
-LIFE_S = 1.0
+UPTIME_MIN_S = 1.0
 """A server that is killed sooner after its start is replaced only when a client needs it."""
-TICKS, TICK_S = 250, 0.02
-"""How many times a process checks on another, and the pause between two checks. It does not use a
-clock, because it may itself have been paused."""
-DATA = "folder-"
-"""The prefix of the data directory's name, which is also the name of the cluster."""
-CLUSTER = "cluster.toml"
-"""The file that marks a folder that has become a cluster (growing.py)."""
+POLL_INTERVAL_S = 0.02
+POLLS_MAX = 250
+"""How often a process checks on the lock's holder. It counts polls rather than read a clock,
+because it may itself have been paused."""
 
 
-def take(lock: int) -> bool:
-    """Lock the folder, which is the working directory. Returns False if another process serves it,
-    or soon will. Raises TimeoutError if another process hangs and cannot be killed."""
-    silent_s, process = 0.0, 0
-    for _ in range(TICKS):
-        if _locked(lock):
+def acquire_folder(lock: int) -> bool:
+    """Lock the folder, which is the working directory, and kill a holder that hangs.
+
+    Returns:
+        False if another process serves the folder, or soon will.
+
+    Raises:
+        TimeoutError: If the holder hangs and cannot be killed.
+    """
+    silent_s = 0.0
+    holder = 0
+    for _ in range(POLLS_MAX):
+        if _try_lock(lock):
             return True
-        former, process = process, holder(lock)
-        if process != former:
+        former = holder
+        holder = lock_holder(lock)
+        if holder != former:
             silent_s = 0.0
         try:
-            _reach("alive")
+            _ping(HEALTH_SOCKET)
             silent_s = 0.0
-        except OSError as error:  # a new process does not listen yet
-            silent_s += PATIENCE_S if isinstance(error, TimeoutError) else TICK_S
-        if silent_s >= GIVE_UP_S:
-            who = f"process {process}" if process > 0 else "it is in another container or machine"
+        except TimeoutError:
+            silent_s += HANG_TIMEOUT_S
+        except OSError:  # a new process does not listen yet
+            silent_s += POLL_INTERVAL_S
+        if silent_s >= KILL_TIMEOUT_S:
+            who = f"process {holder}" if holder > 0 else "it is in another container or machine"
             raise TimeoutError(f"a process does not answer, and cannot be killed from here: {who}")
-        if silent_s >= PATIENCE_S and process > 0 and process == holder(lock):
-            os.kill(process, signal.SIGKILL)
-        if not silent_s and _greets():
+        if silent_s >= HANG_TIMEOUT_S and holder > 0 and holder == lock_holder(lock):
+            os.kill(holder, signal.SIGKILL)
+        if not silent_s and _accepts_clients():
             return False
-        time.sleep(TICK_S)
+        time.sleep(POLL_INTERVAL_S)
     return False
 
 
-def _locked(lock: int) -> bool:
+def stop_server(folder: Path, timeout_s: float) -> None:
+    """Make the server of a folder stop cleanly, and wait for that up to `timeout_s` seconds."""
+    deadline = time.monotonic() + timeout_s
+    for name in (SOCKET, HEALTH_SOCKET):  # the server notices this within a second
+        (folder / name).unlink(missing_ok=True)
+    with (folder / LOCK_FILE).open("r+") as lock:
+        while lock_holder(lock.fileno()) > 0 and time.monotonic() < deadline:
+            time.sleep(POLL_INTERVAL_S)
+
+
+def kill_server(folder: Path) -> None:
+    """Kill the server of a folder, and wait until its lock is free."""
+    with (folder / LOCK_FILE).open("r+") as lock:
+        while (holder := lock_holder(lock.fileno())) > 0:
+            with contextlib.suppress(ProcessLookupError):  # it has just exited
+                os.kill(holder, signal.SIGKILL)
+            time.sleep(POLL_INTERVAL_S)
+
+
+def _try_lock(lock: int) -> bool:
     """Try to get the lock, and return whether that succeeded."""
     try:
         fcntl.lockf(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -85,67 +124,72 @@ def _locked(lock: int) -> bool:
     return True
 
 
-def holder(lock: int) -> int:
+def lock_holder(lock: int) -> int:
     """The id of the process that has the lock; 0 or less if there is none, or it is not visible."""
-    linux = sys.platform == "linux"
-    layout, at = ("hhqqi", 4) if linux else ("qqihh", 2)
-    asked = (fcntl.F_WRLCK, 0, 0, 0, 0) if linux else (0, 0, 0, fcntl.F_WRLCK, 0)
-    answer = fcntl.fcntl(lock, fcntl.F_GETLK, struct.pack(layout, *asked))
-    return int(struct.unpack(layout, answer)[at])
+    # The fields of `struct flock` are in another order on macOS and the BSDs.
+    if sys.platform == "linux":
+        layout = struct.Struct("hhqqi")
+        query = layout.pack(fcntl.F_WRLCK, 0, 0, 0, 0)
+        pid_index = 4
+    else:
+        layout = struct.Struct("qqihh")
+        query = layout.pack(0, 0, 0, fcntl.F_WRLCK, 0)
+        pid_index = 2
+    return int(layout.unpack(fcntl.fcntl(lock, fcntl.F_GETLK, query))[pid_index])
 
 
-def _reach(name: str) -> None:
+def _ping(name: str) -> None:
     """Connect to a process and wait until it answers or closes. Raises OSError."""
-    with socket.socket(socket.AF_UNIX) as there:
-        there.settimeout(PATIENCE_S)
-        there.connect(name)
-        there.recv(1)
+    with socket.socket(socket.AF_UNIX) as probe:
+        probe.settimeout(HANG_TIMEOUT_S)
+        probe.connect(name)
+        probe.recv(1)
 
 
-def _greets() -> bool:
+def _accepts_clients() -> bool:
     """Whether the server answers clients."""
     try:
-        _reach("socket")
+        _ping(SOCKET)
     except OSError:
         return False
     return True
 
 
-def answer_for_life() -> None:
+def start_health_thread() -> None:
     """Start a thread that shows other processes that this one is running."""
-    Path("alive").unlink(missing_ok=True)
-    there = socket.socket(socket.AF_UNIX)
-    there.bind("alive")
-    there.listen()
+    Path(HEALTH_SOCKET).unlink(missing_ok=True)
+    listener = socket.socket(socket.AF_UNIX)
+    listener.bind(HEALTH_SOCKET)
+    listener.listen()
 
     def answer() -> None:
         while True:
-            there.accept()[0].close()
+            listener.accept()[0].close()
 
     threading.Thread(target=answer, daemon=True).start()
 
 
-def configuration(folder: Path) -> Config:
+def folder_config(folder: Path) -> Config:
     """The replica that serves a folder. Raises UsageError if it holds more than one store."""
     import secrets
 
     from quorate.errors import UsageError
     from quorate.service.config import Config, Replica
 
-    found = [path.name for path in folder.glob(DATA + 8 * "[0-9a-f]") if path.is_dir()]
+    found = [path.name for path in data_directories(folder)]
     if len(found) > 1:
         raise UsageError(
             f"{folder} holds several stores, as after a copy was written over another one: keep "
             f"one of {', '.join(sorted(found))}, and move the others away"
         )
-    name = found[0] if found else DATA + secrets.token_hex(4)
-    place = os.fsencode(folder).decode(errors="replace")  # to be shown; it may not be valid text
+    name = found[0] if found else DATA_PREFIX + secrets.token_hex(4)
+    shown = os.fsencode(folder).decode(errors="replace")  # the name may not be valid text
     return Config(
         node="n1",
         cluster=name,
         directory=name,  # relative, so that the folder can be renamed
         secret=secrets.token_hex(16),  # unused: there are no other replicas
-        replicas={"n1": Replica("127.0.0.1:7101", place)},
+        replicas={"n1": Replica("127.0.0.1:7101", shown)},
     )
 
 
@@ -153,59 +197,61 @@ async def serve(folder: Path, lock: int) -> None:
     """Serve until there have been no clients for a while, or the folder or its socket is gone."""
     import asyncio
 
-    from quorate.service.api.paths import SOCKET
     from quorate.service.server.replica import Server
 
     ended: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
     # The folder may have been renamed since this process or its parent started.
-    server = Server(configuration(Path.cwd()), ended.set_result)
+    server = Server(folder_config(Path.cwd()), ended.set_result)
     await server.start()
-    _let_go()
-    used = time.monotonic()
-    while time.monotonic() - used < IDLE_S and os.fstat(lock).st_nlink and os.path.exists(SOCKET):
+    _redirect_output()
+    used_at = time.monotonic()
+    while time.monotonic() < used_at + IDLE_TIMEOUT_S:
+        if not os.fstat(lock).st_nlink or not os.path.exists(SOCKET):
+            break
         await asyncio.wait((ended,), timeout=1)
         if ended.done():
             return
         if server.connections:
-            used = time.monotonic()
+            used_at = time.monotonic()
     await server.stop()
 
 
-def _let_go() -> None:
+def _redirect_output() -> None:
     """Redirect the output to the log: the client that started this process waits for its end."""
-    log = os.open("log", os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
+    log = os.open(LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
     os.dup2(log, 1)
     os.dup2(log, 2)
     os.close(log)
 
 
-def enter(folder: Path) -> int:
+def enter_folder(folder: Path) -> int:
     """Change to the folder and to its owner. Returns the file to be locked."""
     os.chdir(folder)  # the paths of sockets must be short
     owner = os.stat(".")
-    if os.geteuid() == 0 != owner.st_uid:  # the owner must be able to use the files later
+    if os.geteuid() == 0 and owner.st_uid != 0:  # the owner must be able to use the files later
         os.setgroups([])
         os.setgid(owner.st_gid)
         os.setuid(owner.st_uid)
-    return os.open("lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+    return os.open(LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
 
 
-def take_over(folder: Path, lock: int) -> None:
+def _run_server(folder: Path, lock: int) -> None:
     """Serve the folder, unless another process does, or it has grown into a cluster."""
     import logging
     import shlex
 
     from quorate.errors import DataLost, QuorateError
     from quorate.runtime.event_loop import run
+    from quorate.service.config import CLUSTER_FILE
 
-    if not take(lock) or Path(CLUSTER).exists():
+    if not acquire_folder(lock) or Path(CLUSTER_FILE).exists():
         return
     logging.basicConfig(format="%(asctime)s %(levelname)s %(name)s: %(message)s")
     try:
-        answer_for_life()
+        start_health_thread()
         run(serve(folder, lock))
     except DataLost as error:
-        data = shlex.quote(str(folder / configuration(Path.cwd()).directory))
+        data = shlex.quote(str(folder / folder_config(Path.cwd()).directory))
         sys.exit(
             f"{error.problem}. There is no other copy: use one that `quorate backup` made, or save "
             f"what can be read by `quorate backup NEW --survivor {data}`, or move {folder} away, "
@@ -218,8 +264,8 @@ def take_over(folder: Path, lock: int) -> None:
 def main(folder: Path) -> None:
     """Serve the folder in a child process, and replace the child if it is killed."""
     try:
-        lock = enter(folder)
-        if not take(lock):
+        lock = enter_folder(folder)
+        if not acquire_folder(lock):
             return
         fcntl.lockf(lock, fcntl.LOCK_UN)
     except OSError as error:
@@ -227,27 +273,28 @@ def main(folder: Path) -> None:
     import quorate.service.server.replica  # noqa: F401  (loaded once, so that children start at once)
 
     while True:
-        began = time.monotonic()
-        ended, held = os.pipe()  # readable once the child has ended
+        started_at = time.monotonic()
+        ended, held_by_child = os.pipe()  # readable once the child has ended
         server = os.fork()
         if not server:
             os.close(ended)
-            return take_over(folder, lock)
-        os.close(held)
-        _let_go()
-        status = _watch(server, lock, ended)
+            _run_server(folder, lock)
+            return
+        os.close(held_by_child)
+        _redirect_output()
+        status = supervise(server, lock, ended)
         os.close(ended)
-        if not os.WIFSIGNALED(status) or time.monotonic() < began + LIFE_S:
+        if not os.WIFSIGNALED(status) or time.monotonic() < started_at + UPTIME_MIN_S:
             return
 
 
-def _watch(server: int, lock: int, ended: int) -> int:
+def supervise(server: int, lock: int, ended: int) -> int:
     """Wait until the child ends, kill it if it hangs, and return its status."""
-    while not select.select([ended], [], [], WATCH_S)[0]:
+    while not select.select([ended], [], [], HEALTH_INTERVAL_S)[0]:
         try:
-            _reach("alive")
+            _ping(HEALTH_SOCKET)
         except TimeoutError:
-            if holder(lock) == server:  # otherwise the child deals with the process that hangs
+            if lock_holder(lock) == server:  # otherwise the child deals with the process that hangs
                 os.kill(server, signal.SIGKILL)
         except OSError:  # it has only just started
             pass

@@ -21,51 +21,59 @@ from quorate.service.server.replica import Server, as_it_is
 def run_replica(
     file: Path,
     record: Path | None = None,
-    arm: Callable[[Actor], Actor] = as_it_is,
+    wrap_actor: Callable[[Actor], Actor] = as_it_is,
     with_parent: bool = False,
 ) -> None:
     """Run the replica that a TOML file describes until the process is told to end; see `serve`."""
     logging.basicConfig(format="%(asctime)s %(levelname)s %(name)s: %(message)s")
     config = load_config(file)
-    where = config.replicas[config.node].client
+    endpoint = config.replicas[config.node].client
 
     def ready() -> None:
         with contextlib.suppress(OSError):  # the disk may be full, or the terminal gone
-            print(f"{config.node} serves {where}", flush=True)
+            print(f"{config.node} serves {endpoint}", flush=True)
 
     try:
-        run(serve(config, record, ready, arm, with_parent))
+        run(serve(config, record, ready, wrap_actor, with_parent))
     except DataLost as error:
-        there = shlex.join((config.node, "--dir", str(file.parent)))
-        raise DataLost(error.problem, there) from error
+        arguments = shlex.join((config.node, "--dir", str(file.parent)))
+        raise DataLost(error.problem, arguments) from error
 
 
 async def serve(
     config: Config,
     record: Path | None = None,
     ready: Callable[[], None] | None = None,
-    arm: Callable[[Actor], Actor] = as_it_is,
+    wrap_actor: Callable[[Actor], Actor] = as_it_is,
     with_parent: bool = False,
 ) -> None:
-    """Run one replica until SIGTERM or SIGINT, or, `with_parent`, until stdin is closed. Raises the
-    error if the replica fails."""
+    """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.
+
+    Args:
+        config: The replica and its cluster.
+        record: A new file in which to record every step, for `quorate replay`.
+        ready: Called once the replica accepts clients.
+        wrap_actor: Replaces the replica's actor, for example by a Byzantine one.
+        with_parent: Whether to stop, too, when stdin is closed, as it is when the parent dies.
+    """
     loop = asyncio.get_running_loop()
     ended: asyncio.Future[None] = loop.create_future()
-    ended.add_done_callback(lambda _: ended.cancelled() or ended.exception())  # if start fails
+    # If `start` fails, nothing awaits the future, and asyncio would log its error a second time.
+    ended.add_done_callback(lambda _: ended.cancelled() or ended.exception())
 
-    def stopped(error: BaseException | None) -> None:
+    def on_stop(error: BaseException | None) -> None:
         if not ended.done():
             if error is None:
                 ended.set_result(None)
             else:
                 ended.set_exception(error)
 
-    server = Server(config, stopped, record, arm)
+    server = Server(config, on_stop, record, wrap_actor)
     await server.start()
-    for name in (signal.SIGTERM, signal.SIGINT):
-        loop.add_signal_handler(name, stopped, None)
+    for number in (signal.SIGTERM, signal.SIGINT):
+        loop.add_signal_handler(number, on_stop, None)
     if with_parent:
-        loop.add_reader(sys.stdin.fileno(), stopped, None)  # readable only at its end
+        loop.add_reader(sys.stdin.fileno(), on_stop, None)  # readable only at its end
     if ready is not None:
         ready()
     try:

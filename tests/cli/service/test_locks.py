@@ -1,10 +1,9 @@
-"""`quorate lock`, `locks` and `watch` with a real cluster."""
+"""`quorate lock` and `quorate locks` with a real cluster."""
 
 from __future__ import annotations
 
 import contextlib
 import fcntl
-import io
 import json
 import os
 import signal
@@ -12,61 +11,20 @@ import subprocess
 import sys
 import termios
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from unittest import mock
 
 import pytest
 
+from cli.service.processes import Spawn, first_line
 from quorate.cli import run
 from quorate.cli.service import watchdog
-from quorate.cli.service.lock import LOST, NOT_FOUND, TAKEN
-from quorate.service.admin.local_cluster import LocalCluster
+from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
 from quorate.service.client.sync_client import Client
-from service.cluster import free_port
+from service.counting import HANG_S
 
-Begin = Callable[..., subprocess.Popen[str]]
-
-
-@pytest.fixture(scope="module")
-def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
-    with LocalCluster(tmp_path_factory.mktemp("cluster"), 3, free_port()) as cluster:
-        yield cluster
-
-
-@pytest.fixture(autouse=True)
-def endpoints(cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("QUORATE", ",".join(cluster.endpoints))
-
-
-@pytest.fixture
-def client(cluster: LocalCluster) -> Iterator[Client]:
-    with Client(cluster.endpoints) as client:
-        yield client
-
-
-@pytest.fixture
-def begin() -> Iterator[Begin]:
-    """Starts a command line in another process, which ends with the test."""
-    begun = []
-
-    def begin(*words: str) -> subprocess.Popen[str]:
-        command = [sys.executable, "-m", "quorate", *words]
-        pipe = subprocess.PIPE
-        begun.append(
-            subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe, text=True)
-        )
-        return begun[-1]
-
-    yield begin
-    for process in begun:
-        process.kill()
-        process.communicate()
-
-
-def first_line(process: subprocess.Popen[str]) -> str:
-    assert process.stdout is not None
-    return process.stdout.readline().strip()
+pytestmark = pytest.mark.usefixtures("endpoints")
 
 
 def test_a_command_gets_a_rising_token_and_its_exit_code_is_returned(
@@ -89,11 +47,11 @@ def test_a_missing_command_is_reported_and_the_lock_is_released(client: Client) 
 
 
 def test_the_list_shows_the_holder_of_a_lock_and_the_waiters(
-    client: Client, begin: Begin, capsys: pytest.CaptureFixture[str]
+    client: Client, spawn: Spawn, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with client.lock("a lock") as lock:
         assert run(["lock", "a lock", "--wait", "0", "--", "true"]) == TAKEN
-        waiting = begin("lock", "a lock", "--", "true")
+        waiting = spawn("lock", "a lock", "--", "true")
         while len(client.locks()) < 2:
             assert waiting.poll() is None
         capsys.readouterr()
@@ -112,38 +70,18 @@ def test_the_list_shows_the_holder_of_a_lock_and_the_waiters(
         assert len(client.locks()) == 1  # the waiter has left the queue
 
 
-def test_a_value_can_be_read_from_stdin_and_written_to_stdout_unchanged(
-    client: Client, monkeypatch: pytest.MonkeyPatch, capfdbinary: pytest.CaptureFixture[bytes]
-) -> None:
-    value = b"\xff\n" + 300_000 * b"x"  # more than fits in an argument
-    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(value)))
-    assert run(["put", "blob", "-"]) == 0
-    item = client.get("blob")
-    assert item is not None
-    assert item.value == value
-    capfdbinary.readouterr()
-    assert run(["get", "blob", "--raw"]) == 0
-    assert capfdbinary.readouterr().out == value
-
-
-def test_keys_and_values_may_be_any_bytes(capfdbinary: pytest.CaptureFixture[bytes]) -> None:
-    key, value = map(os.fsdecode, (b"key \xff", b"\xfe"))
-    assert run(["put", key, value]) == run(["get", key]) == run(["del", key]) == 0
-    assert capfdbinary.readouterr().out.splitlines()[1] == b"\xfe"
-
-
-def test_signals_reach_the_command(begin: Begin) -> None:
+def test_signals_reach_the_command(spawn: Spawn) -> None:
     script = "trap 'exit 7' TERM; echo ready; while :; do sleep 0.05; done"
-    process = begin("lock", "backup", "--", "sh", "-c", script)
+    process = spawn("lock", "backup", "--", "sh", "-c", script)
     assert first_line(process) == "ready"
     process.terminate()
     assert process.wait() == 7
 
 
-def test_a_command_under_nohup_outlives_its_terminal(begin: Begin) -> None:
+def test_a_command_under_nohup_outlives_its_terminal(spawn: Spawn) -> None:
     former = signal.signal(signal.SIGHUP, signal.SIG_IGN)  # inherited by children
     try:
-        process = begin("lock", "backup", "--", "sh", "-c", "echo ready; sleep 0.3; echo done")
+        process = spawn("lock", "backup", "--", "sh", "-c", "echo ready; sleep 0.3; echo done")
     finally:
         signal.signal(signal.SIGHUP, former)
     assert first_line(process) == "ready"
@@ -178,7 +116,7 @@ def test_a_command_that_reads_a_pipe_can_ask_the_terminal_for_a_password() -> No
     script = "read word < /dev/tty; echo $word"
     with in_terminal("lock", "backup", "--", "sh", "-c", script) as (process, typing):
         os.write(typing, b"secret\n")
-        assert process.communicate(timeout=10)[0] == "secret\n"
+        assert process.communicate(timeout=HANG_S)[0] == "secret\n"
 
 
 @pytest.mark.parametrize("end", [signal.SIGKILL, signal.SIGSTOP], ids=["killed", "paused"])
@@ -192,7 +130,7 @@ def test_children_of_a_command_in_a_terminal_are_stopped_with_it(
         process.send_signal(end)
         with client.lock("backup"):
             process.send_signal(signal.SIGCONT)
-            assert process.communicate(timeout=10)  # ends when all with its stdout have
+            assert process.communicate(timeout=HANG_S)  # ends when all with its stdout have
 
 
 def test_a_child_of_another_user_does_not_prevent_others_from_being_stopped(
@@ -206,16 +144,19 @@ def test_a_child_of_another_user_does_not_prevent_others_from_being_stopped(
 
 def test_all_holders_of_a_semaphore_are_listed(client: Client) -> None:
     with client.semaphore("export", 2), client.semaphore("export", 2):
-        assert [place.holds for place in client.locks()] == [True, True]
+        assert [entry.holds for entry in client.locks()] == [True, True]
 
 
 @pytest.mark.parametrize("trap", ["", "trap '' TERM;"], ids=["ends when asked", "has to be killed"])
 def test_the_command_is_stopped_when_the_lock_is_lost_while_its_parent_is_paused(
-    client: Client, begin: Begin, trap: str
+    client: Client, spawn: Spawn, trap: str
 ) -> None:
-    words = ("lock", "backup", "--ttl", "0.5", "--grace", "0.2", "--", "sh", "-c")
-    process = begin(*words, f"{trap} echo $$; while :; do sleep 0.05; done")
-    group = os.getpgid(int(first_line(process)))
+    script = f"{trap} cut -d ' ' -f 5 /proc/$$/stat; while :; do sleep 0.05; done"
+    for ttl in ("0.5", "5", "50"):  # a short lease may end before the command has started
+        process = spawn("lock", "backup", "--ttl", ttl, "--grace", "0.2", "--", "sh", "-c", script)
+        if line := first_line(process):
+            break
+    group = int(line)
     process.send_signal(signal.SIGSTOP)
     with client.lock("backup"):  # after the lease has expired
         await_end_of_group(group)
@@ -223,9 +164,9 @@ def test_the_command_is_stopped_when_the_lock_is_lost_while_its_parent_is_paused
         assert process.wait() == LOST
 
 
-def test_the_command_is_stopped_when_its_parent_is_killed(begin: Begin) -> None:
+def test_the_command_is_stopped_when_its_parent_is_killed(spawn: Spawn) -> None:
     words = ("lock", "backup", "--grace", "0.2", "--", "sh", "-c")
-    process = begin(*words, "sleep 99 & echo $$; wait")
+    process = spawn(*words, "sleep 99 & echo $$; wait")
     group = os.getpgid(int(first_line(process)))
     process.kill()
     await_end_of_group(group)
@@ -243,34 +184,3 @@ def processes() -> Iterator[tuple[str, int]]:
         with contextlib.suppress(OSError):  # the process has ended meanwhile
             state, _, group, *_ = path.read_text().rpartition(")")[2].split()
             yield state, int(group)
-
-
-def test_a_watch_ends_with_its_reader_even_without_changes(client: Client, begin: Begin) -> None:
-    """Otherwise, `quorate watch config | head -1` would block a script."""
-    client.put("config", "1")
-    process = begin("watch", "config")
-    assert process.stdout is not None
-    assert first_line(process).endswith("config\t1")
-    process.stdout.close()
-    assert process.wait(timeout=10) == 141
-
-
-@pytest.mark.slow
-def test_a_watch_shows_each_change_once_although_the_leader_is_killed(
-    cluster: LocalCluster, client: Client, begin: Begin
-) -> None:
-    client.put("w/old", "1")
-    process = begin("watch", "w/")
-    assert first_line(process).split("\t")[1:] == ["w/old", "1"]
-    told = []
-    for number in range(3):
-        client.put("w/k", str(number))
-        client.delete("w/k")
-        told += [first_line(process).split("\t")[1:] for _ in range(2)]
-        if number < 2:
-            cluster.kill("n1" if number else "n2")
-            cluster.start()
-    assert told == [part for n in range(3) for part in (["w/k", str(n)], ["w/k"])]
-    process.send_signal(signal.SIGINT)
-    assert process.wait() == 0
-    assert process.communicate() == ("", "")

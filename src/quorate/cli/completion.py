@@ -1,0 +1,108 @@
+"""Shell completion: `quorate completion SHELL`.
+
+At each Tab, the script runs `quorate __complete -- LINE` with the command line up to the cursor.
+That prints one candidate on each line, followed by a tab and its description.
+
+Typer's own scripts need the whole tree of commands, and importing all of them takes too long for a
+key press. So only the command on the line is loaded, and Typer parses and completes its arguments.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Literal
+
+import typer
+
+from quorate.cli.commands import GROUPS, all_commands, load, split_command
+from quorate.cli.help import OPTIONS
+
+SCRIPTS = {
+    "bash": r"""
+_quorate() {
+    local IFS=$'\n'
+    COMPREPLY=($(quorate __complete -- "${COMP_LINE:0:COMP_POINT}" 2>/dev/null | cut -f1))
+}
+complete -o default -F _quorate quorate
+""",
+    "zsh": r"""
+_quorate() {
+    local -a candidates
+    candidates=(${(f)"$(quorate __complete -- "${words[1,CURRENT]}" 2>/dev/null | tr '\t' :)"})
+    _describe quorate candidates || _files
+}
+(( $+functions[compdef] )) || { autoload -Uz compinit && compinit }
+compdef _quorate quorate
+""",
+    "fish": r"""
+function __quorate_complete
+    set -l candidates (quorate __complete -- (commandline -cp) 2>/dev/null)
+    string join \n -- $candidates
+    set -q candidates[1]; or __fish_complete_path (commandline -ct)
+end
+complete -c quorate -f -a '(__quorate_complete)'
+""",
+}
+
+
+def completion_command(
+    shell: Annotated[Literal["bash", "zsh", "fish"], typer.Argument(help="Your shell.")],
+) -> None:
+    """Print a script that completes commands, options and protocol names when you press Tab.
+
+    Add it to the start-up file of your shell, and open a new shell.
+    """
+    print(SCRIPTS[shell].strip())
+
+
+def print_candidates(line: str) -> None:
+    """Print the completions of the last word of a command line. With none, shells offer files."""
+    words = line.split()[1:]
+    incomplete = words.pop() if words and not line[-1].isspace() else ""
+    for candidate, description in _candidates(words, incomplete).items():
+        if candidate.startswith(incomplete):
+            print(f"{candidate}\t{description}".rstrip())
+
+
+def _candidates(words: list[str], incomplete: str) -> dict[str, str]:
+    if words[:1] == ["--debug"]:
+        words = words[1:]
+    name, arguments = split_command(words)
+    summaries = {each: command.summary for each, command in all_commands().items()}
+    if name in summaries:
+        return _argument_candidates(load(name), arguments, incomplete)
+    if name in GROUPS:
+        prefix = f"{name} "
+        return {n.removeprefix(prefix): s for n, s in summaries.items() if n.startswith(prefix)}
+    if name:
+        return {}
+    if incomplete.startswith("-"):
+        return {flags.split()[-1]: description for flags, description in OPTIONS.items()}
+    return {each: summary for each, summary in summaries.items() if " " not in each} | GROUPS
+
+
+def _argument_candidates(command: Any, arguments: list[str], incomplete: str) -> dict[str, str]:
+    if "--" in arguments:  # the rest belongs to another program
+        return {}
+    context = command.make_context("quorate", [*arguments], resilient_parsing=True)
+    if incomplete.startswith("-"):
+        return {item.value: item.help or "" for item in command.shell_complete(context, incomplete)}
+    parameter = _parameter_at_cursor(command, context, arguments)
+    if parameter is None:
+        return {}
+    if parameter.name == "protocol" and parameter.param_type_name == "argument":
+        from quorate.protocols import names
+
+        return dict.fromkeys(names(), "")
+    return dict.fromkeys(map(str, getattr(parameter.type, "choices", ())), "")
+
+
+def _parameter_at_cursor(command: Any, context: Any, arguments: list[str]) -> Any:
+    """Return the option that waits for its value, or else the first argument without one."""
+    for parameter in command.params:
+        takes_value = parameter.param_type_name == "option" and not parameter.is_flag
+        if takes_value and arguments and arguments[-1] in parameter.opts:
+            return parameter
+    for parameter in command.params:
+        if parameter.param_type_name == "argument" and not context.params.get(parameter.name):
+            return parameter
+    return None

@@ -1,0 +1,39 @@
+"""The exit codes of client commands, and how they report the errors of the service."""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+from collections.abc import Iterator
+
+import typer
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.config import locate
+
+NOT_FOUND = 1
+UNKNOWN = 2  # the write may have happened
+UNAVAILABLE = 3  # nothing was done
+
+
+def fail(message: str, code: int) -> int:
+    """Print an error on one line of stderr, and return the exit code."""
+    print(f"quorate: {message}", file=sys.stderr)
+    return code
+
+
+@contextlib.contextmanager
+def exit_on_service_error(endpoints: str) -> Iterator[None]:
+    """End the command if the service fails, and say whether the write may have happened."""
+    try:
+        yield
+    except UsageError:
+        raise
+    except OutcomeUnknown as error:
+        raise typer.Exit(fail(f"{error}; it may have happened", UNKNOWN)) from error
+    except ServiceError as error:
+        message = f"{error}; nothing was done"
+        if isinstance(error, Unavailable) and isinstance(locate(endpoints), list):
+            message += f"; is a cluster up at {endpoints}?"
+        raise typer.Exit(fail(message, UNAVAILABLE)) from error

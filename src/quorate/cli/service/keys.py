@@ -1,0 +1,220 @@
+"""Commands on keys: `quorate put`, `get`, `del`, `range` and `watch`."""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import contextlib
+import errno
+import os
+import stat
+import sys
+from collections.abc import Iterator
+from typing import Annotated, NamedTuple
+
+import msgspec
+import typer
+
+from quorate._util import terminal
+from quorate.cli.service.failures import NOT_FOUND, exit_on_service_error, fail
+from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.streams import write_bytes
+from quorate.service.api.items import Change, Item
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.sync_client import Client
+from quorate.service.config import DEFAULT_FOLDER
+
+Key = Annotated[str, typer.Argument(help="The key.")]
+
+
+def put_command(
+    key: Key,
+    value: Annotated[str, typer.Argument(help="The value as text; - reads it from stdin.")],
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+) -> None:
+    """Set a key to a value, and print the new revision.
+
+    Exit code 2: the write may have happened, or not; 3: it did not happen.
+    """
+    data = sys.stdin.buffer.read() if value == "-" else _to_bytes(value)
+    require_store(endpoints, may_create=True)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+        print(client.put(_to_bytes(key), data))
+
+
+def get_command(
+    key: Key,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+    raw: Annotated[
+        bool, typer.Option("--raw", help="Print the value without a line end after it.")
+    ] = False,
+) -> int:
+    """Print the value of a key; exit code 1 if there is no such key."""
+    require_store(endpoints)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+        item = client.get(_to_bytes(key))
+    if item is None:
+        return fail(f"there is no key {key!r}", NOT_FOUND)
+    if json:
+        terminal.print_json(item_to_json(item))
+    else:
+        write_bytes(item.value if raw else item.value + b"\n")
+    return 0
+
+
+def del_command(key: Key, endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0) -> int:
+    """Remove a key, and print the new revision; exit code 1 if there was no such key."""
+    require_store(endpoints)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+        revision = client.delete(_to_bytes(key))
+    if not revision:
+        return fail(f"there is no key {key!r}", NOT_FOUND)
+    print(revision)
+    return 0
+
+
+def range_command(
+    start: Annotated[str, typer.Argument(help="The first key.")] = "",
+    end: Annotated[str, typer.Argument(help="The key before which to stop; none: no end.")] = "",
+    limit: Annotated[int, typer.Option(min=0, help="The most keys to print; 0: all.")] = 0,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Print keys and values in key order, one line each.
+
+    If values contain line breaks, use --json.
+    """
+    require_store(endpoints)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+        items = client.range(_to_bytes(start), _to_bytes(end), limit)
+    if json:
+        terminal.print_json([item_to_json(item) for item in items])
+    else:
+        for item in items:
+            write_bytes(item.key + b"\t" + item.value + b"\n")
+
+
+def watch_command(
+    prefix: Annotated[str, typer.Argument(help="The start of the keys; none: all keys.")] = "",
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Print the present keys, and then each change, one line each, until Ctrl-C.
+
+    A line has the revision, the key, and the value, separated by tabs. If there is no value, the
+    key was removed. No change is left out or repeated when the leader changes. After an outage of
+    many minutes, the lines show only the differences.
+    """
+    require_store(endpoints)
+    with contextlib.suppress(KeyboardInterrupt), exit_on_service_error(endpoints):
+        asyncio.run(_watch(AsyncClient(endpoints, timeout), _to_bytes(prefix), json))
+
+
+class Update(NamedTuple):
+    """One line of `quorate watch`. `item` is None if the key was removed."""
+
+    key: bytes
+    item: Item | None
+    revision: int
+
+
+class UpdateFilter:
+    """Turns the changes of a watch, which may repeat the whole range, into what is new."""
+
+    def __init__(self) -> None:
+        # Revisions cannot be compared instead, because a new store numbers them anew.
+        self._hashes: dict[bytes, int] = {}
+
+    def updates(self, change: Change) -> Iterator[Update]:
+        """Yield the differences between a change and what was seen before it."""
+        if change.items is None:
+            found = [Update(change.key, change.item, change.revision)]
+        else:
+            removed = self._hashes.keys() - {item.key for item in change.items}
+            found = [Update(key, None, change.revision) for key in removed]
+            found += [Update(item.key, item, item.mod_revision) for item in change.items]
+        for update in sorted(found, key=lambda it: it.revision):
+            if update.item is None:
+                self._hashes.pop(update.key, None)
+                yield update
+            elif self._hashes.get(update.key) != hash(update.item):
+                self._hashes[update.key] = hash(update.item)
+                yield update
+
+
+async def _watch(client: AsyncClient, prefix: bytes, json: bool) -> None:
+    seen = UpdateFilter()
+    format_line = _json_line if json else _text_line
+    async with client:
+        with _until_stdout_closes():
+            async for change in client.watch(prefix):
+                for update in seen.updates(change):
+                    write_bytes(format_line(update) + b"\n")
+
+
+@contextlib.contextmanager
+def _until_stdout_closes() -> Iterator[None]:
+    """Raise BrokenPipeError when the reader of stdout has gone, as after `| head -1`.
+
+    Otherwise this would show only at the next change, which may never come.
+    """
+    loop = asyncio.get_running_loop()
+    task = asyncio.current_task()
+    assert task is not None
+    closed = asyncio.Event()
+    stdout = sys.stdout.fileno()
+
+    def on_close() -> None:
+        loop.remove_reader(stdout)
+        closed.set()
+        task.cancel()
+
+    if stat.S_ISFIFO(os.fstat(stdout).st_mode):
+        with contextlib.suppress(NotImplementedError):  # as on Windows
+            loop.add_reader(stdout, on_close)  # called when the reader closes the pipe
+    try:
+        yield
+    except asyncio.CancelledError:
+        if closed.is_set():
+            raise BrokenPipeError(errno.EPIPE, "nobody reads this") from None
+        raise
+
+
+def _text_line(update: Update) -> bytes:
+    fields = [b"%d" % update.revision, update.key]
+    if update.item is not None:
+        fields.append(update.item.value)
+    return b"\t".join(fields)
+
+
+def _json_line(update: Update) -> bytes:
+    if update.item is None:
+        fields = item_to_json(Item(update.key, b"", 0, update.revision, 0)) | {"value": None}
+    else:
+        fields = item_to_json(update.item)
+    return msgspec.json.encode(fields | {"revision": update.revision})
+
+
+def item_to_json(item: Item) -> dict[str, object]:
+    """Return an item's fields. `key_encoding` and `encoding` are "utf-8" or "base64"."""
+    key, key_encoding = _to_text(item.key)
+    value, encoding = _to_text(item.value)
+    texts = {"key": key, "value": value, "encoding": encoding, "key_encoding": key_encoding}
+    return item._asdict() | texts
+
+
+def _to_text(data: bytes) -> tuple[str, str]:
+    try:
+        return data.decode(), "utf-8"
+    except UnicodeDecodeError:
+        return base64.b64encode(data).decode(), "base64"
+
+
+def _to_bytes(argument: str) -> bytes:
+    """Return the bytes that the caller passed as an argument, even if they are not UTF-8."""
+    return argument.encode(errors="surrogateescape")

@@ -1,0 +1,61 @@
+"""The options that all client commands share: where the store is, and how long to try."""
+
+from __future__ import annotations
+
+import os
+from typing import Annotated
+
+import typer
+
+from quorate.errors import UsageError
+from quorate.service.api import paths
+from quorate.service.config import CLUSTER_FILE, locate, resolve_endpoints
+
+Endpoints = Annotated[
+    str,
+    typer.Option(
+        envvar="QUORATE",
+        metavar="HOST,…|FOLDER",
+        help="The replicas, or a folder: one used without a server, or that of quorate up.",
+    ),
+]
+TimeoutS = Annotated[float, typer.Option("--timeout", min=0.1, help="How many seconds to try.")]
+
+FILES_OF_A_NEW_FOLDER = {
+    ".gitignore", "lost+found", paths.LOCK_FILE, paths.LOG_FILE, paths.SOCKET, paths.HEALTH_SOCKET,
+}  # fmt: skip
+"""What a folder may contain before its store is created."""
+
+
+def require_store(endpoints: str, may_create: bool = False) -> None:
+    """Raise UsageError if `endpoints` is a folder without a store, rather than create one there.
+
+    With `may_create`, an empty or missing folder is accepted.
+    """
+    where = locate(endpoints)
+    if not any(where):  # such as from a variable that is not set
+        raise UsageError("--endpoints is empty: name a folder, or a replica such as host1:7001")
+    if isinstance(where, str) and not _is_usable(where, may_create):
+        missing = f"store in {endpoints}" if os.path.exists(where) else endpoints
+        raise UsageError(
+            f"there is no {missing}: go to the directory in which your programs run, or say "
+            "where the store is, with --endpoints or the environment variable QUORATE"
+        )
+
+
+def replica_endpoints(endpoints: str) -> list[str]:
+    """Return the addresses that --endpoints stands for. Raises UsageError."""
+    require_store(endpoints)
+    return resolve_endpoints(endpoints)
+
+
+def _is_usable(folder: str, may_create: bool) -> bool:
+    try:
+        names = os.listdir(folder)
+    except FileNotFoundError:
+        return may_create
+    except OSError:  # a file, or a folder that may be used but not listed
+        return True
+    if may_create and FILES_OF_A_NEW_FOLDER.issuperset(names):
+        return True
+    return any(name == CLUSTER_FILE or name.startswith(paths.DATA_PREFIX) for name in names)

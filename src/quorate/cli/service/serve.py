@@ -1,0 +1,179 @@
+"""Commands that run replicas: `quorate up` and `quorate serve`."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shlex
+import shutil
+import signal
+import sys
+import threading
+from functools import partial
+from pathlib import Path
+from typing import Annotated, Any
+
+import msgspec
+import typer
+
+from quorate.errors import UsageError
+from quorate.kernel import Actor, NodeId
+from quorate.service.admin.bootstrap import prepare
+from quorate.service.admin.supervisor import Supervisor
+from quorate.service.config import CLUSTER_FILE, Protocol, load_config
+from quorate.service.server.main import run_replica
+
+ALLOW_BYZANTINE = "--allow-byzantine"
+AllowByzantine = Annotated[bool, typer.Option(ALLOW_BYZANTINE, help="Required with --adversary.")]
+POLL_INTERVAL_S = 0.2
+
+
+def up_command(
+    nodes: Annotated[
+        int | None,
+        typer.Option(
+            min=1, max=10, help="How many replicas; 3, or 4 with pbft.", show_default=False
+        ),
+    ] = None,
+    protocol: Annotated[
+        Protocol | None,
+        typer.Option(
+            help="Which protocol to use: multi_paxos, or pbft, which tolerates traitors.",
+            show_default="multi_paxos",
+        ),
+    ] = None,
+    signed: Annotated[
+        bool, typer.Option("--signed", help="With pbft: use signatures instead of MACs.")
+    ] = False,
+    directory: Annotated[
+        Path, typer.Option("--dir", help="The directory that keeps their data.")
+    ] = Path("quorate-data"),
+    port: Annotated[
+        int | None,
+        typer.Option(
+            min=0, max=65_000, help="The first client port; 0: any free ports.", show_default="7001"
+        ),
+    ] = None,
+    adversary: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NODE=NAME", help="Make a replica a traitor: n4=equivocator."),
+    ] = None,
+    allow_byzantine: AllowByzantine = False,
+) -> None:
+    """Run a cluster on this machine, as real processes, until Ctrl-C. Run it again to resume."""
+    stopping = _stop_signal()
+    options = {}
+    for setting in adversary or []:
+        node, _, strategy = map(str.strip, setting.partition("="))
+        if not node or not strategy:
+            raise UsageError(f"--adversary takes NODE=NAME, not {setting!r}")
+        _check_adversary(strategy, allow_byzantine)
+        options[node] = ("--adversary", strategy, ALLOW_BYZANTINE)
+    directory = Path(os.path.expanduser(directory)).absolute()
+    files = prepare(directory, nodes or 0, port, protocol, signed)
+    supervisor = Supervisor(directory, files, options=options)
+    try:
+        supervisor.spawn()
+        if supervisor.wait_for_leader(cancel=stopping) is not None:
+            _announce(supervisor)
+        _keep_running(supervisor, stopping)
+    finally:
+        supervisor.stop()
+
+
+def serve_command(
+    config: Annotated[Path, typer.Option(metavar="FILE", help="The replica's TOML file.")],
+    record: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="Record every step in this new file.")
+    ] = None,
+    adversary: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help="Act as a traitor for exercises: silent, equivocator, …"),
+    ] = None,
+    allow_byzantine: AllowByzantine = False,
+    with_parent: Annotated[
+        bool, typer.Option("--with-parent", help="Exit when stdin is closed, too.", hidden=True)
+    ] = False,
+) -> None:
+    """Run one replica until SIGTERM or Ctrl-C."""
+    if not adversary:
+        run_replica(config, record, with_parent=with_parent)
+        return
+    loaded = load_config(config)
+    _check_adversary(adversary, allow_byzantine)
+    print(f"{loaded.node} is a traitor: {adversary}", file=sys.stderr)
+    wrap = partial(as_traitor, name=adversary, replicas=tuple(sorted(loaded.replicas)))
+    run_replica(config, record, wrap, with_parent)
+
+
+def as_traitor(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor:
+    """Return a replica that follows the attack strategy of that name."""
+    from quorate.protocols import pbft
+    from quorate.workbench.adversary import strategy_of, with_strategy
+
+    traitor: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True)
+    if isinstance(traitor.twin, pbft.Replica):
+        # A twin has no store behind it, so it counts operations instead of executing them.
+        group = msgspec.structs.replace(traitor.twin.group, served=False)
+        traitor.twin = msgspec.structs.replace(traitor.twin, group=group)
+    return traitor  # type: ignore[no-any-return]
+
+
+def _check_adversary(strategy: str, allowed: bool) -> None:
+    from quorate.workbench.adversary import strategy_of
+
+    strategy_of(strategy)  # raises UsageError if there is none of that name
+    if not allowed:
+        raise UsageError(
+            f"a traitor is only good for exercises; if you mean it, add {ALLOW_BYZANTINE}"
+        )
+
+
+def _stop_signal() -> threading.Event:
+    """Return an event that SIGTERM, SIGINT and SIGHUP set. Under nohup, SIGHUP stays ignored."""
+    event = threading.Event()
+    numbers = [signal.SIGTERM, signal.SIGINT]
+    if hasattr(signal, "SIGHUP") and signal.getsignal(signal.SIGHUP) != signal.SIG_IGN:
+        numbers.append(signal.SIGHUP)
+    for number in numbers:
+        signal.signal(number, lambda *_: event.set())
+    return event
+
+
+def _announce(supervisor: Supervisor) -> None:
+    """Print the addresses of the replicas, and commands to try."""
+    count = len(supervisor.processes) - len(supervisor.exited())
+    print(f"{count} replicas are up; their data and logs are in {supervisor.directory}/")
+    for node, process in supervisor.processes.items():
+        note = "  a traitor" if node in supervisor.options else ""
+        print(f"  {node}  {supervisor.addresses[node]}  pid {process.pid}{note}")
+    if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
+        endpoints = str((supervisor.directory / CLUSTER_FILE).resolve())
+    else:
+        endpoints = ",".join(supervisor.addresses.values())
+    print("Try, in another terminal:")
+    print(f"  export QUORATE={shlex.quote(endpoints)}")
+    for arguments in ("put colour green", "get colour", "status"):
+        print(f"  {_program_name()} {arguments}")
+    print("Ctrl-C stops it; the same command resumes it.", flush=True)
+
+
+def _program_name() -> str:
+    """Return what the user must type to run Quorate."""
+    if shutil.which("quorate"):
+        return "quorate"
+    is_module = sys.argv[0].endswith(".py")
+    return shlex.join((sys.executable, "-m", "quorate") if is_module else sys.argv[:1])
+
+
+def _keep_running(supervisor: Supervisor, stopping: threading.Event) -> None:
+    """Restart replicas that exit, and report each new reason once."""
+    reported: dict[NodeId, str] = {}
+    while not stopping.wait(POLL_INTERVAL_S):
+        for node in supervisor.exited():
+            reason = supervisor.exit_reason(node)
+            if reported.get(node) != reason:
+                reported[node] = reason
+                with contextlib.suppress(OSError):  # the terminal may be gone
+                    print(f"{reason}; restarting it", file=sys.stderr)
+        supervisor.restart_exited()

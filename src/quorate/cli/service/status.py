@@ -1,0 +1,45 @@
+"""`quorate status`: one row for each replica."""
+
+from __future__ import annotations
+
+import asyncio
+
+import msgspec
+
+from quorate._util import terminal
+from quorate.cli.service.failures import UNAVAILABLE
+from quorate.cli.service.options import Endpoints, replica_endpoints
+from quorate.errors import UsageError
+from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.api.messages import Report
+from quorate.service.client.rpc.admin import ask_all
+from quorate.service.config import DEFAULT_FOLDER, locate
+
+HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
+
+
+def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
+    """Show the status of each replica; exit code 3 unless one of them leads."""
+    answers = asyncio.run(ask_all(replica_endpoints(endpoints), locate(endpoints)))
+    # These replicas do answer, so "no answer" alone would mislead.
+    errors = {str(it.why) for it in answers if isinstance(it.why, UsageError | IncompatibleVersion)}
+    for error in sorted(errors):
+        terminal.warn(f"quorate: {error}")
+    by_endpoint = {answer.endpoint: answer.report for answer in answers}
+    if json:
+        terminal.print_json(
+            {at: report and msgspec.structs.asdict(report) for at, report in by_endpoint.items()}
+        )
+    else:
+        terminal.table(HEADINGS, [_row(at, report) for at, report in by_endpoint.items()])
+    reports = [report for report in by_endpoint.values() if report is not None]
+    for warning in sorted({report.warning for report in reports if report.warning}):
+        terminal.warn(f"quorate: {warning}")
+    return 0 if any(report.leads for report in reports) else UNAVAILABLE
+
+
+def _row(endpoint: str, report: Report | None) -> tuple[str, ...]:
+    if report is None:
+        return (endpoint, "–", "no answer", "", "", "", "", "")
+    counts = map(str, (report.applied, report.revision, report.keys))
+    return (endpoint, report.node, report.role, report.leader, report.ballot, *counts)

@@ -1,0 +1,51 @@
+"""A real cluster for the client commands."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from collections.abc import Iterator
+
+import pytest
+
+from cli.service.processes import Spawn
+from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.client.sync_client import Client
+from service.cluster import free_port
+from service.counting import HANG_S
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
+    with LocalCluster(tmp_path_factory.mktemp("cluster"), 3, free_port()) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def endpoints(cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("QUORATE", ",".join(cluster.endpoints))
+
+
+@pytest.fixture
+def client(cluster: LocalCluster) -> Iterator[Client]:
+    with Client(cluster.endpoints, HANG_S) as client:
+        yield client
+
+
+@pytest.fixture
+def spawn() -> Iterator[Spawn]:
+    """Starts a command line in another process, which ends with the test."""
+    processes = []
+
+    def spawn(*words: str) -> subprocess.Popen[str]:
+        command = [sys.executable, "-m", "quorate", *words]
+        pipe = subprocess.PIPE
+        processes.append(
+            subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe, text=True)
+        )
+        return processes[-1]
+
+    yield spawn
+    for process in processes:
+        process.kill()
+        process.communicate()

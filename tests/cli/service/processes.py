@@ -1,0 +1,13 @@
+"""Command lines that run in other processes."""
+
+from __future__ import annotations
+
+import subprocess
+from collections.abc import Callable
+
+Spawn = Callable[..., subprocess.Popen[str]]
+
+
+def first_line(process: subprocess.Popen[str]) -> str:
+    assert process.stdout is not None
+    return process.stdout.readline().strip()

@@ -1,0 +1,86 @@
+"""`quorate put`, `get`, `del` and `watch` with a real cluster."""
+
+from __future__ import annotations
+
+import io
+import os
+import signal
+
+import pytest
+
+from cli.service.processes import Spawn, first_line
+from quorate.cli import run
+from quorate.cli.service.keys import UpdateFilter, item_to_json
+from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.api.items import Change, Item
+from quorate.service.client.sync_client import Client
+from service.counting import HANG_S
+
+pytestmark = pytest.mark.usefixtures("endpoints")
+
+
+def test_a_value_can_be_read_from_stdin_and_written_to_stdout_unchanged(
+    client: Client, monkeypatch: pytest.MonkeyPatch, capfdbinary: pytest.CaptureFixture[bytes]
+) -> None:
+    value = b"\xff\n" + 300_000 * b"x"  # more than fits in an argument
+    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(value)))
+    assert run(["put", "blob", "-"]) == 0
+    item = client.get("blob")
+    assert item is not None
+    assert item.value == value
+    capfdbinary.readouterr()
+    assert run(["get", "blob", "--raw"]) == 0
+    assert capfdbinary.readouterr().out == value
+
+
+def test_keys_and_values_may_be_any_bytes(capfdbinary: pytest.CaptureFixture[bytes]) -> None:
+    key, value = map(os.fsdecode, (b"key \xff", b"\xfe"))
+    assert run(["put", key, value]) == run(["get", key]) == run(["del", key]) == 0
+    assert capfdbinary.readouterr().out.splitlines()[1] == b"\xfe"
+
+
+def test_a_watch_ends_with_its_reader_even_without_changes(client: Client, spawn: Spawn) -> None:
+    """Otherwise, `quorate watch config | head -1` would block a script."""
+    client.put("config", "1")
+    process = spawn("watch", "config")
+    assert process.stdout is not None
+    assert first_line(process).endswith("config\t1")
+    process.stdout.close()
+    assert process.wait(timeout=HANG_S) == 141
+
+
+@pytest.mark.slow
+def test_a_watch_shows_each_change_once_although_the_leader_is_killed(
+    cluster: LocalCluster, client: Client, spawn: Spawn
+) -> None:
+    client.put("w/old", "1")
+    process = spawn("watch", "w/")
+    assert first_line(process).split("\t")[1:] == ["w/old", "1"]
+    told = []
+    for number in range(3):
+        client.put("w/k", str(number))
+        client.delete("w/k")
+        told += [first_line(process).split("\t")[1:] for _ in range(2)]
+        if number < 2:
+            cluster.kill("n1" if number else "n2")
+            cluster.start()
+    assert told == [part for n in range(3) for part in (["w/k", str(n)], ["w/k"])]
+    process.send_signal(signal.SIGINT)
+    assert process.wait() == 0
+    assert process.communicate() == ("", "")
+
+
+def test_json_names_a_key_the_same_whatever_its_value() -> None:
+    text, other = (item_to_json(Item(b"photo", value, 1, 1, 1)) for value in (b"none", b"\x89PNG"))
+    assert text["key"] == other["key"] == "photo"
+    assert (text["encoding"], other["encoding"]) == ("utf-8", "base64")
+
+
+def test_a_watch_shows_what_another_store_has_at_the_same_revision() -> None:
+    """After removing a folder, running the same program again creates the same revisions."""
+    seen = UpdateFilter()
+    for value in (b"former", b"new"):
+        item = Item(b"key", value, 1, 1, 1)
+        present = Change(b"", None, 1, (item,))
+        assert [*seen.updates(present)] == [(b"key", item, 1)]
+        assert [*seen.updates(present)] == []

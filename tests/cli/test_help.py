@@ -1,0 +1,49 @@
+"""Every `--help` has an example, and every example is a valid command line."""
+
+from __future__ import annotations
+
+import re
+import shlex
+
+import typer
+
+from cli.runner import Quorate
+from quorate.cli.commands import GROUPS, all_commands, load, split_command
+
+PAGES = ["", *GROUPS, *all_commands()]
+
+
+def examples_in(help_text: str) -> list[str]:
+    section = re.search(r"^Examples?:\n((?:  .*\n)+)", help_text, re.MULTILINE)
+    return [line.strip() for line in section[1].splitlines()] if section else []
+
+
+def test_every_help_fits_80_columns_and_has_an_example_of_its_command(quorate: Quorate) -> None:
+    offenders = []
+    for page in PAGES:
+        _, out, _ = quorate(*page.split(), "--help")
+        examples = examples_in(out)
+        if not examples or not all(each.startswith(f"quorate {page}") for each in examples):
+            offenders.append(f"quorate {page} --help has these examples: {examples}")
+        offenders += [f"{page}: {line}" for line in out.splitlines() if len(line) > 80]
+    assert offenders == []
+
+
+def test_every_example_parses(quorate: Quorate) -> None:
+    offenders = []
+    for page in PAGES:
+        for example in examples_in(quorate(*page.split(), "--help")[1]):
+            without_redirection = re.split(r" [<>]", example)[0]
+            name, arguments = split_command(shlex.split(without_redirection)[1:])
+            try:
+                load(name).make_context(name, arguments)
+            except typer.TyperException as error:
+                offenders.append(f"{example}: {error.format_message()}")
+    assert offenders == []
+
+
+def test_every_command_has_a_summary_and_a_description() -> None:
+    commands = all_commands().items()
+    assert [
+        name for name, it in commands if not (it.summary.endswith(".") and load(name).help)
+    ] == []

@@ -1,0 +1,95 @@
+"""A command imports only what it needs, and names an extra that it lacks."""
+
+from __future__ import annotations
+
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from quorate.cli.commands import EXTRAS
+from quorate.cli.hang_detector import watch
+
+
+def loaded_by(*arguments: str) -> tuple[int, str, set[str]]:
+    """The exit code, the errors, and the modules that a command line has loaded when it ends."""
+    code = (
+        "import sys; from quorate.cli import run; "
+        f"code = run({list(arguments)}); print(); print(*sys.modules); sys.exit(code)"
+    )
+    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True)
+    return ran.returncode, ran.stderr, set(ran.stdout.splitlines()[-1].split())
+
+
+HEAVY = {
+    *EXTRAS,
+    "rich",
+    "quorate.kernel",
+    "quorate.protocols",
+    "quorate.service.server",
+    "quorate.workbench",
+}
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "--version",
+        "--help",
+        "bench",
+        "__complete -- quorate",
+        "lock --help",
+        "doctor --help",
+        "member list --help",
+        "status --endpoints 127.0.0.1:1",
+        "get k --timeout 0.1 --endpoints 127.0.0.1:1",
+        "put k v --timeout 0.1 --endpoints 127.0.0.1:1",
+    ],
+)
+def test_a_client_command_loads_neither_kernel_nor_workbench(command: str) -> None:
+    assert not HEAVY & loaded_by(*command.split())[2]
+
+
+def test_a_server_loads_no_extra() -> None:
+    assert not set(EXTRAS) & loaded_by("serve", "--config", "no.such.file")[2]
+
+
+@pytest.mark.parametrize(
+    ("package", "extra", "command"),
+    [
+        ("numpy", "lab", ["check", "paxos"]),
+        ("cryptography", "byzantine", ["up", "--protocol", "pbft", "--dir", "data"]),
+    ],
+)
+def test_a_command_names_the_missing_extra(
+    package: str, extra: str, command: list[str], tmp_path: Path
+) -> None:
+    code = (
+        f"import sys; sys.modules[{package!r}] = None; "
+        f"from quorate.cli import run; sys.exit(run({command}))"
+    )
+    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
+    assert ran.returncode == 254, ran.stderr
+    assert ran.stderr == f"quorate: this needs {package}: pip install 'quorate[{extra}]'\n"
+
+
+@pytest.mark.parametrize("command", [["lock", "a", "true"], ["up", "--dir", "data"]])
+def test_clients_and_the_workbench_need_nothing_that_windows_lacks(
+    command: list[str], tmp_path: Path
+) -> None:
+    code = (
+        "import signal, sys; sys.modules.update(fcntl=None, resource=None); "
+        "del signal.pthread_sigmask; from quorate.cli import run; from quorate.cli.commands import "
+        "load; [*map(load, ('protocols', 'check', 'simulate', 'replay', 'member list'))]; "
+        f"sys.exit(run({command}))"
+    )
+    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, cwd=tmp_path)
+    assert (ran.returncode, ran.stderr[:24]) == (254, "quorate: Windows cannot "), ran.stderr
+
+
+def test_simulation_processes_can_start_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("SIGVTALRM", "ITIMER_VIRTUAL", "setitimer"):
+        monkeypatch.delattr(signal, name)
+    watch()
