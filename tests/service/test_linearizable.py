@@ -13,29 +13,25 @@ import pytest
 
 from benchmarks.speed.recorded_user import User
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import status
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port
 
 CLIENTS = 6
 KILLS = 4
-SETTLED_S = 0.3  # of writing between two kills
+OPERATIONS_BETWEEN_KILLS = 50  # of each client
 
 pytestmark = pytest.mark.slow
 
 
-async def leader_of(cluster: LocalCluster) -> str:
-    for endpoint in cluster.endpoints:
-        with contextlib.suppress(Unavailable):
-            report = await status(endpoint)
-            if report.leads:
-                return report.node
-    return ""
+async def progress(users: list[User], operations: int) -> None:
+    """Wait until each user has completed so many more operations."""
+    targets = [user.done + operations for user in users]
+    while any(user.done < target for user, target in zip(users, targets, strict=True)):
+        await asyncio.sleep(0.01)
 
 
-async def patiently(what: Awaitable[Any], ended: asyncio.Event) -> None:
+async def set_when_done(what: Awaitable[Any], ended: asyncio.Event) -> None:
     try:
         await what
     finally:
@@ -45,15 +41,11 @@ async def patiently(what: Awaitable[Any], ended: asyncio.Event) -> None:
 async def disturb(cluster: LocalCluster, users: list[User]) -> None:
     """Several times, kill the leader, check that work continues without it, and restart it."""
     for _ in range(KILLS):
-        await asyncio.sleep(SETTLED_S)
-        while not (leader := await leader_of(cluster)):
-            await asyncio.sleep(0.05)
-        cluster.kill(leader)
-        before = [user.done for user in users]
-        while any(user.done == count for user, count in zip(users, before, strict=True)):
-            await asyncio.sleep(0.05)
+        await progress(users, OPERATIONS_BETWEEN_KILLS)
+        await asyncio.to_thread(cluster.kill, "leader")
+        await progress(users, 1)
         await asyncio.to_thread(cluster.start)
-    await asyncio.sleep(SETTLED_S)
+    await progress(users, OPERATIONS_BETWEEN_KILLS)
 
 
 async def run(cluster: LocalCluster) -> tuple[Operation, ...]:
@@ -68,7 +60,7 @@ async def run(cluster: LocalCluster) -> tuple[Operation, ...]:
             users.append(User(number, client, recorder))
         for user in users:
             tasks.create_task(user.work(ended))
-        tasks.create_task(patiently(disturb(cluster, users), ended))
+        tasks.create_task(set_when_done(disturb(cluster, users), ended))
     return recorder.operations()
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import itertools
 import os
 import shutil
 import threading
@@ -54,15 +56,16 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
 ) -> None:
     """It is a follower's disk, so it does not know that the last writes were decided."""
     acknowledged: list[str] = []
+    done = threading.Event()
 
     def write(writer: int) -> None:
         with Client(cluster.endpoints, 2) as client:
-            for number in range(1_000_000):
-                try:
-                    client.put(f"{writer}.{number}", "v")
-                except ServiceError:
+            for number in itertools.count():
+                if done.is_set():
                     return
-                acknowledged.append(f"{writer}.{number}")
+                with contextlib.suppress(ServiceError):
+                    client.put(f"{writer}.{number}", "v")
+                    acknowledged.append(f"{writer}.{number}")
 
     def more(count: int) -> None:
         enough = len(acknowledged) + count
@@ -73,7 +76,9 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
     with LocalCluster(tmp_path / "data", 3, 0) as cluster:
         leader = cluster.leader()
         last, other = sorted({*cluster.addresses} - {leader})
-        writers = [threading.Thread(target=write, args=(number,)) for number in range(4)]
+        writers = [
+            threading.Thread(target=write, args=(number,), daemon=True) for number in range(4)
+        ]
         for writer in writers:
             writer.start()
         more(50)
@@ -82,6 +87,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
             shutil.rmtree(tmp_path / "data" / lost)
             if lost == other:
                 more(200)
+        done.set()
         for writer in writers:
             writer.join()
         disk = tmp_path / "data" / last
