@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.handshake import VERSION, Cluster, Link
-from runtime.parts import CLUSTER
+from runtime.fixtures import CLUSTER
 
 PEERS = frozenset({"a", "b", "c"})
 LIMIT = 10_000

@@ -14,11 +14,11 @@ import pytest
 from quorate.errors import ProtocolBug, StorageError, UsageError
 from quorate.kernel import Actor, Context, Message, NodeId, Output, Stable, Timed, Timer
 from quorate.runtime import Address, Node, Transport, Wal, run
-from quorate.runtime.node import FULL_DISK_SHARE, OWN_MAX
+from quorate.runtime.node import FULL_DISK_SHARE, LOCAL_EVENTS_MAX
 from quorate.runtime.wal import SPARE_BYTES
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
-from runtime.parts import (
+from runtime.fixtures import (
     CLUSTER,
     Ask,
     Box,
@@ -98,14 +98,14 @@ def play(main: Callable[[Watch], Coroutine[Any, Any, None]]) -> Watch:
 
 
 @pytest.fixture(params=["by the loop", "in a thread"])
-def forces(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+def sync_mode(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     """Run the test with both ways of forcing disks, however fast they are."""
     slow_s = -1.0 if request.param == "in a thread" else math.inf
-    monkeypatch.setattr("quorate.runtime.node.SLOW_S", slow_s)
+    monkeypatch.setattr("quorate.runtime.group_commit.SLOW_S", slow_s)
 
 
 class HeldDisk(FakeDisk):
-    """After `hold`, blocks the next force until `end` is set. `began` is set when the force
+    """After `hold`, blocks the next sync until `end` is set. `began` is set when the force
     begins."""
 
     def __init__(self) -> None:
@@ -124,8 +124,8 @@ class HeldDisk(FakeDisk):
         super().sync(fd)
 
 
-@pytest.mark.usefixtures("forces")
-def test_steps_in_the_same_tick_share_a_force_and_their_outputs_follow_it(tmp_path: Path) -> None:
+@pytest.mark.usefixtures("sync_mode")
+def test_steps_in_the_same_tick_share_a_sync_and_their_outputs_follow_it(tmp_path: Path) -> None:
     disk = FakeDisk()
 
     async def main(watch: Watch) -> None:
@@ -144,7 +144,7 @@ def test_steps_in_the_same_tick_share_a_force_and_their_outputs_follow_it(tmp_pa
     assert watch.stops == [None]
 
 
-def test_a_stopped_node_returns_with_all_it_had_even_unforced(tmp_path: Path) -> None:
+def test_a_stopped_node_returns_with_all_it_had_even_unsynced(tmp_path: Path) -> None:
     async def main(watch: Watch) -> None:
         node = node_of(Box("a"), tmp_path, watch)
         await node.start()
@@ -159,8 +159,8 @@ def test_a_stopped_node_returns_with_all_it_had_even_unforced(tmp_path: Path) ->
     play(main)
 
 
-@pytest.mark.usefixtures("forces")
-def test_a_reply_to_another_node_waits_for_the_force(tmp_path: Path) -> None:
+@pytest.mark.usefixtures("sync_mode")
+def test_a_reply_to_another_node_waits_for_the_sync(tmp_path: Path) -> None:
     peers = free_addresses("a", "b")
     disk = FakeDisk()
 
@@ -180,9 +180,9 @@ def test_a_reply_to_another_node_waits_for_the_force(tmp_path: Path) -> None:
     assert watch.outputs == [("b", Saved(7, 1)), ("a", Confirmed("b", 7))]
 
 
-@pytest.mark.usefixtures("forces")
+@pytest.mark.usefixtures("sync_mode")
 @pytest.mark.parametrize("fault", ["fail_sync", "fail_write"])
-def test_a_disk_fault_stops_the_node_before_unforced_changes_leave_it(
+def test_a_disk_fault_stops_the_node_before_unsynced_changes_leave_it(
     tmp_path: Path, fault: str
 ) -> None:
     peers = free_addresses("a", "b")
@@ -250,8 +250,8 @@ def test_compaction_shortens_the_log_while_steps_continue(tmp_path: Path) -> Non
         await watch.until(lambda: len(watch.outputs) == 201)
         node.submit("user", Glance())
         disk.end.set()
-        assert node._rewriting is not None
-        await node._rewriting
+        assert node._compaction is not None
+        await node._compaction
         assert node.log_bytes < long / 5
         await node.stop()
 
@@ -273,7 +273,7 @@ class Talker(Actor):
     def on_glance(self, ctx: Context, src: NodeId, m: Glance) -> None:
         if src == "user":
             ctx.output(Saved(0, self.said))
-        elif self.said < 20 * OWN_MAX:
+        elif self.said < 20 * LOCAL_EVENTS_MAX:
             self.said += 1
             ctx.send(self.me, m)
 
@@ -288,8 +288,8 @@ def test_a_node_that_sends_itself_messages_does_not_block_others_or_the_loop(
         await watch.until(lambda: bool(watch.outputs))
         [(_, told)] = watch.outputs
         assert isinstance(told, Saved)
-        assert told.count < 20 * OWN_MAX
-        while isinstance(node.actor, Talker) and node.actor.said < 20 * OWN_MAX:
+        assert told.count < 20 * LOCAL_EVENTS_MAX
+        while isinstance(node.actor, Talker) and node.actor.said < 20 * LOCAL_EVENTS_MAX:
             await asyncio.sleep(0)  # the node continues by itself
 
     play(main)
@@ -298,7 +298,7 @@ def test_a_node_that_sends_itself_messages_does_not_block_others_or_the_loop(
 def test_a_slow_disk_delays_only_what_waits_for_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.runtime.node.SLOW_S", -1.0)
+    monkeypatch.setattr("quorate.runtime.group_commit.SLOW_S", -1.0)
     disk = HeldDisk()
 
     async def main(watch: Watch) -> None:
@@ -307,7 +307,7 @@ def test_a_slow_disk_delays_only_what_waits_for_it(
         disk.hold()
         node.submit("user", Put(1, b"one"))
         await asyncio.to_thread(disk.began.wait)
-        node.submit("user", Put(2, b"two"))  # forced next time
+        node.submit("user", Put(2, b"two"))  # synced next time
         assert isinstance(node.actor, Box)
         assert (node.actor.count, watch.outputs) == (2, [])
         disk.end.set()
@@ -317,10 +317,10 @@ def test_a_slow_disk_delays_only_what_waits_for_it(
 
 
 @pytest.mark.parametrize("fails", [False, True])
-def test_stopping_a_node_waits_for_a_force_in_progress(
+def test_stopping_a_node_waits_for_a_sync_in_progress(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, fails: bool
 ) -> None:
-    monkeypatch.setattr("quorate.runtime.node.SLOW_S", -1.0)
+    monkeypatch.setattr("quorate.runtime.group_commit.SLOW_S", -1.0)
     disk = HeldDisk()
 
     async def main(watch: Watch) -> None:
@@ -437,7 +437,7 @@ class Echoing(Actor):
         ctx.output(Seen(m.label))
 
 
-def test_a_message_to_itself_waits_for_the_force_and_then_comes_first(tmp_path: Path) -> None:
+def test_a_message_to_itself_waits_for_the_sync_and_then_comes_first(tmp_path: Path) -> None:
     async def main(watch: Watch) -> None:
         node = node_of(Echoing("a"), tmp_path, watch)
         await node.start()

@@ -25,9 +25,9 @@ from quorate.kernel import (
 from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, run
 from quorate.runtime.handshake import Link
 from quorate.runtime.keys import Keys, as_x25519, public_of
+from quorate.runtime.message_codec import Envelope
 from quorate.runtime.signing import BAD_SIGNATURE, BAD_TAG, carries_proofs
-from quorate.runtime.transport import Item
-from runtime.parts import Put, free_addresses
+from runtime.fixtures import Put, free_addresses
 
 NAMES = ("a", "b", "c")
 
@@ -63,7 +63,7 @@ def macs(by: str = "a", to: tuple[str, ...] = ("b", "c"), text: str = "x") -> Le
 
 
 def minted(letter: Letter, by: str | None = None) -> Any:
-    return authenticator(by or letter.proof.author).mint(letter)
+    return authenticator(by or letter.proof.author).sign(letter)
 
 
 def changed(letter: Any, **fields: Any) -> Letter:
@@ -72,17 +72,19 @@ def changed(letter: Any, **fields: Any) -> Letter:
 
 @pytest.mark.parametrize("letter", [signed(), macs(), Letter(signed().proof, (signed().proof,))])  # type: ignore[arg-type]
 def test_a_proof_arrives_as_it_was_sent(letter: Letter) -> None:
-    arrived = authenticator("b").check(minted(letter))
+    arrived = authenticator("b").verify(minted(letter))
     assert arrived == letter
     assert hash(arrived) == hash(letter)
-    assert authenticator("c").check(authenticator("b").mint(arrived)) == letter  # relayed unchanged
+    assert (
+        authenticator("c").verify(authenticator("b").sign(arrived)) == letter
+    )  # relayed unchanged
 
 
 def test_a_node_cannot_sign_in_the_name_of_another() -> None:
     for letter in (signed("a"), macs("a")):
         forged = minted(letter, by="b")
         with pytest.raises(BadMessage):
-            authenticator("c").check(forged)
+            authenticator("c").verify(forged)
 
 
 @pytest.mark.parametrize(
@@ -97,15 +99,15 @@ def test_a_node_cannot_sign_in_the_name_of_another() -> None:
 )
 def test_a_signature_of_anything_else_is_dropped(change: dict[str, Any]) -> None:
     with pytest.raises(BadMessage, match=BAD_SIGNATURE):
-        authenticator("b").check(changed(minted(signed()), **change))
+        authenticator("b").verify(changed(minted(signed()), **change))
 
 
 def test_a_signature_is_valid_for_one_cluster_and_one_protocol() -> None:
     for where in ({"cluster": "other"}, {"protocol": "other"}):
         with pytest.raises(BadMessage, match=BAD_SIGNATURE):
-            authenticator("b", **where).check(minted(signed()))
+            authenticator("b", **where).verify(minted(signed()))
         elsewhere = authenticator("b", **where)
-        assert elsewhere.check(minted(macs())) == macs(to=("c",))
+        assert elsewhere.verify(minted(macs())) == macs(to=("c",))
         assert elsewhere.counts == {BAD_TAG: 1}
 
 
@@ -114,28 +116,28 @@ def test_a_bad_tag_excludes_only_its_receiver() -> None:
     whole = minted(macs())
     for bad in ((bytes(16), whole.proof.tags[1]), (whole.proof.tags[1],) * 2, (b"", b"")):
         b, c = authenticator("b"), authenticator("c")
-        arrived = b.check(changed(whole, tags=bad))
+        arrived = b.verify(changed(whole, tags=bad))
         assert arrived == macs(to=("c",))
         assert not arrived.proof.convinces("b")  # type: ignore[attr-defined]
         assert b.counts == {BAD_TAG: 1}
         wanted = macs() if bad[1] == whole.proof.tags[1] else macs(to=("b",))
-        assert c.check(changed(whole, tags=bad)) == wanted
+        assert c.verify(changed(whole, tags=bad)) == wanted
 
 
 def test_a_tag_is_valid_only_for_its_own_pair_and_never_for_its_sender() -> None:
     """It fails for a MAC of another pair, and for a node's own MAC that is sent back."""
     tag = minted(macs("a", ("b",))).proof.tags
-    assert authenticator("b").check(Letter(Authenticated("c", Said("x"), ("b",), tag))) == macs(
+    assert authenticator("b").verify(Letter(Authenticated("c", Said("x"), ("b",), tag))) == macs(
         "c", ()
     )
-    assert authenticator("a").check(Letter(Authenticated("b", Said("x"), ("a",), tag))) == macs(
+    assert authenticator("a").verify(Letter(Authenticated("b", Said("x"), ("a",), tag))) == macs(
         "b", ()
     )
-    assert authenticator("b").check(Letter(Authenticated("z", Said("x"), ("b",), tag))) == macs(
+    assert authenticator("b").verify(Letter(Authenticated("z", Said("x"), ("b",), tag))) == macs(
         "z", ()
     )
     own = minted(macs("a", ("a", "b")))
-    assert authenticator("a").check(own) == macs("a", ("a", "b"))
+    assert authenticator("a").verify(own) == macs("a", ("a", "b"))
 
 
 @pytest.mark.parametrize(
@@ -145,7 +147,7 @@ def test_tags_that_do_not_match_the_receivers_are_dropped(
     receivers: tuple[str, ...], tags: tuple[bytes, ...]
 ) -> None:
     with pytest.raises(BadMessage, match="does not verify"):
-        authenticator("b").check(Letter(Authenticated("a", Said("x"), receivers, tags)))
+        authenticator("b").verify(Letter(Authenticated("a", Said("x"), receivers, tags)))
 
 
 class Reader(Actor):
@@ -167,7 +169,7 @@ def test_messages_with_proofs_need_keys() -> None:
 
 def test_a_verified_message_causes_the_same_step_as_the_original() -> None:
     one, other = Reader("b"), Reader("b")
-    arrived = authenticator("b").check(minted(signed()))
+    arrived = authenticator("b").verify(minted(signed()))
     assert one.step(Receive("a", arrived)) == other.step(Receive("a", signed()))
 
 
@@ -211,10 +213,10 @@ def test_only_messages_with_invalid_proofs_are_dropped() -> None:
     traitor's messages."""
 
     async def body() -> None:
-        arrived: list[Item] = []
+        arrived: list[Envelope] = []
         enough = asyncio.Event()
 
-        def receive(peer: NodeId, items: list[Item]) -> None:
+        def receive(peer: NodeId, items: list[Envelope]) -> None:
             arrived.extend(items)
             if items and items[-1][2] == signed(text="last"):
                 enough.set()

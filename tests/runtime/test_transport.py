@@ -15,8 +15,8 @@ from quorate.errors import BadMessage
 from quorate.kernel import NodeId
 from quorate.runtime import Address, Cluster, Keys, Limits, Transport, run
 from quorate.runtime.handshake import Link
-from quorate.runtime.transport import Item
-from runtime.parts import CLUSTER, Glance, Put, Stored, free_addresses
+from quorate.runtime.message_codec import Envelope
+from runtime.fixtures import CLUSTER, Glance, Put, Stored, free_addresses
 from runtime.test_signing import PUBLIC, secret
 
 ELSEWHERE = Cluster("elsewhere", CLUSTER.secret)
@@ -27,10 +27,10 @@ class Inbox:
     """Collects what a transport received, and can wait for a number of messages."""
 
     def __init__(self) -> None:
-        self.items: list[tuple[NodeId, Item]] = []
+        self.items: list[tuple[NodeId, Envelope]] = []
         self._changed = asyncio.Event()
 
-    def receive(self, peer: NodeId, items: list[Item]) -> None:
+    def receive(self, peer: NodeId, items: list[Envelope]) -> None:
         self.items += [(peer, item) for item in items]
         self._changed.set()
 
@@ -215,9 +215,9 @@ def test_with_keys_a_frame_with_an_unknown_message_is_refused() -> None:
     """Nodes that may lie get no second reading of what they send."""
     inbox, cluster = Inbox(), Cluster("test", keys=Keys(secret("b"), PUBLIC))
     b = Transport("b", cluster, {"c": None}, None, messages=(Put,), receive=inbox.receive)
-    b.received("c", memoryview(PUT))
+    b._on_frame("c", memoryview(PUT))
     with pytest.raises(BadMessage, match="not a list of our messages"):
-        b.received("c", memoryview(GLANCE))
+        b._on_frame("c", memoryview(GLANCE))
     assert inbox.items == [("c", ("c", "b", Put(7, b"")))]
 
 
@@ -245,7 +245,7 @@ def test_unauthenticated_connections_are_limited_when_they_arrive_at_once() -> N
             async with asyncio.timeout(20):
                 while b.counts["a connection beyond the limit of unauthenticated ones"] < 20:
                     await asyncio.sleep(0)
-            assert len(b._wires) == FAST.handshakes
+            assert len(b._pool._all) == FAST.handshakes
         await b.stop()
 
     asyncio.run(main())  # uvloop accepts them one by one
@@ -324,7 +324,7 @@ def test_a_large_message_arrives_although_its_connection_is_lost_halfway() -> No
         a.limits = b.limits = Limits(redial_s=(0.01, 0.02))  # from the next connection on
         large = Put(1, bytes(16 << 20))
         for lives in (1, 2):
-            a._connected["b"].abort()
+            a._pool.established["b"].abort()
             async with asyncio.timeout(20):
                 while a.counts["links opened"] == lives:
                     await asyncio.sleep(0.001)

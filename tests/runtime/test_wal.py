@@ -1,4 +1,4 @@
-"""The write-ahead log: forced records are recovered, and damage to them is never ignored."""
+"""The write-ahead log: synced records are recovered, and damage to them is never ignored."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from quorate.runtime.disk import Disk
 from quorate.runtime.state_codec import Image, encode_step
 from quorate.runtime.wal import ALLOCATE_BYTES, SPARE_BYTES
 from quorate.runtime.wal_segment import SECTOR_BYTES
-from runtime.parts import Box, Drop, FakeDisk, Glance, Put, after
+from runtime.fixtures import Box, Drop, FakeDisk, Glance, Put, after
 
 
 def open_wal(directory: Path, disk: FakeDisk | None = None, node: str = "a") -> Wal:
@@ -56,7 +56,7 @@ def rewrite(wal: Wal, actor: Actor) -> None:
 
 
 def replace(directory: Path, content: bytes | bytearray) -> None:
-    """Leave `content` as the log after a crash. `end` is never forced, and may be empty."""
+    """Leave `content` as the log after a crash. `end` is never synced, and may be empty."""
     segment_of(directory).write_bytes(content)
     next(directory.glob("end*")).write_bytes(b"")
 
@@ -116,7 +116,7 @@ def test_every_single_prefix_of_a_small_log_recovers(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("record", [0, 1, 2])
-def test_a_flipped_bit_anywhere_in_a_forced_record_is_refused_with_its_offset(
+def test_a_flipped_bit_anywhere_in_a_synced_record_is_refused_with_its_offset(
     tmp_path: Path, record: int
 ) -> None:
     states, ends, content = written(tmp_path, *BATCHES)
@@ -177,7 +177,7 @@ def test_a_node_killed_while_writing_restarts_on_a_full_disk(tmp_path: Path) -> 
     wal = open_wal(tmp_path, disk)
     assert wal.note
     disk.fail_allocate = True
-    forced(wal, wal.actor, Put(8, b"after"))
+    synced(wal, wal.actor, Put(8, b"after"))
     wal.close()
 
 
@@ -249,7 +249,7 @@ def test_after_a_crash_between_a_rewrite_and_its_cleanup_the_new_segment_is_used
     assert names == ["000000000002.wal", "end", "lock"]
 
 
-def test_unforced_changes_require_no_force_but_are_kept_in_order(tmp_path: Path) -> None:
+def test_unsynced_changes_require_no_sync_but_are_kept_in_order(tmp_path: Path) -> None:
     wal = open_wal(tmp_path)
     box, effects = wal.actor.step(Receive("user", Glance()))
     assert wal.append(effects) is False
@@ -331,7 +331,7 @@ def test_a_log_that_failed_refuses_everything_and_keeps_what_was_forced(
     with pytest.raises(StorageError, match="failed at offset"):
         rewrite(wal, box)
     wal.close()
-    # If only the force failed, the bytes may or may not be on disk. Here they are.
+    # If only the sync failed, the bytes may or may not be on disk. Here they are.
     assert open_wal(tmp_path).actor == (box if fault == "fail_sync" else states[-1])
 
 
@@ -384,16 +384,16 @@ def test_an_older_segment_in_place_of_the_latest_is_refused(tmp_path: Path) -> N
         open_wal(tmp_path)
 
 
-def noted(wal: Wal, actor: Actor, *messages: Message) -> Actor:
-    """The actor after steps that the log has recorded, but not forced."""
+def appended(wal: Wal, actor: Actor, *messages: Message) -> Actor:
+    """The actor after steps that the log has recorded, but not synced."""
     for message in messages:
         actor, effects = actor.step(Receive("user", message))
         wal.append(effects)
     return actor
 
 
-def forced(wal: Wal, actor: Actor, *messages: Message) -> Actor:
-    actor = noted(wal, actor, *messages)
+def synced(wal: Wal, actor: Actor, *messages: Message) -> Actor:
+    actor = appended(wal, actor, *messages)
     wal.sync()
     return actor
 
@@ -404,14 +404,14 @@ def test_a_full_disk_is_reported_before_a_write_fails(tmp_path: Path, no_room: i
     disk.no_room = no_room
     wal = open_wal(tmp_path, disk)
     disk.fail_allocate = True
-    box = forced(wal, wal.actor, Put(1, bytes(ALLOCATE_BYTES * 3 // 4)))
+    box = synced(wal, wal.actor, Put(1, bytes(ALLOCATE_BYTES * 3 // 4)))
     assert wal.full
-    box = forced(wal, box, Drop(1))  # there is still space for small records
+    box = synced(wal, box, Drop(1))  # there is still space for small records
     disk.fail_allocate = False
-    box = forced(wal, box, Put(2, b"there is room again"))
+    box = synced(wal, box, Put(2, b"there is room again"))
     assert not wal.full
     disk.fail_allocate = True
-    noted(wal, box, Put(3, bytes(SPARE_BYTES * 2)))
+    appended(wal, box, Put(3, bytes(SPARE_BYTES * 2)))
     with pytest.raises(StorageError, match=os.strerror(no_room)):
         wal.sync()
     wal.close()
@@ -425,13 +425,13 @@ def test_a_disk_that_fills_up_still_has_space_for_the_longest_record(
     """Otherwise, the log would fail before it could report that the disk is full."""
     disk = FakeDisk()
     wal = open_wal(tmp_path, disk)
-    box = forced(wal, wal.actor, Put(1, bytes(ALLOCATE_BYTES * 2)))
+    box = synced(wal, wal.actor, Put(1, bytes(ALLOCATE_BYTES * 2)))
     if rewritten:
-        box = forced(wal, box, Drop(1))
+        box = synced(wal, box, Drop(1))
         for step in wal.rewrite(box):
             step()
     disk.fail_allocate = True
-    forced(wal, box, Put(2, bytes(ALLOCATE_BYTES * 2 - 1000)))
+    synced(wal, box, Put(2, bytes(ALLOCATE_BYTES * 2 - 1000)))
     assert wal.full
     wal.close()
 
@@ -440,53 +440,53 @@ def test_a_disk_that_fills_up_still_has_space_for_the_longest_record(
 def test_a_rewrite_that_does_not_fit_is_skipped(tmp_path: Path, begun: bool) -> None:
     disk = FakeDisk()
     wal = open_wal(tmp_path, disk)
-    box = forced(wal, wal.actor, Put(1, b"one"))
-    write, change_over = wal.rewrite(box)
+    box = synced(wal, wal.actor, Put(1, b"one"))
+    write, switch_segment = wal.rewrite(box)
     if begun:
         write()
-    box = forced(wal, box, Put(2, b"two"))
+    box = synced(wal, box, Put(2, b"two"))
     disk.fail_allocate = disk.fail_write = True
     if not begun:
         write()
-    change_over()
+    switch_segment()
     disk.fail_allocate = disk.fail_write = False
     assert wal.full
-    box = forced(wal, box, Put(3, b"three"))
+    box = synced(wal, box, Put(3, b"three"))
     wal.close()
     assert segment_of(tmp_path).name == "000000000001.wal"
     assert open_wal(tmp_path).actor == box
 
 
 @pytest.mark.parametrize("crash", ["before the change", "after it"])
-def test_what_is_forced_while_the_log_is_rewritten_is_kept(tmp_path: Path, crash: str) -> None:
+def test_what_is_synced_while_the_log_is_rewritten_is_kept(tmp_path: Path, crash: str) -> None:
     wal = open_wal(tmp_path)
-    box = noted(wal, wal.actor, Put(1, b"in the image"))
-    write, change_over = wal.rewrite(box)
-    box = forced(wal, box, Put(2, b"before it is written"))
+    box = appended(wal, wal.actor, Put(1, b"in the image"))
+    write, switch_segment = wal.rewrite(box)
+    box = synced(wal, box, Put(2, b"before it is written"))
     write()
-    box = forced(wal, box, Drop(1))
+    box = synced(wal, box, Drop(1))
     if crash == "after it":
-        change_over()
+        switch_segment()
     wal.close()
     assert open_wal(tmp_path).actor == box
 
 
-def test_a_force_that_began_before_a_rewrite_undoes_nothing(tmp_path: Path) -> None:
+def test_a_sync_that_began_before_a_rewrite_undoes_nothing(tmp_path: Path) -> None:
     """The image already contains that step and a later one. Repeating the first would mix two
     states."""
     wal = open_wal(tmp_path)
-    box = noted(wal, wal.actor, Put(1, b"being forced"))
-    force = wal.prepare_sync()
-    box = noted(wal, box, Put(2, b"noted"))
-    write, change_over = wal.rewrite(box)
-    force()
+    box = appended(wal, wal.actor, Put(1, b"being forced"))
+    sync = wal.prepare_sync()
+    box = appended(wal, box, Put(2, b"noted"))
+    write, switch_segment = wal.rewrite(box)
+    sync()
     write()
-    change_over()
+    switch_segment()
     wal.close()
     assert open_wal(tmp_path).actor == box
 
 
-def test_one_force_covers_all_steps_before_it(tmp_path: Path) -> None:
+def test_one_sync_covers_all_steps_before_it(tmp_path: Path) -> None:
     disk = FakeDisk()
     wal = open_wal(tmp_path, disk)
     before = disk.syncs
@@ -585,9 +585,9 @@ def test_a_directory_overwritten_together_with_its_parent_counts_as_a_copy(
     host, backup = tmp_path / "host", tmp_path / "backup"
     host.mkdir()
     wal = open_wal(host / "a")
-    box = forced(wal, wal.actor, Put(1, b"one"))
+    box = synced(wal, wal.actor, Put(1, b"one"))
     shutil.copytree(host, backup)  # while the node runs
-    forced(wal, box, Put(2, b"two"))
+    synced(wal, box, Put(2, b"two"))
     wal.close()
     shutil.copytree(backup, host, dirs_exist_ok=True)  # into the existing files, as cp does
     again = open_wal(host / "a")
@@ -598,9 +598,9 @@ def test_a_directory_overwritten_together_with_its_parent_counts_as_a_copy(
 def test_a_directory_overwritten_with_an_incomplete_copy_is_refused(tmp_path: Path) -> None:
     directory, backup = tmp_path / "a", tmp_path / "backup"
     wal = open_wal(directory)
-    box = forced(wal, wal.actor, Put(1, b"one"))
+    box = synced(wal, wal.actor, Put(1, b"one"))
     half = segment_of(directory).read_bytes()
-    forced(wal, box, Put(2, b"two"))
+    synced(wal, box, Put(2, b"two"))
     shutil.copytree(directory, backup)
     segment_of(backup).write_bytes(half)
     wal.close()

@@ -32,7 +32,7 @@ def test_a_damaged_last_record_is_refused_wherever_it_starts(start: int) -> None
         whole = [after for _, after in wal_segment.records(bytes(rotten), SALT, 0)]
         assert whole == [start]
         with pytest.raises(StorageError, match="damaged"):
-            wal_segment.judge_tail(bytes(rotten), SALT, start)
+            wal_segment.is_torn(bytes(rotten), SALT, start)
 
 
 @pytest.mark.parametrize("start", range(SECTOR_BYTES - 12, SECTOR_BYTES + 2))
@@ -43,4 +43,4 @@ def test_a_last_record_without_one_of_its_sectors_is_torn_wherever_it_starts(sta
         torn = bytearray(data + bytes(SECTOR_BYTES))
         torn[lost.start : lost.stop] = bytes(len(lost))
         if torn[start:end] != data[start:end]:  # unless the lost sector contained only zeros
-            assert wal_segment.judge_tail(bytes(torn), SALT, start)
+            assert wal_segment.is_torn(bytes(torn), SALT, start)

@@ -54,10 +54,10 @@ def leaves_at_once(perform: Any) -> Any:
     return mutant
 
 
-def forgets_what_came_meanwhile(change_over: Any) -> Any:
+def forgets_what_came_meanwhile(switch_to: Any) -> Any:
     def mutant(self: wal.Wal, *args: Any) -> None:
-        self._since = []
-        change_over(self, *args)
+        self._synced_during_rewrite = []
+        switch_to(self, *args)
 
     return mutant
 
@@ -187,7 +187,7 @@ GUARDS = {
         {"kinds": ("emptied",), "at_once": 2}
     ),
     "a new segment of the log takes over what was forced while it was written": Guard(
-        (wal.Wal, "_change_over", forgets_what_came_meanwhile), OUTAGES, seed=3
+        (wal.Wal, "_switch_to", forgets_what_came_meanwhile), OUTAGES, seed=3
     ),
     "a copy of a disk does not vote while the original may": Guard(
         (reconfigurable_paxos.Replica, "copied", never), {"kinds": ("older",), "at_once": 2}

@@ -333,7 +333,8 @@ def _build(cls: type[Actor]) -> Plan:
             _check_message(kind)
             handlers[kind] = function
             messages.append(_filled(hint, given))
-    stable, lazy = tuple(durable["stable"]), tuple(durable["lazy"])
+    stable = tuple(durable["stable"])
+    lazy = tuple(durable["lazy"])
     logged, unlogged = (_write_step(cls, handlers, *of) for of in ((stable, lazy), ((), ())))
     return Plan(handlers, tuple(messages), stable, lazy, logged, unlogged)
 

@@ -26,7 +26,9 @@ class Arrived(dict[type, Callable[..., None]]):
 
     def __init__(self, owner: str, handlers: Mapping[type, Any], other: Any) -> None:
         super().__init__()
-        self._owner, self._handlers, self._other = owner, handlers, other
+        self._owner = owner
+        self._handlers = handlers
+        self._other = other
         self.everyone.append(self)
 
     def __missing__(self, kind: type) -> Callable[..., None]:

@@ -177,7 +177,8 @@ class Map(Generic[K, V]):
 
     def delta_since(self, before: Map[K, V]) -> Delta:
         """What differs from `before`: by the keys touched if it is known which, else by all."""
-        since, new = self._since, self._entries
+        since = self._since
+        new = self._entries
         if not since or since[0] is not before:
             touched = _in_order({*before._entries, *new})
         elif len(since) > 2:

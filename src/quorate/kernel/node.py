@@ -36,7 +36,8 @@ class NodeState:
     __slots__ = ("actor", "choices", "initial", "timers", "undurable", "unforced")
 
     def __init__(self, initial: Actor) -> None:
-        self.initial = self.actor = initial
+        self.initial = initial
+        self.actor = initial
         self.forget()
 
     def forget(self) -> None:

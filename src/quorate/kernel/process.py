@@ -35,7 +35,8 @@ class Process(Actor, gc=False):
         queue: list[tuple[NodeId, Event]] = []
         at_ms: int | None = None
         if type(event) is At:
-            at_ms, event = event.at_ms, event.event
+            at_ms = event.at_ms
+            event = event.event
         if type(event) is For:
             queue.append((event.role, event.event))
         elif type(event) is Start:

@@ -58,7 +58,8 @@ class Authenticated(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_has
     def __eq__(self, other: object) -> bool:
         if type(other) is not Authenticated:
             return False
-        mine, others = (self.sender, self.receivers), (other.sender, other.receivers)
+        mine = (self.sender, self.receivers)
+        others = (other.sender, other.receivers)
         return mine == others and self.content == other.content
 
     def __hash__(self) -> int:

@@ -73,7 +73,8 @@ _ATOMS = (int, float, str, bytes, bool, type(None), None, Ellipsis)
 def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] = ()) -> None:
     """Raise UsageError, naming class and field, unless `hint` admits only immutable values."""
     hint = getattr(hint, "__value__", getattr(hint, "__supertype__", hint))  # of a type alias
-    origin, args = typing.get_origin(hint), typing.get_args(hint)
+    origin = typing.get_origin(hint)
+    args = typing.get_args(hint)
     if origin in (Annotated, tuple, frozenset, Map, typing.Union, types.UnionType):
         for arg in args[:1] if origin is Annotated else args:
             refuse_mutable(owner, field, arg, extra)

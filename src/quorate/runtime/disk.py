@@ -23,27 +23,56 @@ GET_VERSION = 0x80087601  # FS_IOC_GETVERSION on most architectures
 
 
 class Disk:
-    """Files of one data directory. Every method may raise OSError."""
+    """The file operations of a write-ahead log. Tests override them to make a disk fail.
+
+    Every method may raise OSError.
+    """
 
     _directory: os.stat_result | None = None
 
     def enter(self, directory: Path) -> None:
-        """Create files only in this directory from now on, not in another one that replaces it."""
+        """Create files only in this directory from now on, not in another one that replaces it.
+
+        Args:
+            directory: The data directory.
+        """
         self._directory = os.stat(directory)
 
     def create(self, path: Path) -> int:
-        """Create a private file for reading and writing. Empties an existing one."""
+        """Create a file that only its owner can read and write, or empty an existing one.
+
+        Args:
+            path: The file, in the data directory.
+
+        Returns:
+            A file descriptor for reading and writing.
+
+        Raises:
+            OSError: If that fails, or the data directory was replaced by another.
+        """
         if self._directory and not os.path.samestat(self._directory, os.stat(path.parent)):
             raise OSError(errno.ENOENT, f"{path.parent} was replaced by another directory")
         return os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
 
     def open(self, path: Path) -> int:
-        """Open an existing file for reading and writing."""
+        """Open an existing file.
+
+        Args:
+            path: The file.
+
+        Returns:
+            A file descriptor for reading and writing.
+        """
         return os.open(path, os.O_RDWR | os.O_CLOEXEC)
 
     def allocate(self, fd: int, offset: int, length: int) -> None:
-        """Add zeros at the end of the file, which is at `offset`. Later writes there do not change
-        its size, and cannot run out of space."""
+        """Add zeros at the end of a file, so that later writes there cannot run out of space.
+
+        Args:
+            fd: The file descriptor.
+            offset: The size of the file, in bytes.
+            length: How many bytes to add.
+        """
         if hasattr(os, "posix_fallocate"):
             try:
                 return os.posix_fallocate(fd, offset, length)
@@ -57,15 +86,33 @@ class Disk:
             raise
 
     def write(self, fd: int, data: bytes | memoryview, offset: int) -> int:
-        """Write at `offset`. Returns how many bytes were written, which may not be all."""
+        """Write to a file.
+
+        Args:
+            fd: The file descriptor.
+            data: The bytes to write.
+            offset: Where to write them, in bytes from the start of the file.
+
+        Returns:
+            How many bytes were written, which may not be all.
+        """
         return os.pwrite(fd, data, offset)
 
     def truncate(self, fd: int, length: int) -> None:
-        """Cut the file to `length`."""
+        """Cut a file short.
+
+        Args:
+            fd: The file descriptor.
+            length: Its new size, in bytes.
+        """
         os.ftruncate(fd, length)
 
     def sync(self, fd: int) -> None:
-        """Return once the file's content is durable."""
+        """Return once the content of a file is durable.
+
+        Args:
+            fd: The file descriptor.
+        """
         if hasattr(os, "fdatasync"):
             os.fdatasync(fd)
         elif hasattr(fcntl, "F_FULLFSYNC"):
@@ -74,7 +121,11 @@ class Disk:
             os.fsync(fd)
 
     def sync_directory(self, path: Path) -> None:
-        """Return once the names in a directory are durable."""
+        """Return once the names in a directory are durable.
+
+        Args:
+            path: The directory.
+        """
         fd = os.open(path, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
         try:
             os.fsync(fd)
@@ -110,14 +161,14 @@ def identity(fd: int) -> str:
 
 def free_bytes(directory: Path) -> int:
     """The free space on the directory's disk. The directory may have been moved away."""
-    there = (path for path in (directory, *directory.parents) if path.exists())
-    return shutil.disk_usage(next(there, directory)).free
+    existing = (path for path in (directory, *directory.parents) if path.exists())
+    return shutil.disk_usage(next(existing, directory)).free
 
 
 def used_mark(directory: Path) -> Path:
     """The file next to a data directory that shows that it was used, and how long its log was."""
-    place = directory.absolute()
-    return place.with_name(f"{place.name}.used")
+    path = directory.absolute()
+    return path.with_name(f"{path.name}.used")
 
 
 def open_directory(path: Path, disk: Disk) -> int:

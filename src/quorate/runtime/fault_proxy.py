@@ -11,8 +11,8 @@ import asyncio
 import contextlib
 from collections.abc import Callable, Collection, Iterable
 
+from quorate._util.net import Address
 from quorate.kernel import NodeId
-from quorate.runtime.transport import Address
 
 HOST = "127.0.0.1"
 CHUNK_BYTES = 1 << 16
@@ -44,7 +44,8 @@ class Switch:
         self.cut(())
         for link, port in self._ports.items():
             server = await asyncio.start_server(self._answer(link), HOST, port)
-            self._servers[link], self._ports[link] = server, server.sockets[0].getsockname()[1]
+            self._servers[link] = server
+            self._ports[link] = server.sockets[0].getsockname()[1]
 
     def plug(self, node: NodeId, address: Address) -> None:
         """Tell the address of a node."""

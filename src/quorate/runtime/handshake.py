@@ -36,10 +36,17 @@ _NUMBER = struct.Struct(">Q")
 
 
 class Cluster(msgspec.Struct, frozen=True):
-    """The name and the secret of a cluster. Its nodes accept no others.
+    """The name and the credentials of a cluster. Its nodes accept connections from no others.
 
-    One secret for all nodes is enough if no node lies. With `keys` instead, no node can impersonate
-    another.
+    Connections are authenticated, but not encrypted.
+
+    Attributes:
+        id: The name of the cluster. It is also stored in each node's log.
+        secret: At least 16 random bytes that all nodes know. This is enough if no node lies.
+        keys: This node's keys, in place of `secret`. Then no node can impersonate another.
+
+    Raises:
+        UsageError: If there are no keys, and the secret is too short.
     """
 
     id: str
@@ -52,14 +59,6 @@ class Cluster(msgspec.Struct, frozen=True):
                 f"the secret of cluster {self.id!r} has {len(self.secret)} bytes; give it "
                 f"{SECRET_BYTES_MIN} or more, from secrets.token_bytes(32)"
             )
-
-    def secret_with(self, peer: NodeId) -> bytes:
-        """The secret that only this node and `peer` know, or, without keys, that of the cluster.
-        Raises BadMessage if there is none."""
-        secret = self.secret if self.keys is None else self.keys.shared_with(peer)
-        if not secret:
-            raise BadMessage("a node that shares no secret with this one")
-        return secret
 
     def __repr__(self) -> str:
         return f"Cluster({self.id!r})"
@@ -114,7 +113,8 @@ class Link:
         self.peer = dial or ""
         self._peers = peers
         self._cluster = cluster
-        self.frame_bytes_max, self._guest_bytes_max = frame_bytes_max, guest_bytes_max
+        self.frame_bytes_max = frame_bytes_max
+        self._guest_bytes_max = guest_bytes_max
         self._stage = _Stage.HELLO
         self._hello = b""
         self._transcript = b""
@@ -122,11 +122,12 @@ class Link:
         self._reply: list[bytes] = []
         self._partial = bytearray()
         self._needed = 0
-        self._sent = self._received = 0
+        self._sent = 0
+        self._received = 0
         if dial:
             hello = _Hello(VERSION, cluster.id, me, dial, secrets.token_bytes(32))
             self._hello = msgspec.msgpack.encode(hello)
-            self._answer(self._hello)
+            self._queue_reply(self._hello)
             self._stage = _Stage.WELCOME
 
     @property
@@ -136,7 +137,8 @@ class Link:
 
     def take_reply(self) -> bytes:
         """The bytes to send for the handshake, if any."""
-        reply, self._reply = b"".join(self._reply), []
+        reply = b"".join(self._reply)
+        self._reply = []
         return reply
 
     def receive(self, data: bytes) -> Iterator[memoryview]:
@@ -146,20 +148,24 @@ class Link:
             self._partial += data
             if len(self._partial) < self._needed:
                 return
-            data, self._partial = bytes(self._partial), bytearray()
-        view, at, end = memoryview(data), 0, len(data)
+            data = bytes(self._partial)
+            self._partial = bytearray()
+        view = memoryview(data)
+        at = 0
+        end = len(data)
         while at < end:
             # The size is checked first, before any memory is used for the frame.
             size = self._frame_size(view[at : at + _LENGTH.size])
             if end - at < size:
-                self._partial, self._needed = bytearray(view[at:]), size
+                self._partial = bytearray(view[at:])
+                self._needed = size
                 return
             frame = view[at + _LENGTH.size : at + size]
             at += size
             if self._stage is _Stage.OPEN:
                 yield self._verify(frame)
             else:
-                self._shake(bytes(frame))
+                self._on_handshake_frame(bytes(frame))
 
     def seal(self, body: list[bytes]) -> bytes:
         """Make a frame from the pieces of a body. Frames must be sent in the order of sealing."""
@@ -191,10 +197,10 @@ class Link:
             raise BadMessage("a frame that does not verify")
         return body
 
-    def _answer(self, frame: bytes) -> None:
+    def _queue_reply(self, frame: bytes) -> None:
         self._reply.append(_LENGTH.pack(len(frame)) + frame)
 
-    def _shake(self, frame: bytes) -> None:
+    def _on_handshake_frame(self, frame: bytes) -> None:
         try:
             if self._stage is _Stage.HELLO:
                 self._on_hello(frame, msgspec.msgpack.decode(frame, type=_Hello))
@@ -223,15 +229,16 @@ class Link:
             self.frame_bytes_max = self._guest_bytes_max
         self.peer = hello.dialer
         nonce = secrets.token_bytes(32)
-        self._transcript, self._hello = frame + nonce, b""
-        self._answer(msgspec.msgpack.encode(_Welcome(nonce, self._derive(b"listener"))))
+        self._transcript = frame + nonce
+        self._hello = b""
+        self._queue_reply(msgspec.msgpack.encode(_Welcome(nonce, self._derive(b"listener"))))
         self._stage = _Stage.CONFIRM
 
     def _on_welcome(self, welcome: _Welcome) -> None:
         self._transcript = self._hello + welcome.nonce
         if not hmac.compare_digest(welcome.proof, self._derive(b"listener")):
             raise BadMessage("a node with another secret")
-        self._answer(msgspec.msgpack.encode(_Confirm(self._derive(b"dialer"))))
+        self._queue_reply(msgspec.msgpack.encode(_Confirm(self._derive(b"dialer"))))
         self._start(b"to listener", b"to dialer")
 
     def _on_confirm(self, confirm: _Confirm) -> None:
@@ -245,9 +252,12 @@ class Link:
         self._stage = _Stage.OPEN
 
     def _derive(self, label: bytes) -> bytes:
-        master = hashlib.blake2b(
-            self._cluster.secret_with(self.peer), digest_size=32, person=b"quorate link"
-        ).digest()
+        """Derive a proof or a key from the handshake, and the secret shared with the peer."""
+        keys = self._cluster.keys
+        secret = self._cluster.secret if keys is None else keys.shared_with(self.peer)
+        if not secret:
+            raise BadMessage("a node that shares no secret with this one")
+        master = hashlib.blake2b(secret, digest_size=32, person=b"quorate link").digest()
         return hashlib.blake2b(self._transcript, digest_size=32, key=master, person=label).digest()
 
 

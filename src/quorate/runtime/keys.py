@@ -19,7 +19,7 @@ from quorate.errors import UsageError
 from quorate.kernel import NodeId
 
 KEY_BYTES = 32
-KNOWN_MAX = 4096
+CACHED_SECRETS_MAX = 4096
 _PRIME = 2**255 - 19
 
 
@@ -40,7 +40,15 @@ def key_in(name: NodeId) -> bytes:
 
 
 class Keys:
-    """A node's private key, and the public keys of nodes whose names are not their keys."""
+    """The keys of one node, for clusters in which nodes may lie. Needs `cryptography`.
+
+    Args:
+        private: The node's private Ed25519 key: 32 random bytes.
+        public: The public key of each other node, except those whose name is their key in hex.
+
+    Raises:
+        UsageError: If a key does not have 32 bytes.
+    """
 
     def __init__(self, private: bytes, public: Mapping[NodeId, bytes]) -> None:
         from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -50,17 +58,33 @@ class Keys:
             if len(key) != KEY_BYTES:
                 raise UsageError(f"a key has {len(key)} bytes, not {KEY_BYTES}")
         self._public = dict(public)
-        self._signing = Ed25519PrivateKey.from_private_bytes(private)
+        self._signing_key = Ed25519PrivateKey.from_private_bytes(private)
         scalar = hashlib.sha512(private).digest()[:KEY_BYTES]
-        self._agreeing = X25519PrivateKey.from_private_bytes(scalar)
-        self.shared_with = functools.lru_cache(KNOWN_MAX)(self._agree)
+        self._exchange_key = X25519PrivateKey.from_private_bytes(scalar)
+        self.shared_with = functools.lru_cache(CACHED_SECRETS_MAX)(self._shared_secret)
 
     def sign(self, body: bytes) -> bytes:
-        """This node's signature of `body`."""
-        return self._signing.sign(body)
+        """Sign some bytes with this node's key.
+
+        Args:
+            body: The bytes to sign.
+
+        Returns:
+            The signature, of 64 bytes.
+        """
+        return self._signing_key.sign(body)
 
     def has_signed(self, node: NodeId, body: bytes, signature: bytes) -> bool:
-        """Whether this is the signature of `body` by `node`."""
+        """Verify a signature.
+
+        Args:
+            node: The node that is said to have signed.
+            body: The bytes that were signed.
+            signature: The signature.
+
+        Returns:
+            Whether it is valid. False if the node's key is unknown.
+        """
         from cryptography.exceptions import InvalidSignature
         from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
@@ -70,13 +94,13 @@ class Keys:
             return False
         return True
 
-    def _agree(self, node: NodeId) -> bytes:
+    def _shared_secret(self, node: NodeId) -> bytes:
         """The secret that only this node and `node` know; b"" if `node` has no valid key."""
         from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PublicKey
 
         try:
             point = X25519PublicKey.from_public_bytes(as_x25519(self._key_of(node)))
-            return self._agreeing.exchange(point)
+            return self._exchange_key.exchange(point)
         except ValueError:
             return b""
 

@@ -1,11 +1,9 @@
-"""Runs one node in real time, on sockets and a disk.
+"""Runs the actor of one node in real time, on sockets and a disk.
 
 Each event is handled at once. The messages and outputs of a step also leave at once, unless it or
 an earlier step changed stable fields that are not durable yet. Then they wait for the next sync,
 which covers every step so far. Frames are sent before the sync starts, so that the disks of the
-peers work at the same time. A slow disk is synced in another thread.
-
-A node stops if it can no longer be trusted, because its disk or its protocol failed.
+peers work at the same time.
 """
 
 from __future__ import annotations
@@ -18,6 +16,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
+from quorate._util.net import Address
 from quorate.errors import ProtocolBug, StorageError, UsageError
 from quorate.kernel import (
     Actor,
@@ -43,23 +42,23 @@ from quorate.kernel import (
     messages_of,
     roles_of,
 )
+from quorate.runtime.connections import Limits
 from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import require_assertions
+from quorate.runtime.group_commit import GroupCommit, Outgoing
 from quorate.runtime.handshake import Cluster
+from quorate.runtime.message_codec import Envelope, size_of
 from quorate.runtime.recording import TraceWriter
 from quorate.runtime.signing import Authenticator
 from quorate.runtime.timers import Timers
-from quorate.runtime.transport import Address, Item, Limits, Transport, size_of
+from quorate.runtime.transport import Transport
 from quorate.runtime.wal import NoWal, Wal
 
 _log = logging.getLogger(__name__)
 
-SLOW_S = 0.002
-"""If a sync takes longer than this, it runs in another thread, which costs about 0.1 ms."""
 FULL_DISK_SHARE = 8
-"""On a full disk, a message may use at most one part in FULL_DISK_SHARE of the log's remaining
-space."""
-OWN_MAX = 1_000
+"""On a full disk, a message may use at most one part in so many of the log's remaining space."""
+LOCAL_EVENTS_MAX = 1_000
 """How many messages to itself a node handles before it handles others."""
 HOST: NodeId = ""
 """Used instead of a role's name for the host of a node."""
@@ -70,15 +69,63 @@ def _nothing(*_: object) -> None:
 
 
 class Node:
-    """Runs one Actor.
+    """Runs an actor on real sockets, timers and a disk.
 
-    `peers` has the addresses of the nodes by name, and may include this one. A role runs on the
-    node with the same name, unless `hosts` names another. Without a `directory`, the actor must not
-    have durable state. Without `listen`, the node dials all others. `on_output(role, output)` is
-    called for each output, in order, once it is safe. `on_stop(error)` is called when the node has
-    ended, with None after `stop`. Hosts of nodes use `tell` to send each other messages of the
-    types `host_messages`; `on_message(peer, message)` receives them. `record` is a new file for a
-    recording of all steps.
+    The program that creates a node is its *host*. It gives the actor messages by `submit`, and
+    hears from it by `on_output`. If a handler raises an exception or the disk fails, the node stops
+    for good, and the host keeps running.
+
+    Args:
+        initial: The actor as configured. Its durable fields are replaced by those on disk.
+        directory: Where the write-ahead log is kept. None if the actor has no durable fields.
+        cluster: The name of the cluster, and its secret or keys.
+        peers: The address of each node, or None for one that only dials. May include this node.
+        listen: The address to listen on. With None, this node dials all others.
+        on_output: Called with the role and each output, in order, once the state that the output
+            depends on is durable.
+        on_stop: Called when the node has ended, with the error, or with None after `stop`.
+        record: A new file in which to record all steps, for `quorate replay`.
+        hosts: The node of each role that does not run on the node with the same name.
+        limits: The limits of frames, queues and connections.
+        disk: The file operations. Tests pass ones that fail.
+        authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
+        host_messages: The types of the messages that hosts send each other by `tell`.
+        on_message: Called with the peer and each message from that peer's host.
+
+    Attributes:
+        actor: The current state of the actor.
+        transport: The connections to the peers.
+
+    Example:
+        A counter that survives a restart:
+
+        >>> from pathlib import Path
+        >>> from quorate.runtime import Cluster, Node, run
+        >>> from quorate.workbench import Actor, Context, Message, NodeId, Stable
+        >>> class Add(Message, frozen=True):
+        ...     amount: int
+        >>> class Counter(Actor):
+        ...     total: Stable[int] = 0
+        ...
+        ...     def on_add(self, ctx: Context, src: NodeId, m: Add) -> None:
+        ...         self.total += m.amount
+        >>> async def add(amount):
+        ...     node = Node(
+        ...         Counter("n1"),
+        ...         directory=Path("n1"),
+        ...         cluster=Cluster("demo", secret=b"at least 16 random bytes"),
+        ...         peers={},
+        ...         listen=None,
+        ...         on_output=print,
+        ...     )
+        ...     await node.start()
+        ...     node.submit("user", Add(amount))
+        ...     await node.stop()
+        ...     return node.actor.total
+        >>> run(add(2))
+        2
+        >>> run(add(3))
+        5
     """
 
     def __init__(
@@ -100,52 +147,64 @@ class Node:
         on_message: Callable[[NodeId, Message], None] = _nothing,
     ) -> None:
         self.actor = initial
-        self._roles = frozenset(role.me for role in roles_of(initial))
-        self._hosts = {} if hosts is None else hosts
-        self._timed = any(isinstance(role, Timed) for role in roles_of(initial))
-        self._on_output, self._on_stop, self._on_message = on_output, on_stop, on_message
-        self._directory, self._cluster, self._disk = directory, cluster, disk
-        self._record = record
-        self._recorder: TraceWriter | None = None
-        self._wal: Wal | NoWal | None = None
-        self._timers = Timers(self._on_timer)
-        self._local: deque[Event] = deque()  # messages to itself, and choices
-        self._inbox: deque[Event] = deque()
-        # Effects that wait for the sync that is running, and for the next one.
-        self._syncing: list[tuple[NodeId, Send | Emit]] | None = None
-        self._held: list[tuple[NodeId, Send | Emit]] = []
-        self._unsynced = False  # whether stable fields changed since the last sync began
-        self._busy = False
-        self._ending_tick = self._pausing = False
-        self._sync_s = 0.0  # how long recent syncs took, on average
-        self._rewriting: asyncio.Task[None] | None = None
-        self._running = False
-        self._error: BaseException | None = None
         self.transport = Transport(
             initial.me,
             cluster,
             peers,
             listen,
             messages=(*messages_of((initial,)), *host_messages),
-            receive=self._on_items,
+            receive=self._on_frame,
             limits=limits,
             authenticator=authenticator,
         )
+        self._roles = frozenset(role.me for role in roles_of(initial))
+        self._hosts = {} if hosts is None else hosts
+        self._timed = any(isinstance(role, Timed) for role in roles_of(initial))
+        self._on_output = on_output
+        self._on_stop = on_stop
+        self._on_message = on_message
+
+        self._directory = directory
+        self._disk = disk
+        self._opened_wal: Wal | NoWal | None = None
+        self._commit = GroupCommit(lambda: self._wal.prepare_sync(), self._drain, self._fail)
+        self._compaction: asyncio.Task[None] | None = None
+        self._record = record
+        self._recorder: TraceWriter | None = None
+
+        self._timers = Timers(self._on_timer)
+        self._local: deque[Event] = deque()  # messages to itself, and choices
+        self._inbox: deque[Event] = deque()
+        self._draining = False
+        self._tick_scheduled = False
+        self._running = False
+        self._error: BaseException | None = None
 
     async def start(self) -> None:
-        """Recover, take the first step, listen, and dial the peers. If that fails, close everything
-        and raise UsageError or StorageError."""
+        """Recover from the log, take the first step, listen, and dial the peers.
+
+        If that fails, everything is closed again.
+
+        Raises:
+            UsageError: If the node was started before, its address is in use, or its directory
+                belongs to another node.
+            StorageError: If the directory is in use, or its log is damaged.
+        """
         require_assertions()
-        if self._wal is not None:
+        if self._opened_wal is not None:
             raise UsageError(f"node {self.actor.me} was started before; create a new Node")
-        self._loop, cluster = asyncio.get_running_loop(), self._cluster.id
+        self._loop = asyncio.get_running_loop()
+        initial = self.actor
         if self._directory is None:
-            self._wal = NoWal(self.actor)
+            self._opened_wal = NoWal(initial)
         else:
-            self._wal = Wal(self._directory, cluster=cluster, initial=self.actor, disk=self._disk)
+            cluster = self.transport.cluster.id
+            self._opened_wal = Wal(
+                self._directory, cluster=cluster, initial=initial, disk=self._disk
+            )
         if self._wal.note:
             _log.warning("%s", self._wal.note)
-        initial, self.actor = self.actor, self._wal.actor
+        self.actor = self._wal.actor
         try:
             if self._record is not None:
                 self._recorder = TraceWriter(self._record, initial, self.actor)
@@ -156,7 +215,6 @@ class Node:
                 raise self._error
             await self.transport.start()
         except BaseException:
-            self._running = False
             self._close()
             raise
 
@@ -165,21 +223,29 @@ class Node:
         if not self._running:
             return
         try:
-            if self._rewriting is not None:  # its thread is still writing
-                await asyncio.gather(self._rewriting, return_exceptions=True)
-            await self._pause_syncs()
+            if self._compaction is not None:  # its thread is still writing
+                await asyncio.gather(self._compaction, return_exceptions=True)
+            await self._commit.pause()
             if not self._running:
                 return  # it failed meanwhile, and has called `on_stop`
-            self._log_of_steps.prepare_sync()()
+            self._wal.sync()
         except StorageError as error:
             return self._fail(error)
-        self._running = False
         self._close()
         await self.transport.stop()
         self._on_stop(None)
 
     def submit(self, src: NodeId, msg: Message, role: NodeId | None = None) -> None:
-        """Deliver a message from `src` to `role` on this node. Can be called from any thread."""
+        """Deliver a message to the actor. Can be called from any thread.
+
+        Args:
+            src: The sender that the handler sees. It need not be a node.
+            msg: The message.
+            role: The role that receives it, if the actor is a `Process` with several.
+
+        Raises:
+            UsageError: If this node has no such role.
+        """
         to = self.actor.me if role is None else role
         if to not in self._roles:
             raise UsageError(f"node {self.actor.me} has no role {to!r}: {sorted(self._roles)}")
@@ -189,70 +255,72 @@ class Node:
         else:
             self._accept(event)
 
-    def compact(self) -> None:
-        """Start to rewrite the log from the current durable state, while the node keeps running."""
-        if self._rewriting is None and self._running:
-            self._rewriting = asyncio.get_running_loop().create_task(self._rewrite())
+    def tell(self, peer: NodeId, message: Message) -> None:
+        """Send a message to the host of another node, which gets it by `on_message`.
 
-    async def _rewrite(self) -> None:
-        try:
-            write, change_over = self._log_of_steps.rewrite(self.actor)
-            await asyncio.to_thread(write)
-            await self._pause_syncs()  # until the new segment is in use
-            try:
-                await asyncio.to_thread(change_over)
-            finally:
-                self._synced()
-        except StorageError as error:
-            self._fail(error)
-        finally:
-            self._rewriting = None
+        Args:
+            peer: The other node.
+            message: The message, of one of the types in `host_messages`. It may be lost.
+        """
+        self.transport.send(peer, HOST, HOST, message)
+        self._schedule_tick()
 
-    async def _pause_syncs(self) -> None:
-        """Wait for the running sync. The next one begins only after `_synced`."""
-        self._pausing = True  # otherwise a slow disk might always have another one
-        while self._syncing is not None and self._running:
-            await asyncio.sleep(0.001)
-        self._syncing, self._pausing = [], False
+    # The log.
+
+    @property
+    def _wal(self) -> Wal | NoWal:
+        if self._opened_wal is None:
+            raise UsageError(f"node {self.actor.me} was not started")
+        return self._opened_wal
 
     @property
     def storage(self) -> str:
         """Identifies the files of the log, to distinguish them from copies; "" without a log."""
-        return self._log_of_steps.storage
-
-    @property
-    def disk_is_full(self) -> bool:
-        """Whether only the space reserved for small records is left."""
-        return self._log_of_steps.full
-
-    @property
-    def room_bytes(self) -> int:
-        """How many more bytes fit into the log on a full disk."""
-        return self._log_of_steps.room_bytes
-
-    def recheck_free_space(self) -> None:
-        """Let the log check whether a full disk has room again."""
-        self._unsynced = True
-        self._flush_soon()
-
-    def tell(self, peer: NodeId, message: Message) -> None:
-        """Send a message from this node's host to the host of another node."""
-        self.transport.send(peer, HOST, HOST, message)
-        self._flush_soon()
+        return self._wal.storage
 
     @property
     def log_bytes(self) -> int:
         """The size of the log. `compact` reduces it to the size of the durable state."""
-        return self._log_of_steps.size_bytes
+        return self._wal.size_bytes
 
     @property
-    def _log_of_steps(self) -> Wal | NoWal:
-        if self._wal is None:
-            raise UsageError(f"node {self.actor.me} was not started")
-        return self._wal
+    def disk_is_full(self) -> bool:
+        """Whether only the space reserved for small records is left."""
+        return self._wal.full
 
-    def _on_items(self, peer: NodeId, items: list[Item]) -> None:
-        for src, to, msg in items:
+    @property
+    def room_bytes(self) -> int:
+        """How many more bytes fit into the log on a full disk."""
+        return self._wal.room_bytes
+
+    def recheck_free_space(self) -> None:
+        """Let the log check whether a full disk has room again."""
+        self._commit.unsynced = True  # each sync tries to reserve space
+        self._schedule_tick()
+
+    def compact(self) -> None:
+        """Start to rewrite the log from the current durable state, while the node keeps running."""
+        if self._compaction is None and self._running:
+            self._compaction = asyncio.get_running_loop().create_task(self._compact())
+
+    async def _compact(self) -> None:
+        try:
+            write, switch = self._wal.rewrite(self.actor)
+            await asyncio.to_thread(write)
+            await self._commit.pause()  # until the new segment is in use
+            try:
+                await asyncio.to_thread(switch)
+            finally:
+                self._commit.resume()
+        except StorageError as error:
+            self._fail(error)
+        finally:
+            self._compaction = None
+
+    # Events.
+
+    def _on_frame(self, peer: NodeId, envelopes: list[Envelope]) -> None:
+        for src, to, msg in envelopes:
             if to == HOST:
                 self._on_message(peer, msg)
             elif self._hosts.get(src, src) != peer:
@@ -273,18 +341,18 @@ class Node:
         self._inbox.append(event)
         self._drain()
 
-    def _drain(self, released: Iterable[tuple[NodeId, Send | Emit]] = ()) -> None:
+    def _drain(self, released: Iterable[Outgoing] = ()) -> None:
         """Release effects that waited for a sync, then handle all events, first the node's own."""
-        if self._busy:
+        if self._draining:
             return  # called by `on_output`: the loop that is running handles the new event
-        self._busy = True
+        self._draining = True
         try:
             for role, effect in released:
                 self._release(role, effect)
-            own = 0
+            local_events = 0
             while self._running:
-                if self._local and own < OWN_MAX:
-                    own += 1
+                if self._local and local_events < LOCAL_EVENTS_MAX:
+                    local_events += 1
                     self._step(self._local.popleft())
                 elif self._inbox:
                     self._step(self._inbox.popleft())
@@ -293,14 +361,9 @@ class Node:
         except Exception as error:
             self._fail(error)
         finally:
-            self._busy = False
-        if self._unsynced or self.transport.pending or self._local:
-            self._flush_soon()
-
-    def _flush_soon(self) -> None:
-        if self._running and not self._ending_tick:
-            self._ending_tick = True
-            asyncio.get_running_loop().call_soon(self._end_tick)
+            self._draining = False
+        if self._commit.unsynced or self.transport.pending or self._local:
+            self._schedule_tick()
 
     def _step(self, event: Event) -> None:
         if self._timed:
@@ -311,16 +374,16 @@ class Node:
             raise ProtocolBug(f"{self.actor.me} broke on {event!r}: {error!r}") from error
         if self._recorder is not None:
             self._recorder.write(event, effects)
-        if self._log_of_steps.append(effects):
-            self._unsynced = True
-        for role, each in by_role(self.actor.me, effects):
-            self._perform(role, each)
+        if self._wal.append(effects):
+            self._commit.unsynced = True
+        for role, effect in by_role(self.actor.me, effects):
+            self._perform(role, effect)
+
+    # Effects.
 
     def _perform(self, role: NodeId, effect: Effect) -> None:
         if type(effect) is Send or type(effect) is Emit:
-            if self._unsynced or self._syncing is not None:
-                self._held.append((role, effect))
-            else:
+            if not self._commit.hold(role, effect):
                 self._release(role, effect)
         elif type(effect) is SetTimer:
             self._timers.set(role, effect.timer, effect.after_ms)
@@ -342,58 +405,40 @@ class Node:
             else:
                 self.transport.send(self._hosts.get(to, to), role, to, effect.msg)
 
-    def _end_tick(self) -> None:
-        self._ending_tick = False
+    def _schedule_tick(self) -> None:
+        """Send and sync after the events that are ready, so that they share frames and a sync."""
+        if self._running and not self._tick_scheduled:
+            self._tick_scheduled = True
+            asyncio.get_running_loop().call_soon(self._tick)
+
+    def _tick(self) -> None:
+        self._tick_scheduled = False
         if not self._running:
             return
         self.transport.flush()
-        if self._unsynced and self._syncing is None and not self._pausing:
-            self._sync()
-        if self._local:
+        self._commit.sync_if_needed()
+        if self._local:  # more than LOCAL_EVENTS_MAX
             self._drain()
 
-    def _sync(self) -> None:
-        """Sync the log, then release the effects that waited for it."""
-        self._syncing, self._held, self._unsynced = self._held, [], False
-        began = time.perf_counter()
-        try:
-            work = self._log_of_steps.prepare_sync()
-            if self._sync_s > SLOW_S:
-                ended = self._loop.run_in_executor(None, work)
-                return ended.add_done_callback(lambda _: self._synced(began, ended.exception()))
-            work()
-        except Exception as error:
-            return self._synced(began, error)
-        self._synced(began)
-
-    def _synced(self, began: float | None = None, error: BaseException | None = None) -> None:
-        """Handle the end of a sync."""
-        if began is not None:
-            self._sync_s += (time.perf_counter() - began - self._sync_s) / 8
-        if error is not None:
-            return self._fail(error)
-        if not self._running:
-            return
-        released, self._syncing = self._syncing or [], None
-        if not self._unsynced:  # later steps changed nothing durable
-            released, self._held = released + self._held, []
-        self._drain(released)
+    # Stopping.
 
     def _fail(self, error: BaseException) -> None:
         """Stop for good. Messages and outputs that have not left yet are dropped."""
         if not self._running:
             return
-        self._running, self._error = False, error
+        self._error = error
         bug = None if isinstance(error, StorageError) else error
         _log.critical("node %s stopped: %s", self.actor.me, error, exc_info=bug)
         self._close()
         self._on_stop(error)
 
     def _close(self) -> None:
+        self._running = False
+        self._commit.close()
         self._timers.clear()
-        if self._rewriting is not None:
-            self._rewriting.cancel()
+        if self._compaction is not None:
+            self._compaction.cancel()
         self.transport.abort()
-        self._log_of_steps.close()
+        self._wal.close()
         if self._recorder is not None:
             self._recorder.close()

@@ -9,16 +9,20 @@ from __future__ import annotations
 
 import asyncio
 import base64
+import enum
+import json
 import logging
+import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Actor, Effect, Event, Header, Record, digest, encode_hook, roles_of
+from quorate.kernel import Actor, Effect, Event, Header, Map, Record, digest, encode_hook, roles_of
 from quorate.kernel.jsonl import lines
-from quorate.runtime.boot import place_of, written
 from quorate.runtime.state_codec import encode_image
 
 _log = logging.getLogger(__name__)
@@ -26,6 +30,12 @@ _log = logging.getLogger(__name__)
 BUFFER_BYTES = 64 << 10
 BUFFER_S = 0.25
 _ENCODER = msgspec.json.Encoder(enc_hook=encode_hook, order="deterministic")
+_SCALARS = (str, int, float, type(None))  # a bool is an int
+_COLLECTIONS: dict[str, Callable[[Any], Any]] = {
+    "tuple": tuple,
+    "frozenset": frozenset,
+    "Map": Map,
+}
 
 
 class TraceWriter:
@@ -35,10 +45,10 @@ class TraceWriter:
         """`initial` is the node as configured, and `actor` the node after recovery. Raises
         UsageError if `path` exists."""
         header = Header(
-            protocol=place_of(type(roles_of(actor)[0])).rpartition(":")[0],
+            protocol=import_path(type(roles_of(actor)[0])).rpartition(":")[0],
             executor="runtime",
             settings={
-                "initial": written(initial),
+                "initial": to_plain(initial),
                 "durable": base64.b64encode(encode_image(actor)).decode(),
                 "began_us": time.time_ns() // 1_000,
             },
@@ -53,7 +63,7 @@ class TraceWriter:
         self._ended = False
         self._began = time.monotonic()
         self._buffer = bytearray(_ENCODER.encode(header) + b"\n")
-        self._later: asyncio.TimerHandle | None = None
+        self._flush_timer: asyncio.TimerHandle | None = None
         self.flush()
 
     def write(self, event: Event, effects: tuple[Effect, ...]) -> None:
@@ -64,14 +74,14 @@ class TraceWriter:
         self._buffer += lines(_ENCODER, Record(at_us, self._node, event, digest(effects)))
         if len(self._buffer) > BUFFER_BYTES:
             self.flush()
-        elif self._later is None:  # so that little is lost if the node is killed
-            self._later = asyncio.get_running_loop().call_later(BUFFER_S, self.flush)
+        elif self._flush_timer is None:  # so that little is lost if the node is killed
+            self._flush_timer = asyncio.get_running_loop().call_later(BUFFER_S, self.flush)
 
     def flush(self) -> None:
         """Write the buffer to the file. If that fails, only the recording ends, not the node."""
-        if self._later is not None:
-            self._later.cancel()
-            self._later = None
+        if self._flush_timer is not None:
+            self._flush_timer.cancel()
+            self._flush_timer = None
         try:
             self._file.write(self._buffer)
         except OSError as error:
@@ -85,3 +95,56 @@ class TraceWriter:
             self.flush()
             self._ended = True
             self._file.close()
+
+
+# The header holds the initial actor as plain data that can be read without any configuration: each
+# value names its class, with the module or file that defines it.
+
+
+def to_plain(value: Any) -> Any:
+    """Convert a value of an actor to data for JSON. Everything except text and numbers becomes an
+    object with one entry, whose name is the type."""
+    if isinstance(value, enum.Enum):
+        return {import_path(type(value)): value.name}
+    if isinstance(value, _SCALARS):
+        return value
+    if isinstance(value, bytes):
+        return {"bytes": base64.b64encode(value).decode()}
+    if isinstance(value, tuple):
+        return {"tuple": [to_plain(item) for item in value]}
+    if isinstance(value, frozenset):
+        return {"frozenset": sorted((to_plain(item) for item in value), key=json.dumps)}
+    if isinstance(value, Map):
+        return {"Map": [to_plain(entry) for entry in value.sorted()]}
+    if isinstance(value, msgspec.Struct):
+        fields = {name: to_plain(getattr(value, name)) for name in value.__struct_fields__}
+        return {import_path(type(value)): fields}
+    raise UsageError(f"a recording cannot hold {value!r}")
+
+
+def from_plain(data: Any, class_at: Callable[[str], Any]) -> Any:
+    """Convert the result of `to_plain` back to a value. `class_at` finds a class by its import
+    path."""
+    if not isinstance(data, dict):
+        return data
+    ((kind, inner),) = data.items()
+    if kind == "bytes":
+        return base64.b64decode(inner)
+    if kind in _COLLECTIONS:
+        return _COLLECTIONS[kind]([from_plain(item, class_at) for item in inner])
+    found = class_at(kind)
+    if isinstance(inner, str):
+        return found[inner]
+    return found(**{name: from_plain(item, class_at) for name, item in inner.items()})
+
+
+def import_path(kind: type) -> str:
+    """Where a class is defined: `package.module:Name`, or `FILE.py:Name` for a program or a module
+    outside a package. FILE is relative to the current directory if it is below that."""
+    name = kind.__module__
+    file = getattr(sys.modules[name], "__file__", None)
+    if file is not None and ("." not in name or ":" in name):
+        path = Path(file).resolve()
+        here = Path.cwd()
+        name = str(path.relative_to(here) if path.is_relative_to(here) else path)
+    return f"{name}:{kind.__qualname__}"

@@ -9,22 +9,23 @@ from quorate.errors import BadMessage
 
 PART_BYTES = 32 << 10
 PART = 0xC1  # begins a part; msgpack never uses this byte
-FIRST, LAST = 1, 2
+FIRST = 1  # flags in the byte after it
+LAST = 2
 
 _COUNT = struct.Struct(">BI")
 _ARRAY_32 = 0xDD
-ONE = b"\x91"  # the list of one message
+ARRAY_OF_1 = b"\x91"  # in msgpack
 HEAD_BYTES = _COUNT.size
 
 
-class Queue:
+class SendQueue:
     """Encoded messages to one peer, oldest first. Large ones are sent in parts, and small ones go
     between these: otherwise a slow link would delay heartbeats."""
 
     def __init__(self) -> None:
         self._small: deque[bytes] = deque()
         self._large: deque[bytes] = deque()
-        self._begun = 0  # how many bytes of the first large one were sent
+        self._sent_bytes = 0  # how many bytes of the first large one were sent
         self._small_bytes = 0
 
     def put(self, item: bytes, limit: int) -> int:
@@ -44,7 +45,8 @@ class Queue:
         if item in self._large:
             return 0
         self._large.append(item)
-        lost, oldest = 0, 1 if self._begun else 0  # one partly sent is kept, or none would arrive
+        oldest = 1 if self._sent_bytes else 0  # one partly sent is kept, or none would arrive
+        lost = 0
         while sum(map(len, self._large)) > limit and len(self._large) > oldest + 1:
             del self._large[oldest]
             lost += 1
@@ -52,12 +54,13 @@ class Queue:
 
     def restart(self) -> None:
         """Send the first large message from its start, because there is a new connection."""
-        self._begun = 0
+        self._sent_bytes = 0
 
     def take(self, limit: int) -> tuple[int, list[bytes]]:
         """Return how many messages the next frame completes, and its body in pieces."""
         if self._small:
-            taken, size = [], HEAD_BYTES
+            taken = []
+            size = HEAD_BYTES
             while self._small and size + len(self._small[0]) <= limit:
                 size += len(self._small[0])
                 taken.append(self._small.popleft())
@@ -65,17 +68,18 @@ class Queue:
             return len(taken), [_COUNT.pack(_ARRAY_32, len(taken)), *taken]
         if not self._large:
             return 0, []
-        item, begun = self._large[0], self._begun
-        self._begun += PART_BYTES
-        ends = self._begun >= len(item)
-        kind = (FIRST if begun == 0 else 0) | (LAST if ends else 0)
+        item = self._large[0]
+        offset = self._sent_bytes
+        self._sent_bytes += PART_BYTES
+        ends = self._sent_bytes >= len(item)
+        kind = (FIRST if offset == 0 else 0) | (LAST if ends else 0)
         if ends:
             self._large.popleft()
             self.restart()
-        return int(ends), [bytes((PART, kind)), item[begun : begun + PART_BYTES]]
+        return int(ends), [bytes((PART, kind)), item[offset : offset + PART_BYTES]]
 
 
-class Parts:
+class Reassembler:
     """Joins the parts of large messages."""
 
     def __init__(self) -> None:
@@ -88,11 +92,12 @@ class Parts:
             return body
         kind = body[1]
         if kind & FIRST:
-            self._parts = bytearray(ONE)
+            self._parts = bytearray(ARRAY_OF_1)
         self._parts += body[2:]
         if len(self._parts) > limit:
             raise BadMessage(f"a message of more than {limit} bytes")
         if not kind & LAST:
             return None
-        parts, self._parts = self._parts, bytearray()
+        parts = self._parts
+        self._parts = bytearray()
         return memoryview(parts)

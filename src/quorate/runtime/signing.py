@@ -34,33 +34,60 @@ BAD_SIGNATURE = "a message with a signature that does not verify"
 
 _ENCODER = msgspec.msgpack.Encoder(enc_hook=encode_hook, order="deterministic")
 Proof = Signed[Any] | Authenticated[Any]
-Change = Callable[[Proof], Proof]
+Rewrite = Callable[[Proof], Proof]
 
 
 class Authenticator:
-    """Signs and verifies messages for node `me`, in one cluster with one protocol.
+    """Signs the messages of one node, and verifies those that it receives.
 
-    `counts` counts what did not verify.
+    A node needs one if its protocol uses `ctx.sign` or `ctx.authenticate`.
+
+    Args:
+        me: The name of the node.
+        cluster: The name of the cluster. Signatures are not valid in another.
+        protocol: The name of the protocol. Signatures are not valid in another.
+        keys: The node's private key, and the public keys of the others.
+
+    Attributes:
+        counts: How many MACs did not verify, by reason.
     """
 
     def __init__(self, me: NodeId, cluster: str, protocol: str, keys: Keys) -> None:
         self.counts: Counter[str] = Counter()
         self._me = me
-        self._where = (cluster, protocol)
+        self._context = (cluster, protocol)
         self._keys = keys
 
-    def mint(self, msg: Message) -> Message:
-        """`msg` with real signatures and MACs by this node, to be sent."""
-        minted: Message = rewritten(msg, self._minted)
-        return minted
+    def sign(self, msg: Message) -> Message:
+        """Replace this node's symbolic signatures and MACs in a message by real ones.
 
-    def check(self, msg: Message) -> Message:
-        """`msg` for the actor, after verification. Raises BadMessage if a signature is invalid."""
-        checked: Message = rewritten(msg, self._checked)
-        return checked
+        Args:
+            msg: A message from the actor.
 
-    def _minted(self, proof: Proof) -> Proof:
-        content = rewritten(proof.content, self._minted)
+        Returns:
+            The message to send.
+        """
+        signed: Message = rewritten(msg, self._signed)
+        return signed
+
+    def verify(self, msg: Message) -> Message:
+        """Verify all signatures and MACs in a message.
+
+        Args:
+            msg: A message that has arrived.
+
+        Returns:
+            The message for the actor. Where the MAC for this node is invalid, the node is no longer
+            among the receivers.
+
+        Raises:
+            BadMessage: If a signature is invalid.
+        """
+        verified: Message = rewritten(msg, self._verified)
+        return verified
+
+    def _signed(self, proof: Proof) -> Proof:
+        content = rewritten(proof.content, self._signed)
         if proof.author != self._me:
             return msgspec.structs.replace(proof, content=content)
         body = self._body(self._me, content)
@@ -71,9 +98,9 @@ class Authenticator:
         tags = tuple([self._tag(to, body, to) for to in proof.receivers])
         return Authenticated(self._me, content, proof.receivers, tags)
 
-    def _checked(self, proof: Proof) -> Proof:
+    def _verified(self, proof: Proof) -> Proof:
         body = self._body(proof.author, proof.content)
-        content = rewritten(proof.content, self._checked)
+        content = rewritten(proof.content, self._verified)
         if isinstance(proof, Signed):
             if not self._keys.has_signed(proof.signer, body, proof.proof):
                 raise BadMessage(BAD_SIGNATURE)
@@ -90,7 +117,7 @@ class Authenticator:
         return Authenticated(proof.sender, content, tuple(tags), tuple(tags.values()))
 
     def _body(self, author: NodeId, content: Any) -> bytes:
-        return _ENCODER.encode((*self._where, author, content))
+        return _ENCODER.encode((*self._context, author, content))
 
     def _tag(self, other: NodeId, body: bytes, receiver: NodeId) -> bytes:
         """The tag made with the key shared with `other`; b"" if there is none: no tag is valid."""
@@ -102,7 +129,7 @@ class Authenticator:
         return mac.digest()
 
 
-def rewritten(value: Any, change: Change) -> Any:
+def rewritten(value: Any, change: Rewrite) -> Any:
     """`value` with `change` applied to each proof at any depth, but not inside other proofs."""
     if isinstance(value, Signed | Authenticated):
         return change(value)

@@ -127,7 +127,7 @@ class Image:
     """The durable fields of a node, collected from bodies in the order of writing."""
 
     def __init__(self, initial: Actor) -> None:
-        self._boot = initial
+        self._initial = initial
         self._codecs: dict[tuple[NodeId, str], _Codec] = {}
         self._values: dict[tuple[NodeId, str], Any] = {}
         for role in roles_of(initial):
@@ -150,7 +150,7 @@ class Image:
             name = (entry.role, entry.field)
             codec = self._codecs.get(name)
             if codec is None:
-                raise _other_version(f"{self._boot.me} has no {entry.field!r} of {entry.role!r}")
+                raise _other_version(f"{self._initial.me} has no {entry.field!r} of {entry.role!r}")
             value = codec.value.decode(entry.value)
             if codec.removed is None:
                 self._values[name] = value
@@ -164,9 +164,9 @@ class Image:
 
     def restore(self) -> Actor:
         """The initial state with the collected fields."""
-        roles = [self._restore_role(role) for role in roles_of(self._boot)]
-        if isinstance(self._boot, Process):
-            return msgspec.structs.replace(self._boot, actors=tuple(roles))
+        roles = [self._restore_role(role) for role in roles_of(self._initial)]
+        if isinstance(self._initial, Process):
+            return msgspec.structs.replace(self._initial, actors=tuple(roles))
         return roles[0]
 
     def _restore_role(self, role: Actor) -> Actor:

@@ -32,7 +32,8 @@ class Timers:
         loop = asyncio.get_running_loop()
         low, high = after_ms
         after_s = (low if low == high else random.uniform(low, high)) / 1000
-        name, deadline_s = (role, timer), loop.time() + after_s
+        name = (role, timer)
+        deadline_s = loop.time() + after_s
         armed = self._armed.setdefault(name, _Armed(deadline_s))
         armed.deadline_s = deadline_s
         if armed.handle is not None and armed.handle_s <= deadline_s:

@@ -40,7 +40,7 @@ Data = mmap | bytes
 
 _PREFIX = struct.Struct(">8sI16s")  # magic, length of the header, digest of the header
 _FIELDS = struct.Struct(">II")  # length of the body, check
-_PLACE = struct.Struct(">QI")  # offset of the record, length of its body
+_EXTENT = struct.Struct(">QI")  # offset of the record, length of its body
 _NOT_ZERO = re.compile(rb"[^\0]")
 _ZEROS = bytes(1 << 16)
 
@@ -102,29 +102,30 @@ def seal(salt: bytes, offset: int, record: bytearray) -> None:
 def records(data: Data, salt: bytes, start: int) -> Iterator[tuple[bytes, int]]:
     """Yield the body and the end of each record from `start` up to the first incomplete one."""
     offset = start
-    while (body := _whole(data, salt, offset)) is not None:
+    while (body := _body_at(data, salt, offset)) is not None:
         offset = _end(offset, len(body))
         yield body, offset
 
 
-def judge_tail(data: Data, salt: bytes, offset: int) -> bool:
+def is_torn(data: Data, salt: bytes, offset: int) -> bool:
     """Whether there is a torn record at `offset`, where no complete one is; False at a clean end.
 
     Raises StorageError if data that was durable is damaged.
     """
     size = len(data)
-    if _zero(data, offset, size):
+    if _is_zero(data, offset, size):
         return False
     length = _length(data, salt, offset)
     if length is not None:
-        end, sure = _end(offset, length), offset + _FIELDS.size  # these were written
+        end = _end(offset, length)
+        written = offset + _FIELDS.size  # the first fields are valid
         torn = end > size or (
-            _zero(data, end, size) and (data[end - 1] == 0 or _zero_sector(data, sure, end))
+            _is_zero(data, end, size) and (data[end - 1] == 0 or _zero_sector(data, written, end))
         )
     else:
         # It is torn if its first fields were never written, perhaps with everything after them.
-        torn = _zero(data, offset + _FIELDS.size, size) or (
-            _lost_sector(data, salt, offset) and not _any(data, salt, offset)
+        torn = _is_zero(data, offset + _FIELDS.size, size) or (
+            _lost_sector(data, salt, offset) and not _has_record_after(data, salt, offset)
         )
     if torn:
         return True
@@ -132,11 +133,11 @@ def judge_tail(data: Data, salt: bytes, offset: int) -> bool:
 
 
 def _check(salt: bytes, offset: int, length: int) -> int:
-    return zlib.crc32(_PLACE.pack(offset, length), zlib.crc32(salt))
+    return zlib.crc32(_EXTENT.pack(offset, length), zlib.crc32(salt))
 
 
 def _digest(salt: bytes, offset: int, body: bytes | memoryview) -> bytes:
-    digest = hashlib.blake2b(_PLACE.pack(offset, len(body)), digest_size=_DIGEST_BYTES, key=salt)
+    digest = hashlib.blake2b(_EXTENT.pack(offset, len(body)), digest_size=_DIGEST_BYTES, key=salt)
     digest.update(body)
     return digest.digest()
 
@@ -153,7 +154,7 @@ def _length(data: Data, salt: bytes, offset: int) -> int | None:
     return int(length) if check == _check(salt, offset, length) else None
 
 
-def _whole(data: Data, salt: bytes, offset: int) -> bytes | None:
+def _body_at(data: Data, salt: bytes, offset: int) -> bytes | None:
     length = _length(data, salt, offset)
     if length is None:
         return None
@@ -163,18 +164,18 @@ def _whole(data: Data, salt: bytes, offset: int) -> bytes | None:
     return body if len(body) == length and digest == _digest(salt, offset, body) else None
 
 
-def _any(data: Data, salt: bytes, after: int) -> bool:
+def _has_record_after(data: Data, salt: bytes, after: int) -> bool:
     """Whether a complete record starts anywhere after `after`."""
     offset = after + 1
     while (found := _NOT_ZERO.search(data, offset)) is not None:
         offset = max(offset, found.start() - _FIELDS.size + 1)
-        if _whole(data, salt, offset) is not None:
+        if _body_at(data, salt, offset) is not None:
             return True
         offset += 1
     return False
 
 
-def _zero(data: Data, start: int, end: int) -> bool:
+def _is_zero(data: Data, start: int, end: int) -> bool:
     size = len(_ZEROS)  # comparing is 100 times faster than searching
     return all(
         data[at : min(at + size, end)] == _ZEROS[: end - at] for at in range(start, end, size)
@@ -190,7 +191,7 @@ def _lost_sector(data: Data, salt: bytes, offset: int) -> bool:
     lead = min(SECTOR_BYTES - offset % SECTOR_BYTES, 4)
     if lead == 4:
         return _zero_sector(data, offset, offset + BODY_AT)
-    if _zero(data, offset, offset + lead):
+    if _is_zero(data, offset, offset + lead):
         length, check = _FIELDS.unpack_from(data, offset)
         step = 1 << 8 * (4 - lead)
         for longer in range(length % step, len(data) - offset, step):
@@ -204,6 +205,6 @@ def _zero_sector(data: Data, start: int, end: int) -> bool:
     sector's beginning to the sector's end."""
     first = start - start % SECTOR_BYTES
     return any(
-        _zero(data, max(start, sector), min(sector + SECTOR_BYTES, len(data)))
+        _is_zero(data, max(start, sector), min(sector + SECTOR_BYTES, len(data)))
         for sector in range(first, end, SECTOR_BYTES)
     )

@@ -34,7 +34,7 @@ from quorate.service.replication.state_transfer import Digest, StateTransfer
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import Head, StateMachine, encode
 from quorate.testing import World, run_seed
-from runtime.parts import Box, FakeDisk
+from runtime.fixtures import Box, FakeDisk
 
 ITEMS = 40
 END_MARK = 0xA5

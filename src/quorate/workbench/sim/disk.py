@@ -149,7 +149,7 @@ class _Log:
         for body, after in wal_segment.records(data, header.salt, end):
             image.apply(body)
             end = after
-        wal_segment.judge_tail(data, header.salt, end)
+        wal_segment.is_torn(data, header.salt, end)
         return image.restore()
 
     def _unchecked(self, data: bytes) -> Iterator[bytes]:

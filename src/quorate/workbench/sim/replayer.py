@@ -12,7 +12,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, Crash, Header, Kind, Record, Trace, World, messages_of
 from quorate.kernel.ballot_cycles import repeats
 from quorate.protocols import class_at
-from quorate.runtime import boot
+from quorate.runtime import recording
 from quorate.runtime.state_codec import Image
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.trace_executor import Execution, Impossible
@@ -128,7 +128,7 @@ def load_recording(path: Path) -> tuple[Actor, Trace]:
     if not {"initial", "durable"} <= settings.keys():
         raise UsageError(f"{path} is not the recording of a node")
     try:
-        image = Image(boot.read(settings["initial"], class_at))
+        image = Image(recording.from_plain(settings["initial"], class_at))
     except (TypeError, KeyError) as error:
         raise UsageError(
             f"{path} is of another version of Quorate, or of this protocol: replay it with that "

@@ -18,13 +18,13 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Any, NamedTuple, Self
 
+from quorate._util.net import Address
 from quorate.errors import StorageError
 from quorate.kernel import Actor, NodeId, Output, roles_of
 from quorate.runtime.event_loop import run
 from quorate.runtime.fault_proxy import HOST, Switch
 from quorate.runtime.handshake import Cluster
 from quorate.runtime.node import Node
-from quorate.runtime.transport import Address
 
 END_S = 10.0
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from quorate.protocols import all_protocols, class_at
-from quorate.runtime import boot
+from quorate.runtime import recording
 
 
 def test_every_actor_of_every_world_can_be_stored_and_restored() -> None:
@@ -17,8 +17,8 @@ def test_every_actor_of_every_world_can_be_stored_and_restored() -> None:
     for protocol in all_protocols():
         for maker in protocol.worlds.values():
             for process in maker().processes:
-                text = json.dumps(boot.written(process))
-                assert boot.read(json.loads(text), class_at) == process
+                text = json.dumps(recording.to_plain(process))
+                assert recording.from_plain(json.loads(text), class_at) == process
                 count += 1
     assert count > 200
 

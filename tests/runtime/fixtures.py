@@ -22,7 +22,7 @@ class Drop(Message, frozen=True):
 
 
 class Glance(Message, frozen=True):
-    """A change that need not be forced to disk."""
+    """A change that need not be synced."""
 
 
 class Ask(Message, frozen=True):
@@ -47,7 +47,7 @@ class Confirmed(Output, frozen=True):
 
 
 class Box(Actor):
-    """Stores entries durably and confirms them. Counts glances without forcing them to disk."""
+    """Stores entries durably and confirms them. Counts glances without syncing them."""
 
     entries: Stable[Map[int, bytes]] = Map()
     count: Stable[int] = 0
@@ -91,7 +91,7 @@ def free_addresses(*names: NodeId) -> dict[NodeId, Address]:
 
 
 class FakeDisk(Disk):
-    """Counts forces without doing them, and fails on demand."""
+    """Counts syncs without doing them, and fails on demand."""
 
     def __init__(self) -> None:
         self.syncs = 0

@@ -1,0 +1,291 @@
+"""The TCP connections of a node: it listens, dials, and keeps one connection to each peer.
+
+In each pair, the node whose name comes first dials until it succeeds. After a while the other one
+dials, too. A node that does not listen, such as a client, dials all others.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import random
+import socket
+from collections import Counter
+from collections.abc import Callable
+from typing import NamedTuple, cast
+
+import msgspec
+
+from quorate._util.net import Address, join
+from quorate.errors import BadMessage, UsageError
+from quorate.kernel import NodeId
+from quorate.runtime.event_loop import listen
+from quorate.runtime.handshake import Link
+from quorate.runtime.send_queue import Reassembler
+
+# Firewalls drop connections after some idle minutes, without telling either side.
+KEEPALIVE_IDLE_S = 15
+KEEPALIVE_INTERVAL_S = 5
+KEEPALIVE_PROBES = 3
+TCP_NOTSENT_LOWAT = 25  # on Linux; conda-forge's Python has no name for it
+UNSENT_BYTES = 64 << 10
+"""How much unsent data the system buffers. Later messages wait for it, even urgent ones."""
+
+
+class Limits(msgspec.Struct, frozen=True, kw_only=True):
+    """The limits of a node's connections.
+
+    Attributes:
+        frame_bytes: The size of the largest frame, and so of the largest message.
+        queue_bytes: How many bytes of small messages are queued for each peer, and as many of
+            large ones. Beyond that, the oldest are dropped.
+        handshakes: The most connections that are not yet authenticated.
+        handshake_s: Seconds that a connection may take to authenticate.
+        dial_s: Seconds that an attempt to connect may take.
+        redial_s: The shortest and the longest backoff between two attempts, in seconds.
+        dial_back_s: The range of seconds after which the other node of a pair dials, too.
+        silence_ms: Milliseconds that a peer may leave data unacknowledged.
+        guests: The most connected nodes that are not peers, such as clients.
+        guest_bytes: The size of the largest frame from a guest.
+    """
+
+    frame_bytes: int = 64 << 20
+    queue_bytes: int = 4 << 20
+    handshakes: int = 64
+    handshake_s: float = 5.0
+    dial_s: float = 2.0
+    redial_s: tuple[float, float] = (0.02, 0.5)
+    dial_back_s: tuple[float, float] = (5.0, 10.0)
+    silence_ms: int = 3_000
+    guests: int = 0
+    guest_bytes: int = 4 << 20
+
+
+class Callbacks(NamedTuple):
+    """What connections ask of the transport above them, and what they tell it."""
+
+    new_link: Callable[[NodeId | None], Link]  # to the node that is dialled; None: to a caller
+    admit: Callable[[NodeId], bool]  # whether to use a connection that is now authenticated
+    on_writable: Callable[[NodeId], None]
+    on_frame: Callable[[NodeId, memoryview], None]  # may raise BadMessage
+    on_closed: Callable[[NodeId], None]
+    on_dial_failed: Callable[[], None]
+    reject: Callable[[str], None]
+
+
+class ConnectionPool:
+    """All connections of one node. `established` has the one in use for each peer or guest."""
+
+    def __init__(
+        self, me: NodeId, address: Address | None, limits: Limits, callbacks: Callbacks
+    ) -> None:
+        self.limits = limits
+        self.callbacks = callbacks
+        self.established: dict[NodeId, Connection] = {}
+        self._me = me
+        self._address = address
+        self._all: dict[Connection, None] = {}  # oldest first
+        self._dialling: dict[NodeId, asyncio.Task[None]] = {}
+        self._server: asyncio.Server | None = None
+
+    async def listen(self) -> None:
+        """Listen, if the node has an address. Raises UsageError if that is not available."""
+        if self._address is None:
+            return
+        host, port = self._address
+        try:
+            self._server = await listen(lambda: Connection(self), host, port)
+        except OSError as error:
+            raise UsageError(f"cannot listen on {host}:{port}: {error.strerror}") from error
+
+    @property
+    def address(self) -> Address:
+        """The address at which the node listens."""
+        assert self._server is not None
+        return cast("Address", self._server.sockets[0].getsockname()[:2])
+
+    def dial(self, peer: NodeId, address: Address) -> None:
+        """Keep a connection to `peer` from now on."""
+        if peer not in self._dialling:  # two connections would replace each other forever
+            loop = asyncio.get_running_loop()
+            self._dialling[peer] = loop.create_task(self._keep_dialling(peer, address))
+
+    async def _keep_dialling(self, peer: NodeId, address: Address) -> None:
+        loop = asyncio.get_running_loop()
+        shortest_s, longest_s = self.limits.redial_s
+        backoff_s = shortest_s
+        while True:
+            if self._address is not None and self._me > peer:
+                await asyncio.sleep(random.uniform(*self.limits.dial_back_s))
+                if peer in self.established:
+                    continue
+            connection = Connection(self, dial=peer)
+            proven_at = loop.time() + longest_s
+            try:
+                await join(connection, address, self.limits.dial_s)
+            except (OSError, UnicodeError, RuntimeError):  # unknown host name, or no more threads
+                self.callbacks.on_dial_failed()
+            else:
+                await connection.closed
+            # If a connection ends soon, the peer may not accept this node.
+            lasted = connection.authenticated and loop.time() > proven_at
+            backoff_s = shortest_s if lasted else min(2 * backoff_s, longest_s)
+            await asyncio.sleep(backoff_s * random.uniform(0.5, 1.5))
+
+    def hang_up(self, peer: NodeId) -> None:
+        """Close the connection to `peer`, and stop dialling it."""
+        if (task := self._dialling.pop(peer, None)) is not None:
+            task.cancel()
+        if peer in self.established:
+            self.established[peer].abort()
+
+    def abort(self) -> None:
+        """Stop listening and dialling, and close all connections at once."""
+        for task in self._dialling.values():
+            task.cancel()
+        if self._server is not None:
+            self._server.close()
+        for connection in list(self._all):
+            connection.abort()
+
+    async def wait_closed(self) -> None:
+        """Wait until `abort` has taken effect."""
+        await asyncio.gather(*self._dialling.values(), return_exceptions=True)
+        if self._server is not None:
+            await self._server.wait_closed()
+
+    def add(self, connection: Connection) -> None:
+        """Add a new connection.
+
+        If too many are not yet authenticated, close the oldest one of the host that has most of
+        them, so that strangers cannot keep a peer out.
+        """
+        self._all[connection] = None
+        strangers = [each for each in self._all if not each.authenticated]
+        if len(strangers) > self.limits.handshakes:
+            busiest = Counter(each.host for each in strangers).most_common(1)[0][0]
+            self.callbacks.reject("a connection beyond the limit of unauthenticated ones")
+            oldest = next(each for each in strangers if each.host == busiest)
+            del self._all[oldest]  # `remove` is called only later
+            oldest.abort()
+
+    def establish(self, connection: Connection) -> None:
+        """Use a connection that is now authenticated, instead of any older one to that peer."""
+        peer = connection.peer
+        if not self.callbacks.admit(peer):
+            return connection.abort()
+        if (earlier := self.established.get(peer)) is not None:
+            earlier.abort()
+        self.established[peer] = connection
+        self.callbacks.on_writable(peer)
+
+    def remove(self, connection: Connection) -> None:
+        """Remove a connection that has ended."""
+        self._all.pop(connection, None)
+        if self.established.get(connection.peer) is connection:
+            del self.established[connection.peer]
+            self.callbacks.on_closed(connection.peer)
+
+
+class Connection(asyncio.Protocol):
+    """One connection, which moves bytes between a socket and a Link."""
+
+    def __init__(self, pool: ConnectionPool, dial: NodeId | None = None) -> None:
+        self.closed: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        self._pool = pool
+        self._callbacks = pool.callbacks
+        self._link = pool.callbacks.new_link(dial)
+        self._reassembler = Reassembler()
+        self._congested = False
+        self._established = False
+
+    @property
+    def peer(self) -> NodeId:
+        """The node at the other end; "" until a caller has named itself."""
+        return self._link.peer
+
+    @property
+    def authenticated(self) -> bool:
+        """Whether the handshake is complete."""
+        return self._link.open
+
+    @property
+    def host(self) -> str:
+        """The IP address of the other end."""
+        name = self._socket.get_extra_info("peername")
+        return str(name[0]) if name else ""
+
+    @property
+    def writable(self) -> bool:
+        """Whether a frame can be sent without piling up in memory."""
+        return self._link.open and not self._congested and not self._socket.is_closing()
+
+    def send(self, body: list[bytes]) -> None:
+        """Send one frame."""
+        self._socket.write(self._link.seal(body))
+
+    def abort(self) -> None:
+        """Close the connection at once."""
+        self._socket.abort()
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        limits = self._pool.limits
+        self._socket = cast("asyncio.Transport", transport)  # uvloop's only has the methods
+        self._handshake_timeout = asyncio.get_running_loop().call_later(
+            limits.handshake_s, self._refuse, "a connection not authenticated in time"
+        )
+        self._pool.add(self)
+        _set_keepalive(self._socket.get_extra_info("socket"), limits.silence_ms)
+        self._socket.write(self._link.take_reply())
+
+    def data_received(self, data: bytes) -> None:
+        try:
+            for body in self._link.receive(data):
+                self._continue_handshake()  # its end may arrive together with the first frames
+                whole = self._reassembler.join(body, self._link.frame_bytes_max)
+                if whole is not None:
+                    self._callbacks.on_frame(self._link.peer, whole)
+            self._continue_handshake()
+        except BadMessage as error:
+            self._refuse(str(error))
+
+    def pause_writing(self) -> None:
+        self._congested = True
+
+    def resume_writing(self) -> None:
+        self._congested = False
+        if self._link.open:
+            self._callbacks.on_writable(self.peer)
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._handshake_timeout.cancel()
+        self._pool.remove(self)
+        if not self.closed.done():
+            self.closed.set_result(None)
+
+    def _continue_handshake(self) -> None:
+        if self._established:
+            return
+        if reply := self._link.take_reply():
+            self._socket.write(reply)
+        if self._link.open:
+            self._established = True
+            self._handshake_timeout.cancel()
+            self._pool.establish(self)
+
+    def _refuse(self, reason: str) -> None:
+        self._callbacks.reject(reason)
+        self._socket.abort()
+
+
+def _set_keepalive(connection: socket.socket, silence_ms: int) -> None:
+    """Let the system close the connection if the other side is gone."""
+    connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    if hasattr(socket, "TCP_USER_TIMEOUT"):  # Linux
+        for option, value in (
+            (socket.TCP_USER_TIMEOUT, silence_ms),  # for unacknowledged data
+            (socket.TCP_KEEPIDLE, KEEPALIVE_IDLE_S),
+            (socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S),
+            (socket.TCP_KEEPCNT, KEEPALIVE_PROBES),
+            (TCP_NOTSENT_LOWAT, UNSENT_BYTES),
+        ):
+            connection.setsockopt(socket.IPPROTO_TCP, option, value)

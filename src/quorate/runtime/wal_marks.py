@@ -1,0 +1,109 @@
+"""Marks of how far a write-ahead log was synced, which reveal a log that was cut off or restored.
+
+The *inner* mark is the file `end-…` in the data directory. A log that is shorter than it says was
+cut off, for example by an incomplete copy. The file is renamed at each start and stop, so that a
+backup copied over the directory leaves two such files, and is recognized.
+
+The *outer* mark is the file `<directory>.used`, which survives the loss or restore of the
+directory. A log that is shorter than it says is an older copy.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import secrets
+import struct
+from pathlib import Path
+
+from quorate.runtime.disk import Disk, identity, used_mark
+
+Position = tuple[int, int]
+"""The number of a segment, and an offset in it."""
+
+_POSITION = struct.Struct(">QQ")
+
+
+class SyncMarks:
+    """The two marks of one data directory. Methods may raise OSError."""
+
+    def __init__(self, directory: Path, disk: Disk) -> None:
+        self._directory = directory
+        self._disk = disk
+        self._inner_path = self._new_name()
+        self._inner = -1
+        self._outer = -1
+
+    def _new_name(self) -> Path:
+        return self._directory / f"end-{secrets.token_hex(4)}"
+
+    def open_inner(self) -> None:
+        """Open or create the inner mark."""
+        found = list(self._directory.glob("end-" + 8 * "[0-9a-f]"))
+        if len(found) == 1:
+            os.rename(found[0], self._inner_path)
+            self._inner = self._disk.open(self._inner_path)
+            return
+        # The directory is new, or older files were copied over it. So `identity` must change.
+        lowest = min((each.read_bytes() for each in found), default=b"")  # valid for both logs
+        self._inner = self._disk.create(self._inner_path)  # first, to get a new inode number
+        self._disk.write(self._inner, lowest, 0)
+        for each in found:
+            each.unlink()
+
+    def open_outer(self) -> None:
+        """Open or create the outer mark, unless the parent directory is not writable."""
+        with contextlib.suppress(OSError):
+            flags = os.O_RDWR | os.O_CREAT | os.O_CLOEXEC
+            self._outer = os.open(used_mark(self._directory), flags, 0o600)
+
+    @property
+    def identity(self) -> str:
+        """Distinguishes the directory from its copies."""
+        return identity(self._inner)
+
+    @property
+    def was_used(self) -> bool:
+        """Whether there has been a log in the directory. Valid before `open_outer`."""
+        return used_mark(self._directory).exists() or any(self.inner)
+
+    @property
+    def inner(self) -> Position:
+        """How far the log in this directory was synced, at least."""
+        return _read(self._inner)
+
+    @property
+    def outer(self) -> Position:
+        """How far any log at this path was synced, at least."""
+        return _read(self._outer) if self._outer >= 0 else (0, 0)
+
+    def write(self, number: int, end: int) -> None:
+        """Record how far the log is synced. This needs no sync itself: an older mark is valid."""
+        mark = _POSITION.pack(number, end)
+        self._disk.write(self._inner, mark, 0)
+        if self._outer >= 0:
+            with contextlib.suppress(OSError):
+                os.pwrite(self._outer, mark, 0)
+
+    def change_identity(self) -> None:
+        """Replace the inner mark by a new file, because the directory turned out to be a copy."""
+        former = self._inner
+        self._inner = self._disk.create(self._directory / "new")
+        os.close(former)
+        os.rename(self._directory / "new", self._inner_path)
+        self._disk.sync_directory(self._directory)  # otherwise a crash could undo it
+
+    def close(self) -> None:
+        """Close both marks."""
+        with contextlib.suppress(OSError):  # copies made so far have the old name
+            os.rename(self._inner_path, self._new_name())
+        for fd in (self._inner, self._outer):
+            if fd >= 0:
+                os.close(fd)
+        self._inner = -1
+        self._outer = -1
+
+
+def _read(fd: int) -> Position:
+    mark = os.pread(fd, _POSITION.size, 0)
+    return _POSITION.unpack(mark) if len(mark) == _POSITION.size else (0, 0)
