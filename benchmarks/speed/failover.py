@@ -1,7 +1,7 @@
 """How long do clients wait for a write when the leader fails?
 
 Clients are connected and write all the time, to three local replicas. Then the leader is killed,
-paused, cut off from the others, or has a disk that takes 3 s for each forced write. The gap is the
+paused, cut off from the others, or has a disk that takes 3 s for each fsync. The gap is the
 longest time between two acknowledged writes of a client.
 Command: `python -m benchmarks.speed failover`.
 """

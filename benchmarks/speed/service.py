@@ -1,6 +1,6 @@
 """How many writes and reads a second does the replicated service handle, compared with etcd?
 
-Three local replicas force every write to disk (fsync). Each caller waits for its answer before it
+Three local replicas sync every write to disk. Each caller waits for its answer before it
 asks again; callers share one connection, or have one each.
 Command: `python -m benchmarks.speed service`.
 """

@@ -164,9 +164,8 @@ class FileSystem:
         new = flags & os.O_CREAT and not os.path.lexists(text)
         size = 0 if new or not flags & os.O_TRUNC else os.stat(text).st_size
         fd = _open(text, flags & ~os.O_TRUNC, mode, **options)
-        self._close_if_unused(
-            self.open_files.pop(fd, "")
-        )  # a file object had closed this descriptor
+        # If the number is still known, a file object has closed that descriptor.
+        self._close_if_unused(self.open_files.pop(fd, ""))
         if new:
             self._names.append((os.path.dirname(text), lambda: _unlink(text), ""))
         if os.path.isdir(text):

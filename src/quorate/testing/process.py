@@ -129,9 +129,8 @@ class Process:
         self.loop = Loop(self, self._network)
         self.machine.running = True
         task = self.loop.create_task(scenario)
-        task.add_done_callback(
-            lambda _: self.queue.at(self.machine.now, self.wake)
-        )  # notice the end
+        # One more turn, so that the simulation notices the end.
+        task.add_done_callback(lambda _: self.queue.at(self.machine.now, self.wake))
         self.wake()
         return task
 

@@ -132,9 +132,9 @@ class Simulation:
 
         Traitors never rest, so they do not count.
         """
-        if self.lost > self._lost_to_stopped or any(
-            entry[2] not in (DELIVER, FIRE) for entry in self.queue.heap
-        ):
+        if self.lost > self._lost_to_stopped:
+            return False
+        if any(entry[2] not in (DELIVER, FIRE) for entry in self.queue.heap):
             return False
         ahead = [(node, event) for _, _, kind, node, event in self.queue.heap if kind == DELIVER]
         faithful = [node for node in self.nodes if is_faithful(node.actor)]

@@ -110,7 +110,9 @@ def simulate(
             trace=trace,
         )
     finally:
-        vars(simulation).clear()  # breaks reference cycles, which only gc could free
+        # Break the reference cycles, which only gc could free.
+        simulation.queue.heap.clear()
+        vars(simulation).clear()
         if collecting:
             gc.enable()
 
