@@ -119,7 +119,7 @@ def quorate(directory: Path) -> Iterator[Service]:
 
         def restart() -> None:
             for node in list(cluster.processes):
-                cluster.kill(node)
+                cluster.crash(node)
             cluster.start()
 
         yield Service([",".join(cluster.endpoints)] * 2, restart)

@@ -184,7 +184,7 @@ async def _use(
         end = time.perf_counter() + seconds
         await asyncio.sleep(seconds / 4)
         if victim:
-            cluster.kill(victim)
+            cluster.crash(victim)
             cluster.start(wait=False)
         await asyncio.sleep(max(0.0, end - time.perf_counter()))
         ended.set()

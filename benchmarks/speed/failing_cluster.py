@@ -52,12 +52,12 @@ class FailingCluster(FaultyCluster):
     def inject(self, fault: str, node: NodeId) -> None:
         """Inject one of FAULTS into a replica."""
         if fault == "killed":
-            self.kill(node)
+            self.crash(node)
         elif fault == "paused":
             self._faults.enter_context(self.pause(node))
         elif fault == "cut off":
             for other in self.processes.keys() - {node}:
-                self._faults.enter_context(self.cut(node, other))
+                self._faults.enter_context(self.partition(node, other))
         else:
             mark = self.directory / f"{node}{SLOW}"
             mark.touch()

@@ -58,13 +58,14 @@ class _Writer:
             await asyncio.sleep(PAUSE_S)
 
 
-async def _gaps(directory: Path, fault: str, times: int) -> list[float]:
+async def _gaps(directory: Path, fault: str, times: int, starting: asyncio.Lock) -> list[float]:
     """The longest gap of any client, for each time that the leader fails. In seconds."""
     cluster = FailingCluster(directory)
     gaps = list[float]()
     async with contextlib.AsyncExitStack() as stack:
         stack.callback(cluster.stop)
-        await asyncio.to_thread(cluster.start)
+        async with starting:
+            await asyncio.to_thread(cluster.start)
         clients = [
             await stack.enter_async_context(AsyncClient(cluster.endpoints, timeout=30))
             for _ in range(CLIENTS)
@@ -91,7 +92,8 @@ async def _gaps(directory: Path, fault: str, times: int) -> list[float]:
 
 async def _all_gaps(directory: Path, times: int) -> dict[str, list[float]]:
     """The gaps for every fault, measured on clusters that run side by side."""
-    work = (_gaps(directory / fault, fault, times) for fault in FAULTS)
+    starting = asyncio.Lock()  # twelve replicas that start at once may miss their deadline
+    work = (_gaps(directory / fault, fault, times, starting) for fault in FAULTS)
     return dict(zip(FAULTS, await asyncio.gather(*work), strict=True))
 
 

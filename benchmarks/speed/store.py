@@ -123,9 +123,9 @@ async def _measure(cluster: LocalCluster, keys: int, value_bytes: int) -> dict[s
             figures[f"p99_{name}_ms"] = found[int(0.99 * len(found))]
         leader = (await store.leader()).node
         one, other = sorted(cluster.processes.keys() - {leader})
-        cluster.kill(one)
+        cluster.crash(one)
         figures["start_s"] = await store.restart_s(one)
-        cluster.kill(other)
+        cluster.crash(other)
         shutil.rmtree(cluster.directory / other)
         replace = ("member", "replace", other, "--dir", str(cluster.directory))
         await asyncio.to_thread(

@@ -94,7 +94,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
             nodes = sorted(cluster.processes)
             victims = nodes if round % 5 == 4 else [draw.choice([cluster.leader(), *nodes])]
             for node in victims:
-                cluster.kill(node)
+                cluster.crash(node)
             cluster.start()
             while (len(acknowledged), attempted[0]) <= before:
                 assert writer.is_alive()
@@ -115,7 +115,7 @@ def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
     with Client(cluster.endpoints, HANG_S) as client:
         assert client.put("k", "1") == 1
         old = cluster.leader()
-        cluster.kill(old)
+        cluster.crash(old)
         assert client.put("k", "2") == 2
         item = client.get("k")
     assert item is not None
@@ -128,7 +128,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(cluster: LocalC
         for number in range(100):
             client.put(f"k{number:02}", str(number))
     for node in sorted(cluster.processes):
-        cluster.kill(node)
+        cluster.crash(node)
     cluster.start()
     with Client(cluster.endpoints, HANG_S) as client:
         assert [int(item.value) for item in client.range("k")] == list(range(100))
@@ -142,7 +142,7 @@ def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one
         while unknown is None:
             revision = client.put("k", "1")
             for node in cluster.processes.keys() - {cluster.leader()}:
-                cluster.kill(node)
+                cluster.crash(node)
             # On a slow machine, the write may not reach the leader while it still leads.
             with pytest.raises((OutcomeUnknown, Unavailable)) as caught:
                 client.put("k", "2", timeout=1.0)

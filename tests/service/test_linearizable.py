@@ -42,7 +42,7 @@ async def disturb(cluster: LocalCluster, users: list[User]) -> None:
     """Several times, kill the leader, check that work continues without it, and restart it."""
     for _ in range(KILLS):
         await progress(users, OPERATIONS_BETWEEN_KILLS)
-        await asyncio.to_thread(cluster.kill, "leader")
+        await asyncio.to_thread(cluster.crash, "leader")
         await progress(users, 1)
         await asyncio.to_thread(cluster.start)
     await progress(users, OPERATIONS_BETWEEN_KILLS)

@@ -72,7 +72,7 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
     with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft", options=options) as cluster:
 
         def kill() -> None:
-            cluster.kill("n1")
+            cluster.crash("n1")
             cluster.start()
 
         judge(run(use(load_members(cluster.cluster_file), kill)))
@@ -88,7 +88,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
             for number in range(count):
                 client.put(f"k{number:03}", str(number))
         for node in sorted(cluster.processes):
-            cluster.kill(node)
+            cluster.crash(node)
         cluster.start()
         with Client(str(cluster.cluster_file), PATIENT_S) as client:
             assert [int(item.value) for item in client.range("k")] == list(range(count))

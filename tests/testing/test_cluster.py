@@ -28,7 +28,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]
 def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
     former = cluster.leader()
     with cluster.client(60) as client:
-        with cluster.cut(former):
+        with cluster.partition(former):
             assert cluster.leader() != former  # the former leader has not noticed yet
             client.put("colour", "green")
             latter = cluster.leader()
@@ -39,7 +39,7 @@ def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
 def test_the_leader_is_known_while_no_client_reaches_it(
     cluster: FaultyCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with cluster.cut("clients"):
+    with cluster.partition("clients"):
         former = cluster.leader()
         with cluster.pause(former):
             monkeypatch.setattr(time, "monotonic", lambda: 0.0)  # as freezegun does
@@ -47,24 +47,24 @@ def test_the_leader_is_known_while_no_client_reaches_it(
 
 
 def test_a_replica_that_was_killed_cannot_be_paused_or_killed(cluster: FaultyCluster) -> None:
-    cluster.kill("n1")
+    cluster.crash("n1")
     with pytest.raises(UsageError, match="n1 is not running here"), cluster.pause("n1"):
         pass
     with pytest.raises(UsageError, match="n1 is not running here"):
-        cluster.kill("n1")
+        cluster.crash("n1")
     cluster.start()
 
 
 def test_a_fault_outside_a_with_block_is_reported(cluster: FaultyCluster) -> None:
     with pytest.warns(RuntimeWarning, match="`pause` does nothing without `with`"):
         cluster.pause("n1")
-    with warnings.catch_warnings(action="error"), cluster.cut("n1"):
+    with warnings.catch_warnings(action="error"), cluster.partition("n1"):
         pass
 
 
 def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
     with (
-        cluster.cut("clients", one_way=True),
+        cluster.partition("clients", one_way=True),
         cluster.client(0.5) as client,
         pytest.raises(Unavailable),
     ):
@@ -76,22 +76,22 @@ def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
 def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
     cluster: FaultyCluster,
 ) -> None:
-    with cluster.client(60) as client, cluster.cut("clients", former := cluster.leader()):
+    with cluster.client(60) as client, cluster.partition("clients", former := cluster.leader()):
         client.put("colour", "green")
         assert cluster.leader() == former
-        with cluster.cut("clients"), pytest.raises(Unavailable):
+        with cluster.partition("clients"), pytest.raises(Unavailable):
             client.get("colour", timeout=0.5)
 
 
 def test_a_fault_of_an_unknown_replica_is_refused(cluster: FaultyCluster) -> None:
-    for fault in (cluster.cut, cluster.pause):
+    for fault in (cluster.partition, cluster.pause):
         with pytest.raises(UsageError, match="there is no replica 'n9'"), fault("n9"):
             pass
 
 
 def test_cuts_add_up(cluster: FaultyCluster) -> None:
-    with cluster.client(60) as client, cluster.cut("n1", "n2"), cluster.cut("n1", "n3"):
-        with cluster.cut("n2", "n3", one_way=True):
+    with cluster.client(60) as client, cluster.partition("n1", "n2"), cluster.partition("n1", "n3"):
+        with cluster.partition("n2", "n3", one_way=True):
             pass
         client.put("colour", "green")
         assert cluster.leader() != "n1"
@@ -101,11 +101,11 @@ def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster)
     """Its clients find it at the same addresses."""
     with cluster.client(60) as client:
         client.put("key", "value")
-        with cluster.cut("leader"):
+        with cluster.partition("leader"):
             client.put("key", "other")
         cluster.stop()
         cluster.start()
-        with cluster.cut("leader"):
+        with cluster.partition("leader"):
             item = client.get("key")
         assert item is not None
         assert item.value == b"other"
@@ -123,7 +123,7 @@ def test_keys_are_removed_while_a_test_has_frozen_the_clock(
     cluster: FaultyCluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(time, "monotonic", lambda: 0.0)
-    cluster.kill("leader")
+    cluster.crash("leader")
     cluster.clear()
     cluster.start()
 
@@ -133,7 +133,7 @@ def test_a_fork_does_not_disturb_the_links_of_a_cluster(tmp_path: Path) -> None:
     assert cluster.endpoints
     if not (child := os.fork()):
         signal.alarm(60)  # ends the fork if it waits for something that only its parent has
-        with contextlib.suppress(UsageError), cluster.cut("n1"):
+        with contextlib.suppress(UsageError), cluster.partition("n1"):
             os._exit(1)
         cluster.stop()  # as at the end of the parent's `with` block
         os._exit(0)

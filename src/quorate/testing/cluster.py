@@ -75,7 +75,7 @@ class FaultyCluster(LocalCluster):
         >>> from quorate.testing import FaultyCluster
         >>> with FaultyCluster("data") as cluster:
         ...     former = cluster.leader()
-        ...     with cluster.cut(former):
+        ...     with cluster.partition(former):
         ...         cluster.leader() == former
         False
     """
@@ -124,10 +124,10 @@ class FaultyCluster(LocalCluster):
 
     @needs_with
     @contextlib.contextmanager
-    def cut(
+    def partition(
         self, source: str, target: str | None = None, *, one_way: bool = False
     ) -> Iterator[None]:
-        """Cut network links during a `with` block. Cuts may be nested, and add up.
+        """Cut network links during a `with` block. Partitions may be nested, and add up.
 
         Connections stay open, and their data arrives afterwards, as when a real network recovers.
 

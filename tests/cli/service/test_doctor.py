@@ -33,13 +33,13 @@ def test_missing_replicas_and_the_reason_for_having_no_leader_are_named(
         assert "3 replicas answer" in doctor(0)
         report = wait_for_report(cluster.endpoints[0], is_settled)
         assert min(report.disk_free, report.clients_max, report.clients) > 0
-        cluster.kill(report.leader)
+        cluster.crash(report.leader)
         left = sorted(cluster.processes)
         assert f"{report.leader} is missing" in doctor(1)
-        cluster.kill(left[0])
+        cluster.crash(left[0])
         while "there is no leader" not in (said := doctor(1)):
             pass
         assert "1 of 3 voters answer, but 2 are needed" in said
         assert f"start at least 1 of: {', '.join(sorted((report.leader, left[0])))}" in said
-        cluster.kill(left[1])
+        cluster.crash(left[1])
         assert "no replica answers" in doctor(1)

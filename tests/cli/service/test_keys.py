@@ -62,7 +62,7 @@ def test_a_watch_shows_each_change_once_although_the_leader_is_killed(
         client.delete("w/k")
         told += [first_line(process).split("\t")[1:] for _ in range(2)]
         if number < 2:
-            cluster.kill("n1" if number else "n2")
+            cluster.crash("n1" if number else "n2")
             cluster.start()
     assert told == [part for n in range(3) for part in (["w/k", str(n)], ["w/k"])]
     process.send_signal(signal.SIGINT)

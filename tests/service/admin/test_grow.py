@@ -44,7 +44,7 @@ def test_a_folder_grows_into_a_cluster_with_its_data_whichever_replica_starts_fi
                     lambda report: set(report.members.values()) == {"voter"},
                 )
                 assert "removed" not in (folder / f"{config.node}.log").read_text()
-            cluster.kill("n1")
+            cluster.crash("n1")
             assert client.get("colour")
         finally:
             cluster.stop()

@@ -101,7 +101,7 @@ def test_a_replica_that_another_process_runs_does_not_stop_the_others_from_start
     with LocalCluster(tmp_path, 3, free_port()) as cluster:
         apart = cluster.processes.pop("n3")
         try:
-            cluster.kill("n1")
+            cluster.crash("n1")
             cluster.start()
             assert sorted(cluster.processes) == ["n1", "n2"]
         finally:

@@ -83,7 +83,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
             writer.start()
         more(50)
         for lost in (other, leader):  # from the first loss on, the last disk's vote is needed
-            cluster.kill(lost)
+            cluster.crash(lost)
             shutil.rmtree(tmp_path / "data" / lost)
             if lost == other:
                 more(200)

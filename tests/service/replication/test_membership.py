@@ -65,7 +65,7 @@ async def replace_everybody(cluster: LocalCluster, port: int) -> None:
         await until(cluster, node, lambda it, node=node: it.members.get(node) == "voter")  # type: ignore[misc]
         await member(cluster, "lead", "n4")
         await until(cluster, "n4", lambda it: it.leads)
-    cluster.kill("n3")
+    cluster.crash("n3")
     shutil.rmtree(cluster.directory / "n3")
     assert (
         await asyncio.to_thread(
@@ -77,7 +77,7 @@ async def replace_everybody(cluster: LocalCluster, port: int) -> None:
     await until(cluster, "n3", lambda it: it.role == "follower" and it.members["n3"] == "voter")
     for node in ("n1", "n2"):
         await member(cluster, "remove", node)
-        cluster.kill(node)
+        cluster.crash(node)
 
 
 async def run(cluster: LocalCluster, port: int) -> tuple[Operation, ...]:
@@ -117,7 +117,7 @@ def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> 
     port = free_port(4)
     with LocalCluster(tmp_path, 3, port) as cluster:
         there = ("--endpoints", ",".join(cluster.endpoints))
-        cluster.kill("n2")
+        cluster.crash("n2")
         new = ("--peer", f"127.0.0.1:{port + 103}", "--client", f"127.0.0.1:{port + 3}")
         assert quorate(["member", "remove", "n2", *there]) == 0
         assert (
@@ -138,7 +138,7 @@ def test_a_change_of_members_waits_for_the_next_leader(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 3, free_port()) as cluster:
         there = ("--endpoints", ",".join(cluster.endpoints))
         leader = cluster.leader()
-        cluster.kill(leader)
+        cluster.crash(leader)
         assert quorate(["member", "remove", leader, *there]) == 0
         heir = cluster.leader()
         assert leader not in asyncio.run(status(place(cluster, heir).client)).members
@@ -165,8 +165,8 @@ def test_impossible_changes_of_members_are_refused(
         leader = cluster.leader()
         one, other = sorted(cluster.processes.keys() - {leader})
         assert f"{one} is running" in refused("replace", one, "--dir", str(tmp_path))
-        cluster.kill(leader)
-        cluster.kill(other)
+        cluster.crash(leader)
+        cluster.crash(other)
         assert "have no leader" in refused("replace", other, "--dir", str(tmp_path))
         assert (tmp_path / other).exists()
     assert quorate(["member", "list", *there]) == UNAVAILABLE

@@ -46,7 +46,7 @@ class LocalCluster:
         >>> import quorate
         >>> with quorate.LocalCluster("data", port=0) as cluster, cluster.client(30) as client:
         ...     revision = client.put("colour", "green")
-        ...     cluster.kill("leader")
+        ...     cluster.crash("leader")
         ...     client.get("colour").value
         b'green'
     """
@@ -100,7 +100,7 @@ class LocalCluster:
 
     @property
     def processes(self) -> dict[str, subprocess.Popen[bytes]]:
-        """The process of each replica that was started and not killed, by its name."""
+        """The process of each replica that was started and has not been crashed, by its name."""
         return self._supervisor.processes
 
     def start(self, *, wait: bool = True) -> None:
@@ -146,8 +146,8 @@ class LocalCluster:
         needs_keys = self.configs[0].protocol == "pbft"
         return Client(self.cluster_file if needs_keys else self.endpoints, timeout)
 
-    def kill(self, node: str) -> None:
-        """Kill a replica as `kill -9` does. It keeps its data, and `start` restarts it.
+    def crash(self, node: str) -> None:
+        """Crash a replica as `kill -9` does. It keeps its data, and `start` restarts it.
 
         Args:
             node: The name of a replica, or "leader".
