@@ -1,28 +1,78 @@
-"""The examples in the docstrings of the public API run as written."""
+"""The examples in the docstrings of the public API run as written.
+
+As in `python -m asyncio`, they may use `await`, `async with` and `async for` at the top level. An
+example of the service that mentions `client` finds one ready, on an empty store: an AsyncClient if
+the example has `await` or `async`, and a Client otherwise. $QUORATE names the same store.
+"""
 
 from __future__ import annotations
 
+import ast
+import asyncio
 import doctest
+import inspect
+import re
+from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
+from types import CodeType
+from typing import Any
 
 import pytest
 
+import quorate
 from lint_docstrings import public_objects
 
-EXAMPLES = {
-    name: thing.__doc__
-    for name, thing in public_objects().items()
-    if ">>>" in (thing.__doc__ or "")
+OBJECTS = {
+    name: thing for name, thing in public_objects().items() if ">>>" in (thing.__doc__ or "")
 }
+TIMEOUT_S = 60.0
 
 
-@pytest.mark.parametrize("name", EXAMPLES)
+@pytest.fixture(scope="module")
+def endpoints(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """One replica for all examples, because starting a process takes longer than they do."""
+    with quorate.LocalCluster(tmp_path_factory.mktemp("examples"), nodes=1, port=0) as cluster:
+        yield ",".join(cluster.endpoints)
+
+
+def ready_client(source: str, endpoints: str, runner: asyncio.Runner, stack: ExitStack) -> object:
+    """A client of the kind that an example needs, on an empty store."""
+    client = stack.enter_context(quorate.Client(endpoints, TIMEOUT_S))
+    for item in client.range():
+        client.delete(item.key)
+    if not re.search(r"\b(await|async)\b", source):
+        return client
+    async_client = quorate.AsyncClient(endpoints, TIMEOUT_S)
+    stack.callback(lambda: runner.run(async_client.close()))
+    return async_client
+
+
+@pytest.mark.parametrize("name", OBJECTS)
 def test_an_example_prints_what_it_shows(
-    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.delenv("QUORATE", raising=False)
-    example = doctest.DocTestParser().get_doctest(EXAMPLES[name], {}, name, None, 0)
+    test = doctest.DocTestParser().get_doctest(OBJECTS[name].__doc__, {}, name, None, 0)
+    source = "".join(example.source for example in test.examples)
+    is_of_a_client = getattr(OBJECTS[name], "__module__", "").startswith("quorate.service.client")
+    runner = asyncio.Runner()
+
+    def execute(code: CodeType, namespace: dict[str, Any]) -> None:
+        result = eval(code, namespace)
+        if code.co_flags & inspect.CO_COROUTINE:
+            runner.run(result)
+
+    monkeypatch.setattr(doctest, "exec", execute, raising=False)  # doctest cannot await
     report: list[str] = []
-    doctest.DocTestRunner(optionflags=doctest.ELLIPSIS).run(example, out=report.append)
+    with ExitStack() as stack:
+        stack.callback(runner.close)
+        if is_of_a_client and re.search(r"\bclient\b", source):
+            endpoints = request.getfixturevalue("endpoints")
+            monkeypatch.setenv("QUORATE", endpoints)
+            test.globs["client"] = ready_client(source, endpoints, runner, stack)
+        doctest.DocTestRunner(optionflags=doctest.ELLIPSIS).run(
+            test, compileflags=ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, out=report.append
+        )
     assert not report, "".join(report)
