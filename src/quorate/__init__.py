@@ -33,20 +33,33 @@ if TYPE_CHECKING:
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.fencing.database import create_fence as create_fence
     from quorate.service.client.fencing.database import fence as fence
-    from quorate.service.client.fencing.database import fence_headers as fence_headers
-    from quorate.service.client.fencing.files import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.files import fence_file as fence_file
+    from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
+    from quorate.service.client.fencing.tokens import fence_headers as fence_headers
     from quorate.service.client.recipes.atomic import Transaction as Transaction
     from quorate.service.client.recipes.jobs import JobRun as JobRun
     from quorate.service.client.recipes.lock import Lock as Lock
+    from quorate.service.client.recipes.lock_queue import Holder as Holder
+    from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
     from quorate.service.client.recipes.mirror import Mirror as Mirror
+    from quorate.service.client.rpc.watch import ChangeStream as ChangeStream
     from quorate.service.client.sync_client import Client as Client
-    from quorate.service.client.sync_client import HeldLock as HeldLock
+    from quorate.service.client.sync_lock import HeldLock as HeldLock
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
+    "quorate.service.client.fencing.database": ("create_fence", "fence"),
+    "quorate.service.client.fencing.files": ("fence_file",),
+    "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
+    "quorate.service.client.fencing.tokens": ("fence_headers",),
     "quorate.service.client.recipes.atomic": ("Transaction",),
-    "quorate.service.client.sync_client": ("Client", "HeldLock"),
+    "quorate.service.client.recipes.jobs": ("JobRun",),
+    "quorate.service.client.recipes.lock": ("Lock",),
+    "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
+    "quorate.service.client.recipes.mirror": ("Mirror",),
+    "quorate.service.client.rpc.watch": ("ChangeStream",),
+    "quorate.service.client.sync_client": ("Client",),
+    "quorate.service.client.sync_lock": ("HeldLock",),
     "quorate.service.api.errors": (
         "Code",
         "Fenced",
@@ -62,11 +75,6 @@ _EXPORTS = {
         "Unsupported",
     ),
     "quorate.service.api.messages": ("WriteResult",),
-    "quorate.service.client.fencing.database": ("create_fence", "fence", "fence_headers"),
-    "quorate.service.client.fencing.files": ("FenceMiddleware", "fence_file"),
-    "quorate.service.client.recipes.jobs": ("JobRun",),
-    "quorate.service.client.recipes.lock": ("Lock",),
-    "quorate.service.client.recipes.mirror": ("Mirror",),
     "quorate.service.api.items": ("Change", "Item"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),

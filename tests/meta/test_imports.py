@@ -66,10 +66,6 @@ MAY_IMPORT: dict[str, set[str]] = {
 """What each part may import, besides itself and EVERYWHERE. The most specific entry applies."""
 
 NOT_CUT_YET = {
-    "service/client/rpc/connection.py",
-
-    "service/client/rpc/pbft.py",
-
 }  # fmt: skip
 
 IMPURE = {

@@ -18,7 +18,7 @@ import pytest
 from meta.source import ROOT
 from meta.test_guides import BLOCK
 from quorate import Client
-from quorate.service.client.recipes.jobs import PREFIX, Progress
+from quorate.service.client.recipes.jobs import NAMESPACE, Progress
 
 GUIDE = ROOT / "docs/guides/celery-apscheduler-django.md"
 DAY_S = 24 * 3600
@@ -102,7 +102,7 @@ def test_one_of_the_celery_workers_sends_the_task(monkeypatch: pytest.MonkeyPatc
     Path("data_out").symlink_to("data_in")
     with Client() as client:  # so that tonight's report is due
         yesterday = Progress(time.time() - DAY_S, 1, True)
-        client.put(f"{PREFIX}nightly", msgspec.json.encode(yesterday))
+        client.put(f"{NAMESPACE}nightly", msgspec.json.encode(yesterday))
     words = "celery", "-A", "shop", "worker", "--pool", "solo", "--loglevel", "info"
     with running(2, *words) as workers:
 

@@ -6,6 +6,7 @@ To find the first seed that detects a missing guard:
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import json
 import sys
@@ -19,7 +20,7 @@ from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.multi_paxos import CatchUp, Learn
 from quorate.runtime import disk, node, wal
 from quorate.service.api import messages
-from quorate.service.client.recipes import lock as locks
+from quorate.service.client.recipes import lease, lock_queue
 from quorate.service.client.rpc import connection, dispatcher, session
 from quorate.service.client.rpc import watch as watching
 from quorate.service.replication import watchers
@@ -119,21 +120,21 @@ def leads_nowhere(_: Any) -> Any:
 
 
 def never_renews(_: Any) -> Any:
-    async def mutant(self: locks.Lease) -> None:
-        await locks.asyncio.sleep(self.until - self._loop.time())
-        self.ended.set()
+    async def mutant(self: lease.Lease) -> None:
+        await asyncio.sleep(self.remaining_s)
+        self.expired.set()
 
     return mutant
 
 
-def with_places(begin: Any) -> Any:
+def with_two_permits(begin: Any) -> Any:
     return lambda self, *args: begin(self, *args[:4], 2)
 
 
 def numbered_by_lease(queue: Any) -> Any:
-    async def mutant(self: locks.Lock) -> bool:
+    async def mutant(self: lock_queue.Contender) -> bool:
         held = await queue(self)
-        self.token = self._lease.number if held and self._lease else 0
+        self.token = self.lease.id if held and self.lease else 0
         return bool(held)
 
     return mutant
@@ -205,16 +206,17 @@ GUARDS = {
         (dispatcher, "SILENCE_S", lambda _: 1e9), LONG, seed=3
     ),
     "a client cut off from the leader is carried on by another replica": Guard(
-        (connection.Connection, "relayed", leads_nowhere), {"kinds": ("unreachable",)}, seed=11
+        (connection.Connection, "request_relay", leads_nowhere),
+        {"kinds": ("unreachable",)}, seed=11
     ),
     "a holder renews its lease": Guard(
-        (locks.Lease, "_renew", never_renews), {"kinds": ()}
+        (lease.Lease, "_renew", never_renews), {"kinds": ()}
     ),
     "the oldest place in the queue has the lock": Guard(
-        (locks.Lock, "__init__", with_places), {"kinds": ()}
+        (lock_queue.LockSpec, "__init__", with_two_permits), {"kinds": ()}
     ),
     "the token of a lock is the revision of its place": Guard(
-        (locks.Lock, "_queue", numbered_by_lease), {"kinds": ()}
+        (lock_queue.Contender, "_queue", numbered_by_lease), {"kinds": ()}
     ),
     "a watch goes on from the revision that it names": Guard(
         (watchers.Watchers, "add", begins_now), RESTARTS

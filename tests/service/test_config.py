@@ -11,8 +11,9 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.pbft import PbftClient
+from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.rpc.leader import Connector, LeaderSearch
+from quorate.service.client.rpc.pbft import PbftConnector
 from quorate.service.client.sync_client import Client
 from quorate.service.config import (
     Config,
@@ -177,12 +178,14 @@ def test_each_pbft_replica_has_a_key(tmp_path: Path, old: str, new: str, problem
     assert problem in str(caught.value)
 
 
-@pytest.mark.parametrize(("protocol", "kind"), [("multi_paxos", AsyncClient), ("pbft", PbftClient)])
+@pytest.mark.parametrize(
+    ("protocol", "kind"), [("multi_paxos", LeaderSearch), ("pbft", PbftConnector)]
+)
 def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
-    tmp_path: Path, protocol: Protocol, kind: type[AsyncClient]
+    tmp_path: Path, protocol: Protocol, kind: type[Connector]
 ) -> None:
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
-    assert type(AsyncClient(str(tmp_path / "cluster.toml"))) is kind
+    assert type(channel_of(AsyncClient(tmp_path / "cluster.toml")).new_connector()) is kind
     public = (tmp_path / "cluster.toml").read_text()
     assert all(load_config(path).secret not in public for path in paths)
 

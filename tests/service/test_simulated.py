@@ -27,7 +27,7 @@ from quorate.service.api.messages import (
     Refused,
     Report,
 )
-from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.atomic import Transaction
 from quorate.service.client.rpc import leader as search
 from quorate.service.client.rpc.admin import ask, status
@@ -231,13 +231,13 @@ def test_one_replica_restored_from_a_backup_does_not_change_the_store_when_it_le
             host.disk.restore()
             host.restart()
             await client.get("key")
-            store = client.store
+            store = channel_of(client).store_id
             await asyncio.sleep(10)
             await change("lead", "n1")
             await until("n1", lambda it: it.leads)
             await client.put("key", "latest")
             await client.get("key")
-            assert client.store == store
+            assert channel_of(client).store_id == store
 
     simulate(scenario, seeds=2)
 
@@ -736,7 +736,7 @@ def test_a_client_that_is_relayed_to_the_leader_is_not_idle(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(server, "raise_file_limit", lambda: 36)
-    relayed = mock.AsyncMock(side_effect=Connection.relayed)
+    relayed = mock.AsyncMock(side_effect=Connection.request_relay)
 
     async def write(world: World) -> None:
         async with AsyncClient(ENDPOINTS, timeout=4) as client:
@@ -749,7 +749,7 @@ def test_a_client_that_is_relayed_to_the_leader_is_not_idle(
                 writer.close()
             assert relayed.await_count == began
 
-    with mock.patch.object(Connection, "relayed", lambda *args: relayed(*args)):
+    with mock.patch.object(Connection, "request_relay", lambda *args: relayed(*args)):
         beside_replicas(write, seeds=1)
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import math
 import pickle
-import signal
 import subprocess
 import sys
 import threading
@@ -21,7 +20,7 @@ import pytest
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.fencing.database import fence_headers
+from quorate.service.client.fencing.tokens import fence_headers
 from quorate.service.client.sync_client import Client
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
@@ -129,36 +128,6 @@ def forget(endpoint: str) -> None:
     raise AssertionError(f"{loops()} event loops are running, and the value is {config.value}")
 
 
-class Interrupted(BaseException):
-    """Like KeyboardInterrupt, which pytest would handle itself."""
-
-
-def test_an_interrupted_wait_for_a_lock_leaves_the_queue(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def interrupt(*_: object) -> None:
-        raise Interrupted
-
-    monkeypatch.chdir(tmp_path)
-    former = signal.signal(signal.SIGALRM, interrupt)
-    try:
-        with Client("./folder", 30) as client, client.lock("invoices"):
-            waiter = threading.Thread(target=alarm_when_two_are_there, args=(client,))
-            waiter.start()
-            with pytest.raises(Interrupted), client.lock("invoices"):
-                pass
-            waiter.join()
-            assert len(client.locks()) == 1
-    finally:
-        signal.signal(signal.SIGALRM, former)
-
-
-def alarm_when_two_are_there(client: Client) -> None:
-    while len(client.locks()) < 2:
-        time.sleep(0.01)
-    signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGALRM)
-
-
 PROGRAM = """
 import asyncio, os, sys, threading, quorate
 
@@ -209,131 +178,6 @@ def run_program(endpoint: str) -> None:
     command = [sys.executable, ignored, "-c", PROGRAM, there]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
     assert (ran.stdout, ran.stderr) == ("{'colour': 'red'}\n['invoices']\nNone\n", "")
-
-
-FORKING = """
-import asyncio, os, quorate, sys, threading
-
-def call(runs, *work):
-    try:
-        runs(*work)
-    except quorate.Unavailable as error:
-        said.add(str(error))
-
-said = set()
-client, other = quorate.Client("127.0.0.1:1", 0.1), quorate.AsyncClient("127.0.0.1:1", 0.1)
-with client, asyncio.Runner() as runner:
-    call(client.get, "a")
-    call(runner.run, other.get("a"))
-    if not os.fork():
-        said.clear()
-        call(runner.run, other.get("a"))
-        sys.setswitchinterval(1e-6)
-        threads = [threading.Thread(target=call, args=(client.get, "a")) for _ in range(8)]
-        for work in (threading.Thread.start, threading.Thread.join):
-            for thread in threads:
-                work(thread)
-        print(*sorted(said), len(threading.enumerate()), sep="; ", flush=True)
-        os._exit(0)
-    os.wait()
-"""
-
-
-def test_a_forked_child_has_its_own_event_loop() -> None:
-    """Otherwise, parent and child would read the same connection and use the same numbers for their
-    writes. One would receive the results of the other."""
-    command = [sys.executable, "-Wignore:This process:DeprecationWarning", "-c", FORKING]
-    ran = subprocess.run(command, capture_output=True, text=True, timeout=60)
-    told = "a forked process needs an event loop of its own; no answer in time; 2\n"
-    assert (ran.stdout, ran.stderr) == (told, "")
-
-
-UNTOLD = """
-import ctypes, os, quorate, signal, time
-
-def ask():
-    try:
-        client.get("a")
-    except quorate.Unavailable as error:
-        print(error, flush=True)
-
-client = quorate.Client("127.0.0.1:1", 0.1)
-ask()
-time.sleep(0.1)  # until its thread waits, or else the child might miss what that had locked
-if not ctypes.PyDLL(None).fork():
-    signal.alarm(20)
-    ask()
-    client.close()
-    os._exit(0)
-os.wait()
-"""
-UNTOLD_LOOP = """
-import asyncio, ctypes, os, quorate, signal, threading, time
-
-async def ask():
-    try:
-        await client.get("a")
-    except quorate.Unavailable as error:
-        print(error, flush=True)
-
-async def serve():
-    await ask()
-    served.set()
-    await asyncio.sleep(60)
-
-client, served = quorate.AsyncClient("127.0.0.1:1", 0.1), threading.Event()
-threading.Thread(target=asyncio.run, args=[serve()], daemon=True).start()
-served.wait()
-time.sleep(0.1)
-if not ctypes.PyDLL(None).fork():
-    signal.alarm(20)
-    asyncio.run(ask())
-    os._exit(0)
-os.wait()
-os._exit(0)
-"""
-
-
-@pytest.mark.parametrize("program", [UNTOLD, UNTOLD_LOOP])
-def test_a_fork_that_python_does_not_know_of_is_noticed(program: str) -> None:
-    """uWSGI forks in this way."""
-    ran = subprocess.run(
-        [sys.executable, "-c", program], capture_output=True, text=True, timeout=60
-    )
-    assert ran.stdout == "no answer in time\n" * 2
-
-
-IDLE = """
-import time, quorate
-client = quorate.Client("127.0.0.1:1", 0.1)
-try:
-    client.get("a")
-except quorate.Unavailable:
-    pass
-while not client._client._wanted._waiters:  # it has given up looking for a leader
-    time.sleep(0.01)
-"""
-
-
-def test_a_program_with_an_idle_client_ends_without_warnings() -> None:
-    ran = subprocess.run([sys.executable, "-c", IDLE], capture_output=True, text=True, timeout=60)
-    assert (ran.returncode, ran.stderr) == (0, "")
-
-
-FROZEN = """
-import quorate, signal, time
-signal.alarm(20)
-time.monotonic = lambda: 0.0  # as freezegun does
-try:
-    quorate.Client("127.0.0.1:1", 0.1).get("a")
-except quorate.Unavailable as error:
-    print(error)
-"""
-
-
-def test_calls_time_out_while_a_test_has_frozen_the_clock() -> None:
-    ran = subprocess.run([sys.executable, "-c", FROZEN], capture_output=True, text=True)
-    assert ran.stdout == "no answer in time\n"
 
 
 def test_an_invalid_timeout_is_refused() -> None:

@@ -22,8 +22,8 @@ from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft import Answers, replica_group
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.pbft import PbftClient
+from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.rpc.pbft import PbftConnector
 from quorate.service.config import Config, Members, load_config, load_members
 from quorate.service.replication.pbft import PbftOrdering
 from quorate.service.server import replica as server
@@ -94,9 +94,9 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
         async with replicas(tmp_path) as cluster, patient(cluster) as one:
             assert await one.put("k", "v") == 1
             put = asyncio.ensure_future(one.put("k", "w"))
-            quorum = one._quorum
+            quorum = channel_of(one)._dispatcher.keeper.link
             assert quorum is not None
-            while not quorum._busy:
+            while not quorum.is_busy:
                 await asyncio.sleep(0)
             quorum.abort()
             assert await put == 2
@@ -292,7 +292,7 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
 
 def test_the_client_of_a_local_pbft_cluster_asks_several_replicas(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, port=0, protocol="pbft").client() as client:
-        assert isinstance(client._client, PbftClient)
+        assert isinstance(channel_of(client._client).new_connector(), PbftConnector)
 
 
 def test_a_client_that_can_never_connect_says_why_at_once(

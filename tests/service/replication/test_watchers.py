@@ -115,15 +115,15 @@ def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later() -> 
         machine, told, client = StateMachine(), Watchers(), Client()
         told.add(client, client.watch.request(), machine)
         client.read()
-        assert not client.watch.resumes
+        assert not client.watch.is_catching_up
         client.full = True
         machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"k", b"")]))
         told.tell(machine)
         client.read()
-        assert client.watch.resumes
+        assert client.watch.is_catching_up
         told._catch_up(machine)
         client.read()
-        assert not client.watch.resumes
+        assert not client.watch.is_catching_up
         assert [change.key for change in client.watch.changes] == [b"k"]
         told.end("")
 

@@ -162,7 +162,7 @@ def test_a_process_forked_while_a_server_started_does_not_block_the_client(
     python.write_text(f'#!/bin/sh\ncat "{pipe}" &\nexec "{sys.executable}" "$@"\n')
     python.chmod(0o700)
     monkeypatch.setattr(embedded, "_python", lambda: str(python))
-    monkeypatch.setattr(embedded, "LOOK_S", 0.1)
+    monkeypatch.setattr(embedded, "POLL_S", 0.1)
     try:
         with Client(folder, HANG_S) as client:
             assert client.put("colour", "green") == 1
@@ -179,15 +179,16 @@ def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
     python.write_text(f'#!/bin/sh\ncat "{pipe}"\n')
     python.chmod(0o700)
     monkeypatch.setattr(embedded, "_python", lambda: str(python))
-    monkeypatch.setattr(embedded, "LOOK_S", 0.1)
+    monkeypatch.setattr(embedded, "POLL_S", 0.1)
     monkeypatch.chdir(tmp_path)
     with socket.socket(socket.AF_UNIX) as hangs, ThreadPoolExecutor() as threads:
         hangs.bind(embedded.SOCKET)
         hangs.listen()
-        told = threads.submit(embedded._start, ".")
+        told = threads.submit(embedded.start_server, ".")
         silent, _ = hangs.accept()  # the client checks whether the folder is served
         pipe.write_text("it cannot be killed")
-        assert told.result() == "it cannot be killed"
+        with pytest.raises(OSError, match=r"^it cannot be killed$"):
+            told.result()
         silent.close()
 
 
@@ -248,18 +249,18 @@ def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder
     expect_unavailable(folder, f"`quorate backup NEW --survivor {data}`")
 
 
-@pytest.mark.parametrize("names", [embedded.OPEN, "/none, as on macOS"])
+@pytest.mark.parametrize("names", [embedded.FD_DIRECTORY, "/none, as on macOS"])
 def test_a_folder_may_have_a_long_path(
     names: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = tmp_path / ("long" * 30)
     folder.mkdir()
     monkeypatch.chdir(folder)
-    monkeypatch.setattr(embedded, "OPEN", names)
+    monkeypatch.setattr(embedded, "FD_DIRECTORY", names)
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(embedded.SOCKET)
         server.listen()
-        embedded.connected(str(folder)).close()
+        embedded.open_socket(str(folder)).close()
 
 
 def test_the_name_of_a_folder_need_not_be_valid_text(tmp_path: Path) -> None:

@@ -20,7 +20,8 @@ from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import Lock, QueueEntry
+from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock_queue import QueueEntry
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 

@@ -33,14 +33,16 @@ def staging_folder(folder: Path) -> Iterator[Path]:
 
 async def read_store(endpoints: str, timeout_s: float) -> tuple[KeyValues, int]:
     """Return a snapshot of a store, and its revision. Raises Unavailable."""
-    async with AsyncClient(endpoints, timeout_s) as source:
-        with source.watched(b"", b"") as watch:
-            reading = asyncio.ensure_future(watch.next())
-            # A large store takes long, so this has no timeout. A read notices an outage instead.
-            while not reading.done():
-                await source.get("")
-                await asyncio.wait((reading,), timeout=PROBE_INTERVAL_S)
-            snapshot = reading.result()
+    async with (
+        AsyncClient(endpoints, timeout_s) as source,
+        contextlib.aclosing(source.watch()) as changes,
+    ):
+        reading = asyncio.ensure_future(anext(changes))
+        # A large store takes long, so this has no timeout. A read notices an outage instead.
+        while not reading.done():
+            await source.get("")
+            await asyncio.wait((reading,), timeout=PROBE_INTERVAL_S)
+        snapshot = reading.result()
     return [(item.key, item.value) for item in snapshot.items or ()], snapshot.revision
 
 

@@ -17,8 +17,8 @@ import msgspec
 
 T = TypeVar("T")
 
-BYTES = bytes, bytearray, memoryview
-TO_THE_MINUTE = re.compile(r"([\d-]+[ T])?\d\d:\d\d")
+BYTES_TYPES = bytes, bytearray, memoryview
+TIME_WITHOUT_SECONDS = re.compile(r"([\d-]+[ T])?\d\d:\d\d")
 FOREVER_S = 1e9
 """The finite number that replaces a timeout of `math.inf`: 30 years."""
 
@@ -34,7 +34,7 @@ def as_bytes(text: str | bytes) -> bytes:
     """A key or value as bytes."""
     if isinstance(text, str):
         return text.encode()
-    if isinstance(text, BYTES):
+    if isinstance(text, BYTES_TYPES):
         return bytes(text)
     kind = type(text).__name__
     raise TypeError(f"keys and values are str or bytes, not {kind}: encode it, with str() or json")
@@ -49,27 +49,29 @@ def prefix_end(prefix: bytes) -> bytes:
 def encode(value: Any) -> bytes:
     """The stored form of `value`. Raises TypeError if it contains mappings with keys that are not
     text: JSON would turn them into text, and later lookups would miss them."""
-    if isinstance(value, BYTES):
+    if isinstance(value, BYTES_TYPES):
         return bytes(value)
     if isinstance(value, str):
         return value.encode()
-    if _has_other_keys(value):
+    if _has_non_text_keys(value):
         raise TypeError(f"keys within a value must be text, as in JSON, not as in {value!r:.99}")
     return msgspec.json.encode(value)
 
 
-def _has_other_keys(value: Any) -> bool:
+def _has_non_text_keys(value: Any) -> bool:
     """Whether a plain value contains mappings with keys that are not text."""
     if isinstance(value, dict):
-        return any(not isinstance(key, str) or _has_other_keys(it) for key, it in value.items())
-    return isinstance(value, list | tuple) and any(map(_has_other_keys, value))
+        return any(
+            not isinstance(key, str) or _has_non_text_keys(item) for key, item in value.items()
+        )
+    return isinstance(value, list | tuple) and any(map(_has_non_text_keys, value))
 
 
-def changed(held: bytes | None, function: Callable[[T], T], default: T) -> tuple[T, bytes]:
+def apply_update(stored: bytes | None, function: Callable[[T], T], default: T) -> tuple[T, bytes]:
     """The result of `function` for the stored value, and its stored form. Raises TypeError if that
     could not be read again, for example because the function returns nothing."""
     kind = type(default)
-    value = function(value_or(held, default))
+    value = function(decode_or(stored, default))
     why = ""
     try:
         raw = encode(value)
@@ -83,7 +85,7 @@ def changed(held: bytes | None, function: Callable[[T], T], default: T) -> tuple
     )
 
 
-def value_or(raw: bytes | None, default: T) -> T:
+def decode_or(raw: bytes | None, default: T) -> T:
     """The stored value, which has the type of `default`. If there is none, a copy of `default`,
     because the caller may change the result in place."""
     return deepcopy(default) if raw is None else decode(raw, type(default))
@@ -91,41 +93,40 @@ def value_or(raw: bytes | None, default: T) -> T:
 
 def decode(raw: bytes, kind: type[T]) -> T:
     """The stored value as one of type `kind`. Raises msgspec.ValidationError."""
-    if (as_it_is := _kind_of_bytes(kind)) is not None:
-        return as_it_is(raw)  # type: ignore[no-any-return]
-    try:
+    if (bytes_type := _bytes_type_in(kind)) is not None:
+        return bytes_type(raw)  # type: ignore[no-any-return]
+    with suppress(msgspec.ValidationError, UnicodeDecodeError):  # plain text, such as green or 12
         return msgspec.convert(raw.decode(), kind, strict=False)
-    except (msgspec.ValidationError, UnicodeDecodeError):
-        pass
     try:
-        return msgspec.json.decode(raw, type=kind, strict=False, dec_hook=_made)
+        return msgspec.json.decode(raw, type=kind, strict=False, dec_hook=_construct)
     except (msgspec.DecodeError, UnicodeDecodeError) as error:
         why = f": {error}" if isinstance(error, msgspec.ValidationError) else ""
-    for text in _as_people_write(raw):
+    for text in _informal_spellings(raw):
         with suppress(msgspec.ValidationError):
-            return msgspec.convert(text, kind, strict=False, dec_hook=_made)  # such as a Path
+            return msgspec.convert(text, kind, strict=False, dec_hook=_construct)  # such as a Path
     name = kind.__name__ if isinstance(kind, type) else kind
     raise msgspec.ValidationError(f"{raw[:50]!r} is not a valid {name}{why}")
 
 
-def _as_people_write(raw: bytes) -> Iterator[str]:
-    """The texts that bytes may mean: unchanged, without surrounding whitespace, and with seconds
-    added to a time such as 22:00."""
+def _informal_spellings(raw: bytes) -> Iterator[str]:
+    """The texts that a person may have meant: unchanged, without surrounding whitespace, and
+    with seconds added to a time such as 22:00."""
     with suppress(UnicodeDecodeError):
-        yield (text := raw.decode())
+        text = raw.decode()
+        yield text
         yield text.strip()
-        if TO_THE_MINUTE.fullmatch(text.strip()):
+        if TIME_WITHOUT_SECONDS.fullmatch(text.strip()):
             yield f"{text.strip()}:00"
 
 
-def _kind_of_bytes(kind: Any) -> Any:
+def _bytes_type_in(kind: Any) -> Any:
     """The bytes type that a type such as `bytes | None` contains, or None."""
     if get_origin(kind) in (Union, UnionType, Annotated):
-        return next(filter(None, map(_kind_of_bytes, get_args(kind))), None)
-    return kind if kind in BYTES else None
+        return next(filter(None, map(_bytes_type_in, get_args(kind))), None)
+    return kind if kind in BYTES_TYPES else None
 
 
-def _made(kind: Callable[[Any], T], plain: Any) -> T:
+def _construct(kind: Callable[[Any], T], plain: Any) -> T:
     """A value of a type that JSON does not know, such as collections.Counter."""
     if isinstance(plain, str) and isinstance(kind, type) and issubclass(kind, Collection):
         raise TypeError("text is not a collection of letters")

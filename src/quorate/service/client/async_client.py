@@ -5,75 +5,171 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
-import inspect
 import json
+import logging
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
-from functools import partial
 from operator import index
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
-from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.values import as_bytes, changed, prefix_end, seconds
-from quorate.service.client.recipes.atomic import Transaction, Turns, atomically, key_of
-from quorate.service.client.recipes.group import GROUPS, join_group
-from quorate.service.client.recipes.lock import PREFIX, Lock, QueueEntry, prefix_of, queue_entries
-from quorate.service.client.recipes.mirror import Mirror
-from quorate.service.client.recipes.singleton import lead, log
-from quorate.service.client.rpc.dispatcher import Dispatcher
-from quorate.service.client.rpc.watch import Changes, Watch
-from quorate.service.config import Members, Where, find_cluster, locate
+from quorate.service.api.values import as_bytes, prefix_end
+from quorate.service.client.recipes.atomic import Transaction, Updater, run_atomically, writable_key
+from quorate.service.client.recipes.group import group_prefix, membership
+from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec, QueueEntry, list_queues
+from quorate.service.client.recipes.mirror import Mirror, open_mirror
+from quorate.service.client.recipes.scheduler import Scheduler, require_async
+from quorate.service.client.rpc.channel import Channel
+from quorate.service.client.rpc.watch import NO_REVISION, ChangeStream, Watch
+from quorate.service.config import Members, Where
+
+log = logging.getLogger("quorate")
 
 P = ParamSpec("P")
-R = TypeVar("R")
 T = TypeVar("T")
-Leader = TypeVar("Leader", bound=Callable[[Lock], Awaitable[None]])
-Scheduled = TypeVar("Scheduled", bound=Callable[..., Awaitable[None]])
+SingletonFunction = TypeVar("SingletonFunction", bound=Callable[[Lock], Awaitable[None]])
+JobFunction = TypeVar("JobFunction", bound=Callable[..., Awaitable[None]])
+
+_NUMBER_MAX = 1 << 60
+"""Limits and revisions are capped at this, so that they fit the integers of the wire protocol."""
+_STORE_IDS = 1 << 63
 
 
-class AsyncClient(Dispatcher):
-    """A client of a cluster: `async with AsyncClient(["host1", "host2", "host3"]) as client`.
+class AsyncClient:
+    """A client of the coordination service for asyncio programs.
 
-    `AsyncClient("./folder")` needs no cluster: one process on this machine stores the data in that
-    folder and serves all clients that use it. `AsyncClient()` reads the environment variable
-    QUORATE, such as host1,host2,host3 or ./folder. If it is not set, the folder is ./.quorate.
+    Keys and values are bytes; text is encoded as UTF-8. Each change to the store has a number,
+    called its revision.
 
-    Keys and values are bytes; text is encoded as UTF-8. Keys do not expire. Each change has a
-    number, called its revision. A call ends within `timeout` seconds, unless it is given a timeout
-    of its own. A write that fails raises RequestFailed if it certainly did not happen, and
-    OutcomeUnknown if it may have; a read that fails raises RequestFailed. The client connects when
-    it is first used. It serves one event loop at a time. A forked child connects anew.
+    A call that fails raises a `RequestFailed` if it had no effect and never will, and
+    `OutcomeUnknown` if it is a write that may have happened.
+
+    The client connects when it is first used, and again whenever the leader changes. It serves one
+    event loop at a time. It can be pickled; in another process, forked or not, it connects anew.
+    Leaving an `async with` block closes it.
+
+    Args:
+        endpoints: Where the service is. One of:
+
+            - the addresses of replicas, as a list or separated by commas: `"host1,host2:7001"`;
+            - the path of a `cluster.toml`, which a PBFT cluster requires;
+            - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
+              machine is started on demand, and serves all clients that use the folder;
+            - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
+        timeout: Seconds after which a call fails, unless it is given a timeout of its own.
+
+    Raises:
+        UsageError: If `endpoints` is malformed, or its `cluster.toml` cannot be read.
+
+    Example:
+        >>> import quorate
+        >>> async with quorate.AsyncClient() as client:
+        ...     revision = await client.put("colour", "green")
+        ...     item = await client.get("colour")
+        >>> item.value
+        b'green'
     """
 
-    def __new__(cls, endpoints: Where | Members = None, *_: Any, **__: Any) -> Any:
-        cluster = endpoints if isinstance(endpoints, Members) else find_cluster(locate(endpoints))
-        if cluster is None or cluster.protocol != "pbft":
-            return super().__new__(cls)
-        from quorate.service.client.rpc.pbft import PbftClient  # slow to import
+    def __init__(self, endpoints: Where | Members = None, timeout: float = 5.0) -> None:
+        self._channel = Channel(endpoints, timeout)
+        self._updater = Updater(self._channel)
+        self._scheduler = Scheduler(self._channel)
 
-        return super().__new__(PbftClient)
+    def __reduce__(self) -> tuple[type[Self], tuple[Any, float]]:
+        return type(self), (self._channel.location(), self._channel.timeout)
 
-    def __init__(self, endpoints: Any = None, timeout: float = 5.0) -> None:
-        super().__init__(endpoints, timeout)
-        self._jobs: dict[str, Callable[[], Coroutine[Any, Any, None]]] = {}
-        self._runs, self._turns = False, Turns()
-        self._clock: Any = None  # shared by all jobs
+    async def __aenter__(self) -> Self:
+        await self._channel.__aenter__()
+        return self
 
-    def __reduce__(self) -> tuple[type[AsyncClient], tuple[Any, float]]:
-        self._look_again()  # another process connects anew, and may run in another directory
-        return type(self), (self._named, self._timeout)
+    async def __aexit__(self, *_: object) -> None:
+        await self._channel.__aexit__()
+
+    async def close(self) -> None:
+        """Close the connection.
+
+        Pending calls fail. So do later ones, unless the client is entered again with `async with`.
+        """
+        await self._channel.close()
+
+    # Keys.
 
     async def put(self, key: str | bytes, value: str | bytes, timeout: float | None = None) -> int:
-        """Set `key` to `value`. Returns the new revision."""
-        result = await self.write(messages.Put(key_of(self, key), as_bytes(value)), timeout)
-        return result.revision
+        """Set a key to a value.
+
+        Args:
+            key: The key, of 1 to 4,096 bytes.
+            value: The value, of at most 512 KiB.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The revision of the change.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            StoreFull: If there is no room for the value.
+            InvalidArgument: If the key is empty or reserved, or key or value is too long.
+
+        Example:
+            >>> revision = await client.put("colour", "green")
+            >>> await client.put("colour", "red") > revision
+            True
+        """
+        command = messages.Put(writable_key(self._channel, key), as_bytes(value))
+        return (await self._channel.write(command, timeout)).revision
+
+    async def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
+        """Read a key. The read is linearizable: it sees every write that has completed before.
+
+        Args:
+            key: The key.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The item, or None if the key does not exist.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            InvalidArgument: If the key is too long.
+
+        Example:
+            >>> revision = await client.put("colour", "green")
+            >>> item = await client.get("colour")
+            >>> item.value, item.mod_revision == revision
+            (b'green', True)
+            >>> print(await client.get("size"))
+            None
+        """
+        request = messages.Get(as_bytes(key))
+        found = await self._channel.read(request, timeout)
+        return None if found is None else Item(request.key, *found)
 
     async def delete(self, key: str | bytes, timeout: float | None = None) -> int:
-        """Remove `key`. Returns the new revision, or 0 if there was no such key."""
-        result = await self.write(messages.Delete(key_of(self, key)), timeout)
-        return result.revision
+        """Delete a key.
+
+        Args:
+            key: The key.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The revision of the change, or 0 if the key did not exist.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was deleted.
+            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            InvalidArgument: If the key is empty or too long.
+
+        Example:
+            >>> revision = await client.put("colour", "green")
+            >>> await client.delete("colour") > revision
+            True
+            >>> await client.delete("colour")
+            0
+        """
+        command = messages.Delete(writable_key(self._channel, key))
+        return (await self._channel.write(command, timeout)).revision
 
     async def compare_and_set(
         self,
@@ -82,18 +178,36 @@ class AsyncClient(Dispatcher):
         value: str | bytes,
         timeout: float | None = None,
     ) -> int:
-        """Set `key` to `value` only if it holds `expected`, or does not exist if that is None.
-        Returns the new revision, or 0 if nothing was changed."""
-        held = None if expected is None else as_bytes(expected)
-        change = messages.CompareAndSet(key_of(self, key), held, as_bytes(value))
-        result = await self.write(change, timeout)
-        return result.revision
+        """Set a key only if it has the expected value.
 
-    async def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
-        """The item at `key`, or None. The read is linearizable."""
-        ask = messages.Get(as_bytes(key))
-        found = await self.read(ask, timeout)
-        return None if found is None else Item(ask.key, *found)
+        Args:
+            key: The key.
+            expected: The value that the key must have, or None if it must not exist.
+            value: The new value.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The revision of the change, or 0 if the comparison failed.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            StoreFull: If there is no room for the value.
+            InvalidArgument: If the key is empty or reserved, or key or value is too long.
+
+        Example:
+            >>> bool(await client.compare_and_set("owner", None, "alice"))
+            True
+            >>> bool(await client.compare_and_set("owner", None, "bob"))
+            False
+        """
+        result = await self._channel.compare_and_set(
+            writable_key(self._channel, key),
+            None if expected is None else as_bytes(expected),
+            as_bytes(value),
+            timeout,
+        )
+        return result.revision
 
     async def range(
         self,
@@ -102,187 +216,362 @@ class AsyncClient(Dispatcher):
         limit: int | None = 0,
         timeout: float | None = None,
     ) -> list[Item]:
-        """The items from `start` up to, but not including, `end`, in key order. b"" sets no bound,
-        0 or None no limit. `range("jobs/", "jobs0")` has all keys that begin with "jobs/".
+        """Read the keys from `start` up to, but not including, `end`.
 
-        Longer results than a page (10,000 items, 1 MB) are read page by page. Each page is a
-        snapshot of its own, and has `timeout` seconds to arrive.
+        A result of more than 10,000 items or 1 MiB is read in pages. Each page is a snapshot of its
+        own, so the store may change between them.
+
+        Args:
+            start: The first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end.
+            limit: The most items to return. 0 or None means all.
+            timeout: Seconds to wait for each page. None uses the client's timeout.
+
+        Returns:
+            The items, sorted by key.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            ValueError: If `limit` is negative.
+
+        Example:
+            The character after "/" is "0", so this reads all keys that begin with "jobs/":
+
+            >>> for key in ("jobs/2", "jobs/1", "users/1"):
+            ...     revision = await client.put(key, "")
+            >>> [item.key for item in await client.range("jobs/", "jobs0")]
+            [b'jobs/1', b'jobs/2']
         """
-        limit = min(index(limit or 0), 1 << 60)
+        limit = min(index(limit or 0), _NUMBER_MAX)
         if limit < 0:
             raise ValueError(f"a limit is at least 0, which means none, not {limit}")
-        first, last, items = as_bytes(start), as_bytes(end), list[Item]()
+        start = as_bytes(start)
+        end = as_bytes(end)
+        items: list[Item] = []
         while True:
-            left = limit - len(items) if limit else 0
-            page, more = await self.read(messages.Range(first, last, left), timeout)
-            items += [Item(key, *item) for key, item in page]
+            remaining = limit - len(items) if limit else 0
+            page, more = await self._channel.read(messages.Range(start, end, remaining), timeout)
+            items += [Item(key, *fields) for key, fields in page]
             if not more or len(items) == limit:
                 return items
-            first = items[-1].key + b"\0"
+            start = items[-1].key + b"\0"
 
-    def lock(self, name: str, ttl: float = 10.0, wait: float | None = None) -> Lock:
-        """A lock for the whole cluster: `async with client.lock("invoices") as lock`.
-
-        Clients get the lock in the order in which they ask for it. Its lease is renewed while the
-        program runs. If the program stops or is cut off, the next client gets the lock after `ttl`
-        seconds. A program that hangs for more than half of `ttl` may lose it. After `wait` seconds
-        without the lock, TimeoutError is raised; 0 tries once, None waits forever.
-        """
-        return Lock(self, name, ttl, wait)
-
-    def semaphore(
-        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
-    ) -> Lock:
-        """A lock that up to `permits` clients can hold at once; all of them must give the same
-        number. It cannot be fenced, because a fence admits only the latest holder."""
-        return Lock(self, name, ttl, wait, permits)
-
-    async def locks(self, timeout: float | None = None) -> list[QueueEntry]:
-        """The holders of all locks and those who wait for them, by lock, in the order of the queue.
-
-        Each has `lock`, `token`, `holds`, and `holder`, with `host`, `pid` and `since`.
-        """
-        start = PREFIX.encode()
-        with self.watched(start, prefix_end(start)) as watch:
-            try:
-                async with asyncio.timeout(self._timeout if timeout is None else seconds(timeout)):
-                    items = (await watch.next()).items or ()
-            except TimeoutError:
-                raise Unavailable(self.late) from None
-            return queue_entries(watch.store, items)
-
-    def watch(
-        self, prefix: str | bytes = b"", since: int | None = None, store: int | None = None
-    ) -> Changes:
-        """The changes to keys that begin with `prefix`, after revision `since`, in order. None is
-        left out or repeated, even if connections break or replicas fail:
-
-            async for change in client.watch("config/"): ...
-
-        The first change lists the present items, unless `since` is given and recent enough. So does
-        a later one if changes were missed: see Change.items. Raises Unavailable if no replica
-        answers at first.
-
-        To resume after a restart, keep `change.revision` and the `store` attribute of the returned
-        object, and pass both. A store that was created anew or restored from a backup numbers its
-        revisions anew: without `store`, its changes up to `since` would be skipped.
-        """
-        start = as_bytes(prefix)
-        known = -1 if since is None else max(-1, min(index(since), 1 << 60))
-        of = index(store or 0) % (1 << 63)
-
-        def begin() -> Watch:
-            watch = self.begin_watch(start, prefix_end(start), known, of)
-            watch.deadline = self._time() + self._timeout
-            return watch
-
-        return Changes(begin, self.end_watch)
+    # Changes that depend on what the store holds.
 
     async def update(
         self, key: str | bytes, function: Callable[[T], T], default: T, timeout: float | None = None
     ) -> T:
-        """Replace the value at `key` by what `function` returns for it. Returns the new value.
+        """Replace a value by what a function makes of it, without losing concurrent updates.
 
-        The value has the type of `default`, which is used if there is no such key. If another
-        client changes the key meanwhile, the function is called again, and `timeout` starts anew.
+        If another client changes the key meanwhile, the function is called again. Text and bytes
+        are stored as they are, other values as JSON.
+
+        Args:
+            key: The key.
+            function: Takes the old value and returns the new one. It should have no other effects.
+            default: The old value if the key does not exist. Its type is the type of the value.
+            timeout: Seconds to wait for each request. None uses the client's timeout.
+
+        Returns:
+            The new value.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            TypeError: If the function's result does not have the type of `default`.
+            msgspec.ValidationError: If the stored value does not have that type.
+
+        Example:
+            >>> await client.update("visits", lambda n: n + 1, default=0)
+            1
+            >>> await client.update("visits", lambda n: n + 1, default=0)
+            2
         """
-
-        async def attempt() -> tuple[T] | None:
-            item = await self.get(key, timeout)
-            held = None if item is None else item.value
-            value, raw = changed(held, function, default)
-            return (value,) if await self.compare_and_set(key, held, raw, timeout) else None
-
-        if (made := await attempt()) is None:
-            async with self._turns.turn(as_bytes(key), timeout or self._timeout):
-                while made is None:
-                    made = await attempt()
-        return made[0]
+        return await self._updater.update(key, function, default, timeout)
 
     def atomic(
-        self, function: Callable[Concatenate[Transaction, P], Awaitable[R]]
-    ) -> Callable[P, Coroutine[Any, Any, R]]:
-        """Let a coroutine function read and change several keys in one transaction:
+        self, function: Callable[Concatenate[Transaction, P], Awaitable[T]]
+    ) -> Callable[P, Coroutine[Any, Any, T]]:
+        """Decorate a coroutine function so that it reads and writes keys in one transaction.
 
-            @client.atomic
-            async def transfer(t: Transaction, giver: str, taker: str, amount: int) -> None:
-                t.put(giver, await t.get(giver, 0) - amount)
-                t.put(taker, await t.get(taker, 0) + amount)
+        Its writes take effect together when it returns, and not at all if it raises. If another
+        client has changed a key that it read, it is called again, so it should have no other
+        effects. Atomic functions that it calls become part of its transaction.
 
-            await transfer("alice", "bob", 5)
+        Args:
+            function: An `async def` whose first parameter is a `Transaction`.
 
-        Its writes take effect together when it returns. If another client has changed a key that it
-        read, it is called again, so it should have no other effects. Atomic functions that it calls
-        become part of its transaction.
+        Returns:
+            A coroutine function that takes the remaining parameters. Like `put`, it raises
+            `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
+
+        Raises:
+            TypeError: If `function` is not `async def`.
+
+        Example:
+            >>> @client.atomic
+            ... async def transfer(t, payer, payee, amount):
+            ...     t.put(payer, await t.get(payer, 0) - amount)
+            ...     t.put(payee, await t.get(payee, 0) + amount)
+            >>> await transfer("alice", "bob", 5)
+            >>> [(item.key, item.value) for item in await client.range()]
+            [(b'alice', b'-5'), (b'bob', b'5')]
         """
-
-        _refuse_blocking("an atomic function", function)
+        require_async("an atomic function", function)
 
         @functools.wraps(function)
-        async def call(*args: P.args, **kwargs: P.kwargs) -> R:
-            return await atomically(self, lambda t: function(t, *args, **kwargs))
+        async def call(*args: P.args, **kwargs: P.kwargs) -> T:
+            return await run_atomically(self._channel, lambda t: function(t, *args, **kwargs))
 
         return call
+
+    # Following changes.
+
+    def watch(
+        self, prefix: str | bytes = b"", since: int | None = None, store_id: int | None = None
+    ) -> ChangeStream:
+        """Follow the changes to all keys with a prefix, in order.
+
+        No change is skipped or repeated when connections break or replicas fail. The first event is
+        a snapshot of the current items, unless `since` is given and recent enough. A later event is
+        a snapshot if changes are no longer available; `Change.items` is set in both cases.
+
+        To resume after a restart, keep the last `Change.revision` and the stream's `store_id`.
+
+        Args:
+            prefix: The start of the keys. Empty means all keys.
+            since: Begin with the changes after this revision, in place of a snapshot.
+            store_id: The store to which `since` refers. A store that was created anew or restored
+                from a backup numbers its revisions anew; without this, its changes up to `since`
+                would be skipped.
+
+        Returns:
+            An asynchronous iterator of `Change`. Waiting for the first one raises `Unavailable` if
+            no leader answers within the client's timeout, and `Unsupported` on a PBFT cluster.
+
+        Example:
+            >>> changes = client.watch("config/")
+            >>> (await anext(changes)).items
+            ()
+            >>> revision = await client.put("config/colour", "green")
+            >>> async for change in changes:
+            ...     print(change.key, change.item.value)
+            ...     break
+            b'config/colour' b'green'
+        """
+        channel = self._channel
+        start = as_bytes(prefix)
+        since = NO_REVISION if since is None else max(NO_REVISION, min(index(since), _NUMBER_MAX))
+        store_id = index(store_id or 0) % _STORE_IDS
+
+        def begin() -> Watch:
+            watch = channel.begin_watch(start, prefix_end(start), since, store_id)
+            watch.deadline = asyncio.get_running_loop().time() + channel.timeout
+            return watch
+
+        return ChangeStream(begin, channel.end_watch)
 
     async def mirror(
         self, prefix: str | bytes, kind: type[T], timeout: float | None = None
     ) -> Mirror[T]:
-        """A live view of the keys that begin with `prefix`:
+        """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
 
-            config = await client.mirror("config/", Settings)
-            config.value.colour                     # what the key config/colour holds
+        Args:
+            prefix: The start of the keys. The rest of each key is the name of a field.
+            kind: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
+                `dict[str, ...]`.
+            timeout: Seconds to wait for the first value. None uses the client's timeout.
 
-        `kind` is a dataclass, msgspec.Struct or TypedDict with a field for each key, or dict[str,
-        …]. Raises Unavailable if the store cannot be reached, and ValidationError or TypeError if
-        its values do not fit `kind`. Later, `config.value` is always the latest known value that
-        fits, and `config.age` says how many seconds ago it was certainly current.
+        Returns:
+            A mirror whose `value` is always the latest known one that fits `kind`.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            Unsupported: On a PBFT cluster.
+            TypeError: If `kind` has no fields, or a required field has no key.
+            msgspec.ValidationError: If a value does not fit its field.
+
+        Example:
+            >>> from dataclasses import dataclass
+            >>> @dataclass
+            ... class Settings:
+            ...     colour: str = "red"
+            ...     workers: int = 1
+            >>> revision = await client.put("config/workers", "8")
+            >>> config = await client.mirror("config/", Settings)
+            >>> config.value
+            Settings(colour='red', workers=8)
         """
-        mirror = Mirror(self, as_bytes(prefix), kind)
-        try:
-            async with asyncio.timeout(self._timeout if timeout is None else seconds(timeout)):
-                await mirror.begin()
-        except TimeoutError:
-            raise Unavailable(self.late) from None
-        return mirror
+        return await open_mirror(self._channel, as_bytes(prefix), kind, timeout)
+
+    # Locks and groups.
+
+    def lock(self, name: str, ttl: float = 10.0, wait: float | None = None) -> Lock:
+        """Return a cluster-wide lock, to be used in an `async with` block.
+
+        Clients get the lock in the order in which they ask for it. Its lease is renewed in the
+        background; a program that blocks its event loop for more than half of `ttl` may lose it.
+
+        Args:
+            name: Clients that use the same name exclude each other.
+            ttl: Seconds after which the lock passes on if this process stops renewing it.
+            wait: Seconds to wait for the lock. 0 tries once; None waits forever.
+
+        Returns:
+            The lock, not yet acquired.
+
+        Raises:
+            TimeoutError: On entering, if another client still holds the lock after `wait`.
+            Unavailable: On entering, if no leader can be reached.
+            LockLost: From the block, which is cancelled if the lease runs out.
+            UsageError: If the name is too long, or `ttl` is more than a day.
+
+        Example:
+            >>> async with client.lock("invoices", ttl=10) as lock:
+            ...     print(lock.held)
+            True
+        """
+        return Lock(Contender(LockSpec(self._channel, name, ttl, wait)))
+
+    def semaphore(
+        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
+    ) -> Lock:
+        """Return a cluster-wide lock that several clients can hold at once.
+
+        It cannot be used with a fence, because a fence admits only the latest holder.
+
+        Args:
+            name: Clients that use the same name share the permits.
+            permits: The most holders at a time. All clients must give the same number.
+            ttl: Seconds after which a permit passes on if this process stops renewing it.
+            wait: Seconds to wait for a permit. 0 tries once; None waits forever.
+
+        Returns:
+            A lock for one permit, not yet acquired.
+
+        Raises:
+            TimeoutError: On entering, if all permits are still taken after `wait`.
+            Unavailable: On entering, if no leader can be reached.
+            LockLost: From the block, which is cancelled if the lease runs out.
+            ValueError: If `permits` is less than 1.
+
+        Example:
+            >>> async with client.semaphore("exports", 2), client.semaphore("exports", 2):
+            ...     print([entry.holds for entry in await client.locks()])
+            [True, True]
+        """
+        return Lock(Contender(LockSpec(self._channel, name, ttl, wait, permits)))
+
+    async def locks(self, timeout: float | None = None) -> list[QueueEntry]:
+        """List the holders of all locks and semaphores, and their waiters.
+
+        Args:
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The entries, sorted by lock and then in the order of its queue.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> async with client.lock("invoices"):
+            ...     print([(entry.lock, entry.holds) for entry in await client.locks()])
+            [('invoices', True)]
+        """
+        return await list_queues(self._channel, timeout)
 
     def join_group(
         self, group: str, info: Any, ttl: float = 10.0
     ) -> contextlib.AbstractAsyncContextManager[None]:
-        """Be a member of a group: `async with client.join_group("web", {"url": url})`.
+        """Be a member of a group for the duration of an `async with` block.
 
-        `members` returns `info`, which must be serializable as JSON. If the process dies or is cut
-        off, it remains a member for up to `ttl` seconds.
+        If the membership runs out in an outage, the client joins again as soon as it can.
+
+        Args:
+            group: The name of the group.
+            info: What `members` returns for this member. It must be encodable as JSON.
+            ttl: Seconds for which the process remains a member after it has died or been cut off.
+
+        Returns:
+            The context manager for the block.
+
+        Raises:
+            Unavailable: On entering, if no leader can be reached.
+
+        Example:
+            >>> async with client.join_group("web", {"url": "http://host1:8000"}):
+            ...     print(await client.members("web"))
+            [{'url': 'http://host1:8000'}]
         """
-        return join_group(self, group, info, ttl)
+        return membership(self._channel, group, info, ttl)
 
     async def members(self, group: str, timeout: float | None = None) -> list[Any]:
-        """The `info` of each member of a group, oldest member first."""
-        prefix = prefix_of(GROUPS, group).encode()
+        """List the members of a group.
+
+        Args:
+            group: The name that the members have passed to `join_group`.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The `info` of each member, oldest member first.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> async with client.join_group("web", "first"), client.join_group("web", "second"):
+            ...     print(await client.members("web"))
+            ['first', 'second']
+        """
+        prefix = group_prefix(group)
         items = await self.range(prefix, prefix_end(prefix), timeout=timeout)
-        return [
-            json.loads(item.value) for item in sorted(items, key=lambda item: item.create_revision)
-        ]
+        items.sort(key=lambda item: item.create_revision)
+        return [json.loads(item.value) for item in items]
 
     # Functions that run in one of many processes.
 
-    def singleton(self, name: str, ttl: float = 10.0) -> Callable[[Leader], Leader]:
-        """Let a coroutine function run in only one of the processes that call `run`:
+    def singleton(
+        self, name: str, ttl: float = 10.0
+    ) -> Callable[[SingletonFunction], SingletonFunction]:
+        """Decorate a coroutine function so that it runs in only one of many processes.
 
-            @client.singleton("mailer")
-            async def mailer(lock: Lock) -> None: ...
+        Each process calls `run` or uses `lifespan`. The function gets the `Lock` that it holds as
+        its argument. If its process ends, pauses or is cut off, another one starts it within `ttl`
+        seconds, and it is cancelled in the first. Both may run for a while; `fence` makes that
+        harmless.
 
-        Its argument is the lock `name`. If its process ends, pauses or is cut off, another process
-        starts it within `ttl` seconds, and it is cancelled in the first. Both may run for a while;
-        only a fence makes that harmless: see quorate.fence. If the function raises, it starts again
-        after a pause, here or elsewhere. If it returns, it does not run again until the process
-        that ran it ends, or is cut off for longer than `ttl`.
+        If the function raises, it starts again after a pause, here or elsewhere. If it returns, it
+        does not run again until its process ends, or is cut off for longer than `ttl`.
+
+        Args:
+            name: The name of the lock, unique in the cluster.
+            ttl: Seconds after which another process takes over if this one stops responding.
+
+        Returns:
+            A decorator that registers the function and returns it unchanged.
+
+        Raises:
+            TypeError: If the name is missing, or the function is not an `async def` with one
+                parameter.
+            ValueError: If this client already has a function with that name.
+            UsageError: If `run` has already begun.
+
+        Example:
+            >>> import asyncio
+            >>> started = asyncio.Event()
+            >>> @client.singleton("mailer")
+            ... async def mailer(lock):
+            ...     started.set()
+            >>> async with client.lifespan():
+            ...     print(await started.wait())
+            True
         """
         if callable(name):
             raise TypeError('a singleton needs a name: @client.singleton("mailer")')
 
-        def decorate(function: Leader) -> Leader:
-            new_lock, answered = partial(self.lock, name, ttl), partial(self.get, "")
-            self._add(name, function, new_lock, partial(lead, name, new_lock, function, answered))
+        def decorate(function: SingletonFunction) -> SingletonFunction:
+            self._scheduler.add_singleton(name, function, ttl)
             return function
 
         return decorate
@@ -296,82 +585,90 @@ class AsyncClient(Dispatcher):
         ttl: float = 10.0,
         attempts: int = 3,
         catch_up: int = 1,
-    ) -> Callable[[Scheduled], Scheduled]:
-        """Let a coroutine function run on a schedule, each time in only one of the processes that
-        call `run`:
+    ) -> Callable[[JobFunction], JobFunction]:
+        """Decorate a coroutine function so that one of many processes runs it on a schedule.
 
-            @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
-            async def nightly(run: JobRun) -> None: ...
+        Each process calls `run` or uses `lifespan`. The function gets a `JobRun` as its argument.
+        If it raises or its process ends, it is started again; `JobRun.id` is the same for each
+        attempt, so it can serve as an idempotency key.
 
-        If it raises or its process ends, it is started again, up to `attempts` times in all.
-        `run.id` is the same for each attempt, so it can serve as an idempotency key. If runs were
-        missed, because no process was there or an earlier run took too long, the latest `catch_up`
-        are made up for. `name`, by default that of the function, must be unique in the cluster.
+        Args:
+            expression: The five fields of cron: minute, hour, day, month and day of the week.
+            tz: The time zone of the expression, such as "Europe/Berlin".
+            name: The name of the job, unique in the cluster. The default is the function's name.
+            ttl: Seconds after which another process takes a run over if this one stops responding.
+            attempts: The most times that the function is started for one scheduled time.
+            catch_up: How many of the latest scheduled times are made up for if they were missed,
+                because no process was there or an earlier run took too long.
+
+        Returns:
+            A decorator that registers the function and returns it unchanged.
+
+        Raises:
+            TypeError: If the expression is missing, or the function has no name or is not an
+                `async def` with one parameter.
+            ValueError: If the expression is invalid, or this client already has such a job.
+            UsageError: If `run` has already begun.
+
+        Example:
+            >>> @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
+            ... async def nightly(run):
+            ...     print("the report for", run.scheduled)
         """
-        from quorate.service.client.recipes.cron import schedule
-        from quorate.service.client.recipes.jobs import Clock, Job
+        # Imported here, so that programs without jobs start faster.
+        from quorate.service.client.recipes.cron import parse_schedule
 
         if callable(expression):
             raise TypeError('a job needs a schedule: @client.cron("0 3 * * *")')
-        times = schedule(expression, str(tz))  # the text of a ZoneInfo is its name
-        clock = self._clock = self._clock or Clock()
+        schedule = parse_schedule(expression, str(tz))  # the text of a ZoneInfo is its name
 
-        def decorate(function: Scheduled) -> Scheduled:
-            known = name or getattr(function, "__name__", "")
-            if not known:  # such as functools.partial
+        def decorate(function: JobFunction) -> JobFunction:
+            job = name or getattr(function, "__name__", "")
+            if not job:  # such as functools.partial
                 raise TypeError(f"{function!r} has no name: give it one with cron(…, name=…)")
-            job = Job(known, times, function, attempts, catch_up, clock)
-            lock = f"cron/{job.name}"
-            new_lock = partial(self.lock, lock, ttl)
-            self._add(lock, function, new_lock, partial(job.run, self, new_lock))
+            self._scheduler.add_job(
+                job, schedule, function, ttl=ttl, attempts=attempts, catch_up=catch_up
+            )
             return function
 
         return decorate
 
-    def _add(
-        self,
-        name: str,
-        function: object,
-        new_lock: Callable[[], Lock],
-        job: Callable[[], Coroutine[Any, Any, None]],
-    ) -> None:
-        _refuse_blocking(repr(name), function)
-        try:
-            inspect.signature(function).bind(None)  # type: ignore[arg-type]
-        except TypeError as error:  # fail now, not when the job is due, perhaps at night
-            raise TypeError(f"{name!r} must take one argument, its lock or run: {error}") from None
-        new_lock()  # raises now if the name or the ttl is wrong, not at the first run
-        if self._runs:
-            raise UsageError(f"{name!r} would never run: decorate it before `run` begins")
-        if name in self._jobs:
-            raise ValueError(f"there are two functions named {name!r}: rename one of them")
-        self._jobs[name] = job
-
     async def run(self) -> None:
-        """Run the functions decorated with `singleton` and `cron` when it is this process's turn,
-        until cancelled. Raises Unavailable when the client is closed."""
-        if not self._jobs:
-            log.warning("nothing to run: this client's `singleton` and `cron` decorate no function")
-        await self._run()
+        """Run this client's singletons and cron jobs whenever it is their turn, until cancelled.
 
-    async def _run(self) -> None:
-        self._open()
-        self._runs = True
-        try:
-            async with asyncio.TaskGroup() as group:
-                running = [group.create_task(job()) for job in self._jobs.values()]
-                await asyncio.wait({self._linking})
-                for task in running:
-                    task.cancel()
-        finally:
-            self._runs = False
-        raise Unavailable("the client was closed", retryable=False)
+        Raises:
+            Unavailable: When the client is closed.
+
+        Example:
+            >>> import asyncio
+            >>> @client.singleton("mailer")
+            ... async def mailer(lock):
+            ...     print("this process sends the mail")
+            ...     asyncio.get_running_loop().call_soon(worker.cancel)
+            >>> async with asyncio.TaskGroup() as tasks:
+            ...     worker = tasks.create_task(client.run())
+            this process sends the mail
+        """
+        if self._scheduler.is_empty:
+            log.warning("nothing to run: this client's `singleton` and `cron` decorate no function")
+        await self._scheduler.run()
 
     @contextlib.asynccontextmanager
     async def lifespan(self, app: object = None) -> AsyncIterator[None]:
-        """`run` for as long as a FastAPI or Starlette app: `FastAPI(lifespan=client.lifespan)`."""
+        """Run singletons and cron jobs during an `async with` block, and then close the client.
+
+        This is the lifespan of a FastAPI or Starlette app: `FastAPI(lifespan=client.lifespan)`.
+
+        Args:
+            app: Ignored. Web frameworks pass their application.
+
+        Example:
+            >>> async with client.lifespan():
+            ...     print("serving requests")
+            serving requests
+        """
         async with self:
-            running = asyncio.create_task(self._run())
+            running = asyncio.create_task(self._scheduler.run())
             try:
                 yield
             finally:
@@ -379,9 +676,6 @@ class AsyncClient(Dispatcher):
                 await asyncio.gather(running, return_exceptions=True)
 
 
-def _refuse_blocking(name: str, function: object) -> None:
-    """Raise TypeError for a blocking function, which would hold up the whole event loop."""
-    unwrapped = inspect.unwrap(function) if inspect.isfunction(function) else None
-    if unwrapped and not inspect.iscoroutinefunction(unwrapped):
-        way = "with `await asyncio.to_thread(…)` for blocking calls"
-        raise TypeError(f"{name} must be `async def`, {way}")
+def channel_of(client: AsyncClient) -> Channel:
+    """The channel behind a client, for the blocking client, which builds on the same recipes."""
+    return client._channel

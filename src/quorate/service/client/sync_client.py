@@ -2,171 +2,70 @@
 
 from __future__ import annotations
 
-import asyncio
-import contextlib
-import sys
-import threading
-from collections.abc import Callable, Coroutine
-from concurrent.futures import CancelledError
+from collections.abc import Callable
 from typing import Any, Self, TypeVar
-from weakref import WeakKeyDictionary
 
-from quorate._util.clock import use_boot_clock
-from quorate._util.fork import present_process
-from quorate._util.threads import Threads
-from quorate.errors import UsageError
-from quorate.service.api.errors import LockLost, OutcomeUnknown, Unavailable
+from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.items import Item
 from quorate.service.api.messages import WriteResult
-from quorate.service.api.values import changed
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import Lease, Lock, QueueEntry
-from quorate.service.client.recipes.mirror import Mirror
-from quorate.service.config import Where
+from quorate.service.api.values import apply_update, as_bytes
+from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.loop_thread import LoopThread
+from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
+from quorate.service.client.recipes.mirror import Mirror, open_mirror
+from quorate.service.client.sync_lock import HeldLock
+from quorate.service.config import Members, Where
 
 T = TypeVar("T")
 
 
-class _Taken(threading.local):
-    """The leases of the locks that the current thread has taken, with the store and name of each.
-    The references are weak: they last while the lease is renewed."""
-
-    def __init__(self) -> None:
-        self.leases = WeakKeyDictionary[Lease, tuple[str, str]]()
-
-    def count(self, place: tuple[str, str]) -> int:
-        """How many locks of this store and name the thread holds. A forked child holds none."""
-        mine = [lease for lease, at in self.leases.items() if at == place and lease.left_s > 0]
-        return sum(lease.pid == present_process() for lease in mine)
-
-
-_taken = _Taken()
-
-
-def _serve(loop: asyncio.AbstractEventLoop, _: AsyncClient) -> None:
-    """Run the event loop of a client. The reference keeps the client alive until the loop stops;
-    otherwise there would be warnings when the program ends."""
-    loop.run_forever()
-    loop.close()
-
-
-async def _end(client: AsyncClient) -> None:
-    """Close a client, cancel all tasks on its event loop, and stop the loop."""
-    loop = asyncio.get_running_loop()
-    try:
-        await client.close()
-        await asyncio.sleep(0)  # let pending calls end with their errors
-        rest = asyncio.all_tasks() - {asyncio.current_task()}
-        for task in rest:
-            task.cancel()
-        await asyncio.gather(*rest, return_exceptions=True)
-    finally:
-        loop.call_soon(loop.stop)  # after this coroutine has returned its result
-
-
-class HeldLock:
-    """A lock that a thread holds, as `with client.lock("invoices") as lock` gives it.
-
-    A thread cannot be interrupted when the lock is lost. So read `held` or call `check` before
-    anything that matters, and let a fence refuse writes that come too late (quorate.fence).
-    """
-
-    def __init__(
-        self, client: Client, name: str, ttl: float, wait: float | None, permits: int = 1
-    ) -> None:
-        self.name, self._client, self._ttl, self._wait = name, client, ttl, wait
-        self._permits, self._used = permits, False
-        self._lock = client._client.semaphore(name, permits, ttl, wait)  # of the latest `with`
-        self._others: list[tuple[int, HeldLock]] = []  # for threads that share it
-        self._thread = 0  # the last one to take this very object, not one of `_others`
-
-    def __enter__(self) -> Self:
-        lock = self._client._lock_of(self.name, self._permits, self._ttl, self._wait)
-        place, me = self, threading.get_ident()
-        with self._client._lock:
-            if self._used:
-                place = type(self)(self._client, self.name, self._ttl, self._wait, self._permits)
-                self._others.append((me, place))
-            else:
-                self._used, self._thread = True, me
-            place._lock = lock
-        return place
-
-    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        lock = self._leave(threading.get_ident() != self._thread)
-        held = lock.held
-        self._release(lock)
-        if not held and kind is None:
-            raise LockLost(f"lock {self.name!r} was lost while it was used")
-
-    def acquire(self) -> bool:
-        """Wait for the lock. Returns True, as other locks do. Raises TimeoutError if others hold it
-        for `wait` seconds."""
-        self.__enter__()
-        return True
-
-    def release(self) -> None:
-        """Release the lock to the next client in the queue. Unlike the end of a `with` block, this
-        does not raise LockLost if it was lost before: call `check` for that."""
-        self._release(self._leave())
-
-    def _leave(self, elsewhere: bool = False) -> Lock:
-        """The lock to release. With `elsewhere`, it may be one that another thread has taken: web
-        frameworks may enter and leave a block in different threads."""
-        with self._client._lock:
-            place = self._place
-            if elsewhere and place is self and not self._used and self._others:
-                place = self._others[-1][1]
-            self._others = [each for each in self._others if each[1] is not place]
-            place._used = False
-            return place._lock
-
-    def _release(self, lock: Lock) -> None:
-        with contextlib.suppress(Unavailable):  # the client is closed: keep the error of the body
-            self._client._call(lock.release())
-
-    @property
-    def _place(self) -> HeldLock:
-        """The object that this thread has entered last, if threads share the lock."""
-        me = threading.get_ident()
-        return next((place for thread, place in reversed([*self._others]) if thread == me), self)
-
-    @property
-    def token(self) -> int:
-        """The fencing token, which rises from holder to holder; 0 while the lock is not held."""
-        return self._place._lock.token
-
-    @property
-    def held(self) -> bool:
-        """Whether the lock can be relied upon now. This compares times, without any I/O."""
-        return self._place._lock.held
-
-    def check(self) -> None:
-        """Raise LockLost unless the lock is held."""
-        self._place._lock.check()
-
-
 class Client:
-    """A blocking client: `with Client() as client: client.put("colour", "green")`.
+    """A client of the coordination service for blocking code.
 
-    It accepts the same arguments as AsyncClient, or the path of a `cluster.toml`, which is required
-    for a Byzantine cluster. Threads may share a client. In another process, forked or not, it
-    connects anew. For `watch`, `atomic`, `join_group` and jobs, run an AsyncClient,
-    if necessary in a thread of its own.
+    Keys and values are bytes; text is encoded as UTF-8. Each change to the store has a number,
+    called its revision.
+
+    A call that fails raises a `RequestFailed` if it had no effect and never will, and
+    `OutcomeUnknown` if it is a write that may have happened.
+
+    The client connects when it is first used, and again whenever the leader changes. Threads may
+    share it. It can be pickled; in another process, forked or not, it connects anew. Leaving a
+    `with` block closes it. Watches, transactions, joining a group and jobs need an `AsyncClient`.
+
+    Args:
+        endpoints: Where the service is. One of:
+
+            - the addresses of replicas, as a list or separated by commas: `"host1,host2:7001"`;
+            - the path of a `cluster.toml`, which a PBFT cluster requires;
+            - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
+              machine is started on demand, and serves all clients that use the folder;
+            - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
+        timeout: Seconds after which a call fails, unless it is given a timeout of its own.
+
+    Raises:
+        UsageError: If `endpoints` is malformed, or its `cluster.toml` cannot be read.
+
+    Example:
+        >>> import quorate
+        >>> with quorate.Client() as client:
+        ...     revision = client.put("colour", "green")
+        ...     item = client.get("colour")
+        >>> item.value
+        b'green'
     """
 
-    _pid = 0
-    _closed = False
+    def __init__(self, endpoints: Where | Members = None, timeout: float = 5.0) -> None:
+        self._wrap(AsyncClient(endpoints, timeout))
 
-    def __init__(self, endpoints: Where = None, timeout: float = 5.0) -> None:
-        self._serve(AsyncClient(endpoints, timeout))
-
-    def _serve(self, client: AsyncClient) -> None:
-        self._locks: dict[int, threading.RLock] = {}
+    def _wrap(self, client: AsyncClient) -> None:
         self._client = client
+        self._loop = LoopThread(client)
 
-    def __reduce__(self) -> tuple[Callable[..., Client], tuple[type[Client], AsyncClient]]:
-        return _received, (type(self), self._client)  # worker processes connect anew
+    def __getstate__(self) -> AsyncClient:
+        return self._client
+
+    def __setstate__(self, client: AsyncClient) -> None:
+        self._wrap(client)
 
     def __enter__(self) -> Self:
         return self
@@ -174,88 +73,83 @@ class Client:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def __del__(self) -> None:
-        """A client that is garbage-collected leaves no thread and no connection behind."""
-        if self._pid == present_process() and not self._closed and not sys.is_finalizing():
-            asyncio.run_coroutine_threadsafe(_end(self._client), self._loop)
-
     def close(self) -> None:
-        """Close the connection. Pending and later calls fail."""
-        if self._pid != present_process() or sys.is_finalizing():
-            self._closed = True  # the thread belongs to the parent process, or has stopped
-            return
-        with self._lock:
-            if self._closed:
-                return
-            self._closed = True
-            ending = asyncio.run_coroutine_threadsafe(_end(self._client), self._loop)
-        if threading.current_thread() is not self._thread:
-            self._thread.join()
-            ending.result()
+        """Close the connection and end the client's thread. Pending and later calls fail."""
+        self._loop.close()
 
-    @property
-    def _lock(self) -> threading.RLock:
-        """The lock of this process: after a fork, nobody would release the parent's. It is
-        reentrant, because a signal handler may use the client, too."""
-        return self._locks.setdefault(present_process(), threading.RLock())
-
-    def _begin(self) -> None:
-        """Start the thread of the event loop, unless this process already has one."""
-        with self._lock:
-            self._refuse_closed()
-            if self._pid == present_process():
-                return
-            self._former = dict(vars(self))  # after a fork, keep the parent's objects as they are
-            self._loop = asyncio.new_event_loop()
-            use_boot_clock(self._loop)
-            self._loop.set_default_executor(Threads())
-            self._thread = threading.Thread(
-                target=_serve, args=(self._loop, self._client), name="quorate client", daemon=True
-            )
-            self._thread.start()
-            self._pid = present_process()
-
-    def _call(self, work: Coroutine[Any, Any, T]) -> T:
-        try:
-            if sys.is_finalizing():
-                raise Unavailable(
-                    "the program is ending, and its threads have stopped", retryable=False
-                )
-            self._begin()
-            if threading.current_thread() is self._thread:
-                raise UsageError("a function that a client calls must use another client")
-            with self._lock:
-                self._refuse_closed()
-                running = asyncio.run_coroutine_threadsafe(work, self._loop)
-        except BaseException:
-            work.close()
-            raise
-        try:
-            return running.result()
-        except CancelledError:
-            raise Unavailable("the client was closed", retryable=False) from None
-        except BaseException:
-            running.cancel()  # in case this thread was interrupted
-            raise
-
-    def _refuse_closed(self) -> None:
-        if self._closed:
-            raise Unavailable("the client is closed: make a new one", retryable=False)
-
-    def resolve(self, error: OutcomeUnknown, timeout: float | None = 5.0) -> WriteResult | None:
-        """The result of a write that raised `error`: see OutcomeUnknown.resolve."""
-        try:
-            return self._call(error.resolve(timeout))
-        except Unavailable as closed:  # this would mean that the write did not happen
-            raise OutcomeUnknown(str(closed), error.resolve) from None
+    # Keys.
 
     def put(self, key: str | bytes, value: str | bytes, timeout: float | None = None) -> int:
-        """Set `key` to `value`. Returns the new revision."""
-        return self._call(self._client.put(key, value, timeout))
+        """Set a key to a value.
+
+        Args:
+            key: The key, of 1 to 4,096 bytes.
+            value: The value, of at most 512 KiB.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The revision of the change.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            StoreFull: If there is no room for the value.
+            InvalidArgument: If the key is empty or reserved, or key or value is too long.
+
+        Example:
+            >>> revision = client.put("colour", "green")
+            >>> client.put("colour", "red") > revision
+            True
+        """
+        return self._loop.call(self._client.put(key, value, timeout))
+
+    def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
+        """Read a key. The read is linearizable: it sees every write that has completed before.
+
+        Args:
+            key: The key.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The item, or None if the key does not exist.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            InvalidArgument: If the key is too long.
+
+        Example:
+            >>> revision = client.put("colour", "green")
+            >>> item = client.get("colour")
+            >>> item.value, item.mod_revision == revision
+            (b'green', True)
+            >>> print(client.get("size"))
+            None
+        """
+        return self._loop.call(self._client.get(key, timeout))
 
     def delete(self, key: str | bytes, timeout: float | None = None) -> int:
-        """Remove `key`. Returns the new revision, or 0 if there was no such key."""
-        return self._call(self._client.delete(key, timeout))
+        """Delete a key.
+
+        Args:
+            key: The key.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The revision of the change, or 0 if the key did not exist.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was deleted.
+            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            InvalidArgument: If the key is empty or too long.
+
+        Example:
+            >>> revision = client.put("colour", "green")
+            >>> client.delete("colour") > revision
+            True
+            >>> client.delete("colour")
+            0
+        """
+        return self._loop.call(self._client.delete(key, timeout))
 
     def compare_and_set(
         self,
@@ -264,49 +158,30 @@ class Client:
         value: str | bytes,
         timeout: float | None = None,
     ) -> int:
-        """Set `key` to `value` only if it holds `expected`, or does not exist if that is None.
-        Returns the new revision, or 0 if nothing was changed."""
-        return self._call(self._client.compare_and_set(key, expected, value, timeout))
+        """Set a key only if it has the expected value.
 
-    def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
-        """The item at `key`, or None. The read is linearizable."""
-        return self._call(self._client.get(key, timeout))
+        Args:
+            key: The key.
+            expected: The value that the key must have, or None if it must not exist.
+            value: The new value.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
 
-    def lock(self, name: str, ttl: float = 10.0, wait: float | None = None) -> HeldLock:
-        """A lock for the whole cluster: see AsyncClient.lock."""
-        return HeldLock(self, name, ttl, wait)
+        Returns:
+            The revision of the change, or 0 if the comparison failed.
 
-    def semaphore(
-        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
-    ) -> HeldLock:
-        """A lock that up to `permits` clients can hold at once: see AsyncClient.semaphore."""
-        return HeldLock(self, name, ttl, wait, permits)
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            StoreFull: If there is no room for the value.
+            InvalidArgument: If the key is empty or reserved, or key or value is too long.
 
-    def _lock_of(self, name: str, permits: int, ttl: float, wait: float | None) -> Lock:
-        self._begin()
-        lock = self._client.semaphore(name, permits, ttl, wait)
-        place, in_coroutine = (
-            (repr(self._client._named), name),
-            asyncio._get_running_loop() is not None,
-        )
-        if wait is None and in_coroutine and _taken.count(place) >= permits:
-            raise UsageError(
-                f"this thread already has lock {name!r}, and cannot release it while it waits: "
-                "use AsyncClient in coroutines"
-            )
-        try:
-            self._call(lock.acquire())
-        except BaseException:  # such as Ctrl-C: otherwise the lock would stay taken forever
-            with contextlib.suppress(Unavailable):
-                self._call(lock.release())
-            raise
-        if lock._lease is not None:
-            _taken.leases[lock._lease] = place
-        return lock
-
-    def locks(self, timeout: float | None = None) -> list[QueueEntry]:
-        """The holders of all locks, and those who wait for them: see AsyncClient.locks."""
-        return self._call(self._client.locks(timeout))
+        Example:
+            >>> bool(client.compare_and_set("owner", None, "alice"))
+            True
+            >>> bool(client.compare_and_set("owner", None, "bob"))
+            False
+        """
+        return self._loop.call(self._client.compare_and_set(key, expected, value, timeout))
 
     def range(
         self,
@@ -315,33 +190,223 @@ class Client:
         limit: int | None = 0,
         timeout: float | None = None,
     ) -> list[Item]:
-        """The items from `start` up to, but not including, `end`: see AsyncClient.range."""
-        return self._call(self._client.range(start, end, limit, timeout))
+        """Read the keys from `start` up to, but not including, `end`.
+
+        A result of more than 10,000 items or 1 MiB is read in pages. Each page is a snapshot of its
+        own, so the store may change between them.
+
+        Args:
+            start: The first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end.
+            limit: The most items to return. 0 or None means all.
+            timeout: Seconds to wait for each page. None uses the client's timeout.
+
+        Returns:
+            The items, sorted by key.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            ValueError: If `limit` is negative.
+
+        Example:
+            The character after "/" is "0", so this reads all keys that begin with "jobs/":
+
+            >>> for key in ("jobs/2", "jobs/1", "users/1"):
+            ...     revision = client.put(key, "")
+            >>> [item.key for item in client.range("jobs/", "jobs0")]
+            [b'jobs/1', b'jobs/2']
+        """
+        return self._loop.call(self._client.range(start, end, limit, timeout))
 
     def update(
         self, key: str | bytes, function: Callable[[T], T], default: T, timeout: float | None = None
     ) -> T:
-        """Replace the value at `key` by what `function` returns for it: see AsyncClient.update."""
-        while True:  # in this thread, so that the function may use the client
+        """Replace a value by what a function makes of it, without losing concurrent updates.
+
+        If another client changes the key meanwhile, the function is called again. Text and bytes
+        are stored as they are, other values as JSON.
+
+        Args:
+            key: The key.
+            function: Takes the old value and returns the new one. It should have no other effects.
+            default: The old value if the key does not exist. Its type is the type of the value.
+            timeout: Seconds to wait for each request. None uses the client's timeout.
+
+        Returns:
+            The new value.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            TypeError: If the function's result does not have the type of `default`.
+            msgspec.ValidationError: If the stored value does not have that type.
+
+        Example:
+            >>> client.update("visits", lambda n: n + 1, default=0)
+            1
+            >>> client.update("visits", lambda n: n + 1, default=0)
+            2
+        """
+        while True:  # in the caller's thread, so that the function may use the client
             item = self.get(key, timeout)
-            held = None if item is None else item.value
-            value, raw = changed(held, function, default)
-            if self.compare_and_set(key, held, raw, timeout):
+            old = None if item is None else item.value
+            value, new = apply_update(old, function, default)
+            if self.compare_and_set(key, old, new, timeout):
                 return value
 
+    def resolve(self, error: OutcomeUnknown, timeout: float | None = 5.0) -> WriteResult | None:
+        """Wait until it is known what became of a write that raised `OutcomeUnknown`.
+
+        Args:
+            error: The exception that a call of this client has raised.
+            timeout: Seconds to wait. None waits forever.
+
+        Returns:
+            The result of the write, or None if it was not applied and never will be. A result that
+            has not `succeeded` changed nothing, as when `compare_and_set` finds another value.
+
+        Raises:
+            OutcomeUnknown: After `timeout`, if the client is closed, or if the service no longer
+                knows.
+
+        Example:
+            >>> import quorate
+            >>> try:
+            ...     happened = client.put("colour", "green") > 0
+            ... except quorate.OutcomeUnknown as error:
+            ...     happened = client.resolve(error) is not None
+            >>> happened
+            True
+        """
+        try:
+            return self._loop.call(error.resolve(timeout))
+        except RequestFailed as closed:  # passing this on would say that the write did not happen
+            raise OutcomeUnknown(str(closed), error.resolve) from None
+
     def mirror(self, prefix: str | bytes, kind: type[T], timeout: float | None = None) -> Mirror[T]:
-        """A live view of the keys that begin with `prefix`: see AsyncClient.mirror."""
-        mirror = self._call(self._client.mirror(prefix, kind, timeout))
-        mirror.owner = self._call
-        return mirror
+        """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
+
+        Args:
+            prefix: The start of the keys. The rest of each key is the name of a field.
+            kind: A dataclass, `msgspec.Struct` or `TypedDict` with a field for each key, or
+                `dict[str, ...]`.
+            timeout: Seconds to wait for the first value. None uses the client's timeout.
+
+        Returns:
+            A mirror whose `value` is always the latest known one that fits `kind`.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            Unsupported: On a PBFT cluster.
+            TypeError: If `kind` has no fields, or a required field has no key.
+            msgspec.ValidationError: If a value does not fit its field.
+
+        Example:
+            >>> from dataclasses import dataclass
+            >>> @dataclass
+            ... class Settings:
+            ...     colour: str = "red"
+            ...     workers: int = 1
+            >>> revision = client.put("config/workers", "8")
+            >>> config = client.mirror("config/", Settings)
+            >>> config.value
+            Settings(colour='red', workers=8)
+        """
+        call = self._loop.call
+        return call(open_mirror(channel_of(self._client), as_bytes(prefix), kind, timeout, call))
+
+    # Locks and groups.
+
+    def lock(self, name: str, ttl: float = 10.0, wait: float | None = None) -> HeldLock:
+        """Return a cluster-wide lock, to be used in a `with` block.
+
+        Clients get the lock in the order in which they ask for it. Its lease is renewed by a
+        background thread; a process that is paused for more than half of `ttl` may lose it.
+
+        Args:
+            name: Clients that use the same name exclude each other.
+            ttl: Seconds after which the lock passes on if this process stops renewing it.
+            wait: Seconds to wait for the lock. 0 tries once; None waits forever.
+
+        Returns:
+            The lock, not yet acquired.
+
+        Raises:
+            TimeoutError: On entering, if another client still holds the lock after `wait`.
+            Unavailable: On entering, if no leader can be reached.
+            LockLost: On leaving, if the lease ran out while the block ran.
+            UsageError: If the name is too long, or `ttl` is more than a day.
+
+        Example:
+            >>> with client.lock("invoices", ttl=10) as lock:
+            ...     print(lock.held)
+            True
+        """
+        return HeldLock(self._loop, LockSpec(channel_of(self._client), name, ttl, wait))
+
+    def semaphore(
+        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
+    ) -> HeldLock:
+        """Return a cluster-wide lock that several clients can hold at once.
+
+        It cannot be used with a fence, because a fence admits only the latest holder.
+
+        Args:
+            name: Clients that use the same name share the permits.
+            permits: The most holders at a time. All clients must give the same number.
+            ttl: Seconds after which a permit passes on if this process stops renewing it.
+            wait: Seconds to wait for a permit. 0 tries once; None waits forever.
+
+        Returns:
+            A lock for one permit, not yet acquired.
+
+        Raises:
+            TimeoutError: On entering, if all permits are still taken after `wait`.
+            Unavailable: On entering, if no leader can be reached.
+            LockLost: On leaving, if the lease ran out while the block ran.
+            ValueError: If `permits` is less than 1.
+
+        Example:
+            >>> with client.semaphore("exports", 2), client.semaphore("exports", 2):
+            ...     print([entry.holds for entry in client.locks()])
+            [True, True]
+        """
+        return HeldLock(self._loop, LockSpec(channel_of(self._client), name, ttl, wait, permits))
+
+    def locks(self, timeout: float | None = None) -> list[QueueEntry]:
+        """List the holders of all locks and semaphores, and their waiters.
+
+        Args:
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The entries, sorted by lock and then in the order of its queue.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> with client.lock("invoices"):
+            ...     print([(entry.lock, entry.holds) for entry in client.locks()])
+            [('invoices', True)]
+        """
+        return self._loop.call(self._client.locks(timeout))
 
     def members(self, group: str, timeout: float | None = None) -> list[Any]:
-        """The `info` of each member of a group, oldest member first."""
-        return self._call(self._client.members(group, timeout))
+        """List the members of a group.
 
+        Args:
+            group: The name that the members have passed to `AsyncClient.join_group`.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
 
-def _received(kind: type[Client], client: AsyncClient) -> Client:
-    """A client that another process has pickled."""
-    made = kind.__new__(kind)
-    made._serve(client)
-    return made
+        Returns:
+            The `info` of each member, oldest member first.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> client.members("web")
+            []
+        """
+        return self._loop.call(self._client.members(group, timeout))

@@ -9,19 +9,12 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-import msgspec
 import pytest
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import Fenced
 from quorate.service.client.fencing.database import create_fence, fence
-
-
-class Held(msgspec.Struct):
-    """The attributes of a lock that a fence uses."""
-
-    token: int
-    name: str = "ledger"
+from service.client.helpers import Held
 
 
 @pytest.fixture

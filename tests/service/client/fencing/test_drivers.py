@@ -21,7 +21,7 @@ from sqlalchemy.orm import Session
 
 from quorate import Fenced, create_fence, fence
 from quorate.errors import UsageError
-from service.client.fencing.test_database import Held
+from service.client.helpers import Held
 from service.client.postgres import postgres
 
 Way = Callable[[Path, bool], AbstractContextManager[Any]]

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import random
 from typing import Any
-from unittest import mock
 
 import pytest
 
@@ -16,10 +15,12 @@ from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.messages import TRANSACTION_BYTES_MAX, Answer, Written
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.atomic import Transaction
+from quorate.service.client.rpc.channel import Channel
 from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
-from service.client.test_async_client import Client
-from service.results import DONE, UNMET
+from service.client.helpers import spy
+from service.client.scripted import ScriptedClient
+from service.results import DONE
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 ACCOUNTS = ("a", "b", "c")
@@ -138,16 +139,17 @@ async def test_a_transaction_that_is_too_large_is_refused(world: World) -> None:
         assert await client.range() == []
 
 
-def test_a_default_that_is_changed_in_place_is_new_for_each_key() -> None:
+@simulate(seeds=1)
+async def test_a_default_that_is_changed_in_place_is_new_for_each_key(world: World) -> None:
+    start_replicas(world)
     counts: dict[str, int] = {}
+    async with AsyncClient(ENDPOINTS) as client:
 
-    async def body() -> None:
-        async with Client() as client:
-            transaction = Transaction(client)
-            transaction.delete("a")
-            (await transaction.get("a", counts))["n"] = 1
+        @client.atomic
+        async def count(t: Transaction) -> None:
+            (await t.get("a", counts))["n"] = 1
 
-    asyncio.run(body())
+        await count()
     assert not counts
 
 
@@ -155,22 +157,29 @@ def test_tasks_of_one_transaction_read_the_same_value() -> None:
     """Otherwise, one of them would use an outdated value, and this would not be detected."""
 
     async def body() -> None:
-        async with Client() as client, asyncio.TaskGroup() as tasks:
-            transaction = Transaction(client)
-            reads = [tasks.create_task(transaction.get("key", 0))]
-            replica = await client.replicas.get()
+        async with ScriptedClient() as client, asyncio.TaskGroup() as tasks:
+            first_was_sent = asyncio.Event()
+
+            @client.atomic
+            async def read_twice(t: Transaction) -> list[int]:
+                first = tasks.create_task(t.get("key", 0))
+                await first_was_sent.wait()
+                second = await t.get("key", 0)
+                t.put("other", 1)
+                return [await first, second]
+
+            reads = tasks.create_task(read_twice())
+            replica = await client.next_replica()
             queries = [await replica.asked.get()]
-            reads.append(tasks.create_task(transaction.get("key", 0)))
+            first_was_sent.set()
             queries.append(await replica.asked.get())
             for number, query in enumerate(queries, 1):
                 held = b"%d" % number, 1, number, number
-                client.received(replica, Answer(query.id, 0, number, [held]))
-            assert [await read for read in reads] == [1, 1]
-            transaction.put("other", 1)
-            tasks.create_task(transaction.commit())
+                replica.answer(Answer(query.id, 0, number, [held]))
             write = await replica.asked.get()
             assert write.commands[1].reads == [(b"key", 1)]
-            client.received(replica, Written(write.session, 1, [DONE, UNMET]))
+            replica.answer(Written(write.session, 1, [DONE, DONE]))
+            assert await reads == [1, 1]
 
     asyncio.run(body())
 
@@ -179,31 +188,31 @@ def test_tasks_of_one_transaction_read_the_same_value() -> None:
     ("function", "error"),
     [("reads", Unavailable), ("raises", Unavailable), ("writes", OutcomeUnknown)],
 )
-def test_a_transaction_without_writes_certainly_did_not_happen(
-    function: str, error: type[ServiceError]
+@simulate(seeds=1)
+async def test_a_transaction_without_writes_certainly_did_not_happen(
+    world: World, function: str, error: type[ServiceError]
 ) -> None:
-    async def body() -> None:
-        async with Client() as client:
-            client._timeout = 0.02  # its replica never answers
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
 
-            @client.atomic
-            async def change(t: Transaction) -> None:
-                t._read.update({b"a": 0, b"b": 0})
-                if function == "raises":
-                    raise ValueError("not enough money")
-                if function == "writes":
-                    t.put("key", 1)
+        @client.atomic
+        async def change(t: Transaction) -> None:
+            for key in "ab":
+                await t.get(key, 0)
+            for name in NAMES:
+                world.host(name).pause()  # the commit gets no answer
+            if function == "raises":
+                raise ValueError("not enough money")
+            if function == "writes":
+                t.put("key", 1)
 
-            with pytest.raises(error):
-                await change()
-
-    asyncio.run(body())
+        with pytest.raises(error):
+            await change()
 
 
 def test_a_function_that_refuses_its_arguments_needs_no_service() -> None:
     async def body() -> None:
-        async with Client() as client:
-            client._timeout = 0.02  # its replica never answers
+        async with ScriptedClient(timeout=0.02) as client:  # its replica never answers
 
             @client.atomic
             async def pay(_: Transaction, amount: int) -> None:
@@ -363,7 +372,34 @@ async def test_tasks_that_change_one_key_at_once_take_turns(world: World) -> Non
     """Otherwise, each change would invalidate all others: 1,000 took half a million writes."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        with mock.patch.object(client, "write", side_effect=client.write) as sent:
+        with spy(Channel, "write") as sent:
             added = (client.update("hits", lambda n: n + 1, 0) for _ in range(50))
             assert sorted(await asyncio.gather(*added)) == [*range(1, 51)]
         assert sent.call_count < 150
+
+
+@pytest.mark.slow
+@simulate(seeds=2)
+async def test_no_update_is_lost(world: World) -> None:
+    start_replicas(world)
+    sure, unsure = 0, 0
+
+    async def count() -> None:
+        nonlocal sure, unsure
+        async with AsyncClient(ENDPOINTS, timeout=1) as client:
+            for _ in range(100):
+                try:
+                    await client.update("hits", lambda n: n + 1, default=0)
+                    sure += 1
+                except OutcomeUnknown:
+                    unsure += 1
+                except Unavailable:
+                    pass
+
+    work = [world.host(name).run(count) for name in ("a", "b", "c")]
+    world.random_faults(NAMES, 10, ["pause", "crash", "isolation"])
+    await asyncio.gather(*work)
+    async with AsyncClient(ENDPOINTS) as client:
+        hits = await client.update("hits", lambda n: n, default=0)
+    assert sure <= hits <= sure + unsure
+    assert sure > 0

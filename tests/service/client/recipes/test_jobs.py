@@ -7,6 +7,7 @@ import contextlib
 import itertools
 import random
 import time
+from collections.abc import Awaitable, Callable
 from datetime import timedelta
 from functools import partial
 from typing import Any, cast
@@ -15,14 +16,17 @@ from unittest import mock
 import msgspec
 import pytest
 
+from quorate import Item
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.cron import Schedule
-from quorate.service.client.recipes.jobs import Clock, Job, JobRun, Progress, Record
+from quorate.service.client.recipes.jobs import Job, JobRun, Progress, ProgressKey
+from quorate.service.client.recipes.lock_queue import LockSpec
+from quorate.service.client.recipes.wall_clock import WallClock
 from quorate.service.client.rpc import session
 from quorate.testing import World, simulate
-from service.client.recipes.test_singleton import times_out
+from service.client.helpers import times_out
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 1.0
@@ -42,6 +46,27 @@ class Often(Schedule):
         return [number * PERIOD_S for number in range(first, last + 1)][-count:]
 
 
+def nightly_job(
+    store: Any,
+    function: Callable[[JobRun], Awaitable[None]],
+    *,
+    attempts: int,
+    catch_up: int = 1,
+    ttl_s: float = TTL_S,
+    clock: Any = None,
+) -> Job:
+    """A job that is due every few seconds."""
+    return Job(
+        "nightly",
+        Often("0 3 * * *"),
+        function,
+        lock=LockSpec(store, "cron/nightly", ttl_s),
+        clock=clock or WallClock(store),
+        attempts=attempts,
+        catch_up=catch_up,
+    )
+
+
 class Office:
     """Workers that run a job, and a record of the runs: (scheduled time, attempt)."""
 
@@ -50,16 +75,24 @@ class Office:
     def __init__(self, world: World, attempts: int, catch_up: int = 100) -> None:
         self.started: list[tuple[float, int]] = []
         self.done: list[tuple[float, int]] = []
-        self.fails, self.world = 0, world
-        self._attempts, self._catch_up = attempts, catch_up
+        self.fails = 0
+        self.world = world
+        self._attempts = attempts
+        self._catch_up = catch_up
         start_replicas(world)
         for name in WORKERS:
             world.host(name).run(self._work)
 
     async def _work(self) -> None:
-        job = Job("nightly", Often("0 3 * * *"), self._nightly, self._attempts, self._catch_up)
         async with AsyncClient(ENDPOINTS, timeout=self.ttl_s) as client:
-            await job.run(client, partial(client.lock, "cron/nightly", self.ttl_s))
+            job = nightly_job(
+                channel_of(client),
+                self._nightly,
+                attempts=self._attempts,
+                catch_up=self._catch_up,
+                ttl_s=self.ttl_s,
+            )
+            await job.run()
 
     async def _nightly(self, run: JobRun) -> None:
         me = run.scheduled.timestamp(), run.attempt
@@ -185,35 +218,38 @@ async def test_the_lock_of_a_job_is_not_released_before_it_is_recorded_as_done(
 
 
 class Store:
-    """Replaces a client. It has one key, which cannot be written while the service is `away`."""
+    """A store with one key, which cannot be written while the service is `away`."""
 
-    _closed = away = False
+    closed = False
+    away = False
 
     def __init__(self, progress: Progress) -> None:
         self.value = msgspec.json.encode(progress)
 
-    async def read(self, _: messages.Get) -> tuple[bytes]:
-        return (self.value,)
+    async def get(self, key: bytes) -> Item:
+        return Item(key, self.value, 1, 1, 1)
 
-    async def write(self, change: messages.CompareAndSet, timeout: float) -> int:
+    async def compare_and_set(
+        self, key: bytes, expected: bytes | None, value: bytes, timeout: float
+    ) -> messages.WriteResult:
         if self.away:
             raise Unavailable("no leader")
-        if change.expected != self.value:
-            return 0
-        self.value = change.value
-        return 1
+        if expected != self.value:
+            return messages.WriteResult(False)
+        self.value = value
+        return messages.WriteResult(True, 1)
 
 
 @simulate(seeds=1)
 async def test_a_late_record_does_not_replace_a_newer_one(world: World) -> None:
     store = Store(Progress(time.time() - PERIOD_S, 1, done=True))
-    record = Record(cast("Any", store), b"nightly")
+    record = ProgressKey(cast("Any", store), "nightly")
 
     async def function(_: JobRun) -> None:
         store.away = True
 
-    job = Job("nightly", Often("0 3 * * *"), function, 3, 1)
-    working = asyncio.create_task(job._work_off(record, mock.Mock()))
+    job = nightly_job(store, function, attempts=3)
+    working = asyncio.create_task(job._run_next_due(record, mock.Mock()))
     await asyncio.sleep(0.1)
     working.cancel()  # as when the lock is lost
     others = store.value = msgspec.json.encode(Progress(time.time(), 1, done=False))
@@ -337,88 +373,20 @@ async def _run(client: AsyncClient) -> None:
         await client.run()
 
 
-def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
-    clock, client = Clock(), mock.Mock(_endpoints=[("host1", 1), ("host2", 2), ("host3", 3)])
-    report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
-    for answer in (report, Unavailable("it is busy")):
-        with mock.patch(
-            "quorate.service.client.rpc.admin.status", mock.AsyncMock(side_effect=[answer] * 3)
-        ):
-            asyncio.run(clock.compare(client))
-        assert clock.now() < time.time() - 3000
-
-
-def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
-    """Each request for the time needs a connection, and every job starts with one."""
-    client, open_ones, most = AsyncClient(["host1", "host2", "host3"]), 0, 0
-
-    async def status(*_: object) -> messages.Report:
-        nonlocal open_ones, most
-        open_ones += 1
-        most = max(most, open_ones)
-        await asyncio.sleep(0)
-        open_ones -= 1
-        raise Unavailable("it does not matter")
-
-    async def body() -> None:
-        for number in range(400):
-            client.cron("0 3 * * *", name=f"job {number}")(mock.AsyncMock())
-        read = mock.AsyncMock(side_effect=Unavailable("enough"))
-        with mock.patch.object(client, "read", read):
-            running = [asyncio.create_task(job()) for job in client._jobs.values()]
-            while read.await_count < 400:
-                await asyncio.sleep(0)
-            for task in running:
-                task.cancel()
-            await asyncio.gather(*running, return_exceptions=True)
-
-    with mock.patch("quorate.service.client.rpc.admin.status", status):
-        asyncio.run(body())
-    assert most == 3
-
-
 def test_a_time_that_becomes_due_while_the_clock_is_checked_is_not_skipped() -> None:
-    progress = msgspec.json.encode(Progress(PERIOD_S, 1, True))
-    read = mock.AsyncMock(return_value=(progress, 1, 1, 1))
-    client = mock.Mock(read=read, _endpoints=[])
-    job = Job("nightly", Often("0 3 * * *"), mock.AsyncMock(), 1, 1)
-
     async def body() -> None:
         waits = asyncio.get_running_loop().create_future()
 
-        async def wait_until(moment: float, _: object) -> None:
+        async def sleep_until(moment: float) -> None:
             waits.set_result(moment)
             await asyncio.Event().wait()
 
-        looks = itertools.count(2 * PERIOD_S - 0.3, 0.2)
-        with (
-            mock.patch.object(job._clock, "now", side_effect=looks),
-            mock.patch.object(job._clock, "wait_until", wait_until),
-        ):
-            running = asyncio.create_task(job.run(client, mock.Mock()))
-            assert await waits == 2 * PERIOD_S
-            running.cancel()
+        clock = mock.Mock(spec=WallClock, sleep_until=sleep_until)
+        clock.now.side_effect = itertools.count(2 * PERIOD_S - 0.3, 0.2)
+        store = Store(Progress(PERIOD_S, 1, done=True))
+        job = nightly_job(store, mock.AsyncMock(), attempts=1, clock=clock)
+        running = asyncio.create_task(job.run())
+        assert await waits == 2 * PERIOD_S
+        running.cancel()
 
     asyncio.run(body())
-
-
-def test_a_far_future_time_recorded_by_an_earlier_version_does_not_delay_a_job() -> None:
-    job = Job("nightly", Often("0 3 * * *"), mock.AsyncMock(), 1, 1)
-    now = time.time()
-    known = job._valid(Progress(now - 2 * PERIOD_S, 1, True, ahead=now + 1e7))
-    assert known is not None
-    assert job._due(known)
-
-
-def test_a_job_without_a_name_is_refused() -> None:
-    async def send(where: str, run: JobRun) -> None: ...
-
-    client, nightly = AsyncClient(ENDPOINTS), partial(send, "there")
-    with pytest.raises(TypeError, match="has no name: give it one"):
-        client.cron("0 3 * * *")(nightly)
-    client.cron("0 3 * * *", name="nightly")(nightly)
-
-
-def test_invalid_numbers_are_refused() -> None:
-    with pytest.raises(ValueError, match="at least 1"):
-        AsyncClient(ENDPOINTS).cron("0 3 * * *", attempts=0)(lambda run: asyncio.sleep(0))

@@ -1,39 +1,31 @@
-"""Mirrors, and values that several processes change, on simulated hosts that fail."""
+"""Mirrors, on simulated hosts that fail."""
 
 from __future__ import annotations
 
 import asyncio
-import datetime
-import enum
 import time
-from collections import Counter
 from dataclasses import dataclass
-from ipaddress import IPv6Address
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 from typing import Annotated, Any
 from unittest import mock
 
 import msgspec
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
+from quorate._util import clock
 from quorate.service.api import messages
-from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.api.items import Change, Item
-from quorate.service.api.values import changed, decode, encode
+from quorate.service.api.values import decode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
-from quorate.service.client.recipes.mirror import Mirror
+from quorate.service.client.recipes.mirror import Decoder, open_mirror
 from quorate.service.client.rpc.watch import Watch
 from quorate.testing import World, simulate
+from service.client.helpers import spy
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 FAULTS_S = 30.0
-
-
-class Level(enum.Enum):
-    WARNING = "warning"
 
 
 @dataclass
@@ -140,8 +132,7 @@ async def test_many_changes_at_once_cause_few_new_values(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS, timeout=10) as client:
         config = await client.mirror("config/", dict[str, str])
-        decode_all = config._decoded
-        with mock.patch.object(config, "_decoded", side_effect=decode_all) as decoded:
+        with spy(Decoder, "build") as decoded:
             await asyncio.gather(*(client.put(f"config/{n}", "") for n in range(1000)))
             await asyncio.sleep(2)
         assert len(config.value) == 1000
@@ -158,24 +149,25 @@ def test_reading_a_mirror_that_no_longer_follows_the_store_logs_a_warning(
 ) -> None:
     client = AsyncClient(tmp_path / "folder", 30)
     config = asyncio.run(client.mirror("config/", dict[str, str]))
-    assert config.value == {}  # a single read causes no warning
+    with mock.patch.object(clock, "now", return_value=clock.now() - config.age):
+        assert config.value == {}  # a read soon afterwards causes no warning
     assert not caplog.records
-    config._current_at -= 10
-    assert config.value == config.value == {}
+    with mock.patch.object(clock, "now", return_value=clock.now() + 10):
+        assert config.value == config.value == {}
     assert ["event loop has ended" in record.message for record in caplog.records] == [True]
 
 
 def test_a_change_of_one_key_does_not_decode_all_others() -> None:
     """Otherwise, a mirror of thousands of keys would block the program with each change."""
-    numbers = Mirror(mock.Mock(), b"", dict[str, int])
+    numbers = Decoder(b"", dict[str, int])
     items = [Item(b"%d" % number, b"1", 1, 1, 1) for number in range(100)]
-    numbers._take(Change(b"", None, 1, tuple(items)))
-    numbers._refresh()
+    numbers.apply(Change(b"", None, 1, tuple(items)))
+    numbers.build()
     numbers._raw = Crowd(numbers._raw)
     with mock.patch.object(mirror, "decode", side_effect=decode) as decoded:
-        numbers._take(Change(b"7", items[7]._replace(value=b"2"), 2))
-        numbers._refresh()
-    assert numbers.value == {str(number): 1 for number in range(100)} | {"7": 2}
+        numbers.apply(Change(b"7", items[7]._replace(value=b"2"), 2))
+        value = numbers.build()
+    assert value == {str(number): 1 for number in range(100)} | {"7": 2}
     assert decoded.call_count == 1
 
 
@@ -183,22 +175,24 @@ class Address(msgspec.Struct):
     port: Annotated[int, msgspec.Meta(ge=1)] = 80
 
 
-def test_a_value_that_violates_a_field_constraint_is_not_used() -> None:
-    address = Mirror(mock.Mock(), b"", Address)
-    for value in (b"443", b"0"):
-        address._take(Change(b"port", Item(b"port", value, 1, 1, 1), 1))
-        address._refresh()
-    assert address.value == Address(443)
+@simulate(seeds=1)
+async def test_a_value_that_violates_a_field_constraint_is_not_used(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        address = await client.mirror("address/", Address)
+        for port in ("443", "0"):
+            await client.put("address/port", port)
+            await asyncio.sleep(1)
+        assert address.value == Address(443)
 
 
 @simulate(seeds=1)
 async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> None:
     """A new leader may send a large store in many pieces, and answer reads in between."""
-    watch = Watch(1, b"", b"", None)
-    client = mock.Mock(begin_watch=lambda *_: watch, read=mock.AsyncMock())
+    watch = Watch(1, b"", b"")
+    client = mock.Mock(begin_watch=lambda *_: watch, get=mock.AsyncMock(), timeout=5)
     watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1)]))
-    numbers = Mirror(client, b"", dict[str, int])
-    await numbers.begin()
+    numbers = await open_mirror(client, b"", dict[str, int], None)
     await asyncio.sleep(3)
     assert numbers.age < 2
     watch.request()
@@ -209,111 +203,12 @@ async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> No
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age < 2) == ({"a": 2, "b": 3}, True)
     awake = time.clock_gettime
-    with mock.patch.object(time, "clock_gettime", lambda clock: awake(clock) + 3600):
+    with mock.patch.object(time, "clock_gettime", lambda which: awake(which) + 3600):
         assert numbers.age > 3600, "the age must include the time during which the machine slept"
-
-
-@pytest.mark.slow
-@simulate(seeds=2)
-async def test_no_update_is_lost(world: World) -> None:
-    start_replicas(world)
-    sure, unsure = 0, 0
-
-    async def count() -> None:
-        nonlocal sure, unsure
-        async with AsyncClient(ENDPOINTS, timeout=1) as client:
-            for _ in range(100):
-                try:
-                    await client.update("hits", lambda n: n + 1, default=0)
-                    sure += 1
-                except OutcomeUnknown:
-                    unsure += 1
-                except Unavailable:
-                    pass
-
-    work = [world.host(name).run(count) for name in ("a", "b", "c")]
-    world.random_faults(NAMES, 10, ["pause", "crash", "isolation"])
-    await asyncio.gather(*work)
-    async with AsyncClient(ENDPOINTS) as client:
-        hits = await client.update("hits", lambda n: n, default=0)
-    assert sure <= hits <= sure + unsure
-    assert sure > 0
-
-
-VALUES = st.one_of(
-    st.text(),
-    st.binary(),
-    st.integers(-(2**60), 2**60),
-    st.booleans(),
-    st.floats(allow_nan=False, allow_infinity=False),
-    st.lists(st.integers(0, 9)),
-    st.dictionaries(st.text(), st.text()),
-    st.datetimes(timezones=st.just(datetime.UTC)),
-    st.builds(Counter, st.text()),
-)
-
-
-@given(VALUES)
-def test_a_value_is_read_as_it_was_written(value: Any) -> None:
-    assert decode(encode(value), type(value)) == value
-
-
-@pytest.mark.parametrize("kind", [bytes | None, bytearray, memoryview])
-def test_bytes_are_never_decoded_as_base64(kind: Any) -> None:
-    assert decode(b"abcd", kind) == b"abcd"
-    assert encode(bytearray(b"abcd")) == encode(memoryview(b"abcd")) == b"abcd"
-
-
-def test_text_can_be_converted_to_types_made_from_text() -> None:
-    """Such types are used in settings, which people write without JSON's quotes."""
-    assert decode(b"/srv/data", PurePosixPath) == PurePosixPath("/srv/data")
-    assert decode(b"::1", IPv6Address | None) == IPv6Address("::1")  # type: ignore[arg-type]
-    with pytest.raises(msgspec.ValidationError, match="b'abc' is not a valid Counter"):
-        decode(b"abc", Counter)
-
-
-@pytest.mark.parametrize(
-    ("text", "value"),
-    [
-        ("22:00", datetime.time(22)),
-        ("2026-12-24T22:00", datetime.datetime(2026, 12, 24, 22)),  # as browsers send it
-        ("2026-12-24\n", datetime.date(2026, 12, 24)),  # as `echo … | quorate put day -` does
-        ("warning\r\n", Level.WARNING),
-    ],
-)
-def test_a_value_may_be_written_informally(text: str, value: Any) -> None:
-    assert decode(text.encode(), type(value) | None) == value
-
-
-def test_a_value_of_another_type_is_refused() -> None:
-    with pytest.raises(msgspec.ValidationError, match="b'green' is not a valid int"):
-        decode(b"green", int)
-
-
-@pytest.mark.parametrize(
-    ("function", "default"),
-    [(lambda jobs: jobs.append("a"), ["b"]), (lambda n: n + 0.5, 1), (lambda text: None, "a")],
-)
-def test_an_update_that_returns_nothing_does_not_destroy_the_previous_value(
-    function: Any, default: Any
-) -> None:
-    """Otherwise, the value would become `null`, and could no longer be read."""
-    with pytest.raises(TypeError, match="could not be read again as"):
-        changed(encode(default), function, default)
-
-
-@pytest.mark.parametrize("key", [5, datetime.date(2026, 12, 24)])
-def test_a_key_that_would_not_be_found_again_is_refused(key: Any) -> None:
-    """5 becomes "5" in JSON, so each vote would seem to be the first."""
-    none: dict[Any, int] = {}
-    with pytest.raises(TypeError, match="keys within a value must be text"):
-        changed(b"{}", lambda votes: {**votes, key: votes.get(key, 0) + 1}, none)
-    with pytest.raises(TypeError, match="keys within a value must be text"):
-        encode([{"votes": {key: 1}}])
 
 
 @pytest.mark.parametrize("kind", [str, list, int])
 def test_a_type_that_cannot_hold_keys_is_refused_for_a_mirror(kind: Any) -> None:
     """Such a mirror would stay empty forever, whatever the keys contain."""
     with pytest.raises(TypeError, match="a type with fields"):
-        Mirror(AsyncClient("nowhere"), b"config/", kind)
+        asyncio.run(AsyncClient("nowhere").mirror("config/", kind))

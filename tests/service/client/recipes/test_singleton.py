@@ -3,23 +3,18 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import itertools
-import math
-import time
-from collections.abc import AsyncIterator, Awaitable, Callable
-from types import SimpleNamespace
-from typing import Any, cast
+from collections.abc import Awaitable, Callable
 from unittest import mock
 
 import pytest
 
-from quorate.errors import UsageError
-from quorate.service.api.errors import LockLost, Unavailable
+from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes import singleton as leaders
+from quorate.service.client.recipes import supervisor
 from quorate.service.client.recipes.lock import Lock
 from quorate.testing import Host, World, simulate
+from service.client.helpers import times_out
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 TTL_S = 2.0
@@ -134,31 +129,24 @@ async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_on
     assert 2 < len(starts) < 8
 
 
-def test_a_function_that_finds_its_lock_lost_queues_again_at_once(
-    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+@simulate(seeds=1)
+async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backoff(
+    world: World,
 ) -> None:
-    monkeypatch.setattr(leaders, "PAUSE_S", 0)
-    held = iter((False, True))
+    start_replicas(world)
+    starts: list[float] = []
 
-    @contextlib.asynccontextmanager
-    async def lock() -> AsyncIterator[Any]:
-        yield SimpleNamespace(held=next(held), lost_place=False)
+    async def checks(lock: Lock) -> None:
+        starts.append(world.now)
+        if len(starts) == 1:
+            await lock.release()
+        lock.check()
 
-    async def scenario() -> None:
-        begun = asyncio.Event()
-
-        async def work(lock: Lock) -> None:
-            if not lock.held:
-                raise LockLost("as `lock.check()` says")
-            begun.set()
-
-        leading = leaders.lead("mailer", cast("Any", lock), work, mock.AsyncMock())
-        task = asyncio.create_task(leading)
-        await begun.wait()
-        task.cancel()
-
-    asyncio.run(scenario())
-    assert [record.levelname for record in caplog.records] == ["WARNING"]
+    with mock.patch.object(supervisor, "log") as log:
+        world.host("w1").run(worker, checks)
+        await asyncio.sleep(10)
+    assert len(starts) == 2
+    assert [name for name, *_ in log.method_calls] == ["warning"]
 
 
 @simulate(seeds=1)
@@ -176,17 +164,6 @@ async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: Wor
     world.host("w1").run(worker, waits)
     await asyncio.sleep(10)
     assert len(starts) > 1
-
-
-async def times_out() -> None:
-    """Time out as in aiohttp before 3.10.9, where the task stays marked as cancelled."""
-    task = asyncio.current_task()
-    assert task is not None
-    task.cancel()
-    try:
-        await asyncio.Event().wait()
-    except asyncio.CancelledError:
-        raise TimeoutError from None
 
 
 @simulate(seeds=1)
@@ -232,84 +209,3 @@ async def test_a_function_that_returned_runs_in_no_other_worker(
     world.host(starts[0]).crash()
     await asyncio.sleep(20)
     assert len(set(starts)) == 2
-
-
-@simulate(seeds=1)
-async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: World) -> None:
-    start_replicas(world)
-    client, starts = AsyncClient(ENDPOINTS, timeout=TTL_S), list[int]()
-
-    @client.singleton("mailer", ttl=TTL_S)
-    async def mailer(lock: Lock) -> None:
-        starts.append(lock.token)
-
-    async def app() -> None:
-        for _ in range(2):
-            async with client.lifespan(None):
-                await asyncio.sleep(1)
-
-    await world.host("w1").run(app)
-    assert len(starts) == 2
-    assert starts[0] < starts[1]
-
-
-async def work(lock: Lock) -> None:
-    """Do nothing."""
-
-
-@simulate(seeds=1)
-async def test_nothing_runs_after_the_client_is_closed(world: World) -> None:
-    start_replicas(world)
-    client = AsyncClient(ENDPOINTS)
-    client.singleton("mailer")(work)
-    async with client:
-        running = asyncio.create_task(client.run())
-        await asyncio.sleep(1)
-    for run in (running, client.run()):
-        with pytest.raises(Unavailable, match="closed"):
-            await asyncio.wait_for(run, 60)
-
-
-def test_two_functions_need_two_names() -> None:
-    client = AsyncClient(ENDPOINTS)
-    client.singleton("mailer")(work)
-    with pytest.raises(ValueError, match="two functions named 'mailer'"):
-        client.singleton("mailer")(work)
-
-
-def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFixture) -> None:
-    async def body() -> None:
-        client = AsyncClient(ENDPOINTS)
-        running = asyncio.create_task(client.run())
-        await asyncio.sleep(0)
-        assert "decorate no function" in caplog.text
-        with pytest.raises(UsageError, match="'mailer' would never run"):
-            client.singleton("mailer")(work)
-        running.cancel()
-        await asyncio.wait([running])
-        client.singleton("mailer")(work)
-
-    asyncio.run(body())
-
-
-def test_invalid_functions_are_refused_when_decorated() -> None:
-    client = AsyncClient(ENDPOINTS)
-    with pytest.raises(TypeError, match="'mailer' must be `async def`"):
-        client.singleton("mailer")(lambda lock: time.sleep(1))  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="an atomic function must be `async def`"):
-        client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="needs a name"):
-        client.singleton(work)  # type: ignore[arg-type]
-    with pytest.raises(TypeError, match="a job needs a schedule"):
-        client.cron(work)  # type: ignore[arg-type]
-
-    async def nightly() -> None: ...
-
-    for decorate in (client.singleton("a"), client.cron("0 3 * * *")):
-        with pytest.raises(TypeError, match="must take one argument"):
-            decorate(nightly)  # type: ignore[arg-type]
-    for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
-        with pytest.raises(ValueError, match="a lease of 0 s is too short"):
-            decorate(work)  # type: ignore[arg-type]
-    with pytest.raises(UsageError, match="not inf s"):
-        client.singleton("a", ttl=math.inf)(work)  # type: ignore[arg-type]

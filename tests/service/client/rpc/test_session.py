@@ -58,7 +58,7 @@ def ask(session: Session, *commands: messages.Command, deadline: float = 5.0) ->
 def sent(session: Session, *commands: messages.Command) -> list[Call]:
     """Calls that were sent in one frame."""
     calls = ask(session, *commands)
-    assert len(list(session.frames(0.0, 0))) == 1
+    assert len(list(session.new_frames(0.0, 0))) == 1
     return calls
 
 
@@ -75,11 +75,11 @@ def refused(
 @on_a_loop
 async def test_the_first_frame_opens_the_session_and_later_numbers_follow_on() -> None:
     session = Session(0.0)
-    assert list(session.frames(0.0, 0)) == []
+    assert list(session.new_frames(0.0, 0)) == []
     ask(session, A, B)
-    assert numbered(session.frames(0.0, 0)) == [(1, [OpenSession(), A, B])]
+    assert numbered(session.new_frames(0.0, 0)) == [(1, [OpenSession(), A, B])]
     ask(session, C)
-    assert numbered(session.frames(0.0, 0)) == [(4, [C])]
+    assert numbered(session.new_frames(0.0, 0)) == [(4, [C])]
 
 
 @on_a_loop
@@ -87,9 +87,9 @@ async def test_a_frame_that_arrives_a_minute_late_is_refused() -> None:
     """By then its session may be closed and forgotten: its commands would be applied again."""
     session = Session(0.0)
     ask(session, A, deadline=600.0)
-    (frame,) = session.frames(0.0, 1000)
+    (frame,) = session.new_frames(0.0, 1000)
     assert 1000 < frame.expires_ms < 1000 + CLOSED_MS
-    (again,) = session.again(100.0, 101_000)
+    (again,) = session.repeated_frames(100.0, 101_000)
     assert 101_000 < again.expires_ms < 101_000 + CLOSED_MS
 
 
@@ -98,20 +98,22 @@ async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
     """Otherwise, a client that writes much data under a lock would lose it."""
     session, loop = Session(0.0), asyncio.get_running_loop()
     large = Put(b"a", bytes(500_000))
-    results = [session.ask(large, loop.create_future(), 5.0) for _ in range(20)]
-    frames = list(session.frames(0.0, 0))
+    results = [session.submit(large, loop.create_future(), 5.0) for _ in range(20)]
+    frames = list(session.new_frames(0.0, 0))
     assert (
         WINDOW_BYTES
         < sum(map(messages.encoded_size, frames))
         < WINDOW_BYTES + messages.FRAME_BYTES_MAX
     )
-    session.ask(messages.KeepAlive(1), loop.create_future(), 5.0)
-    (urgent,) = session.frames(0.0, 0)
+    session.submit(messages.KeepAlive(1), loop.create_future(), 5.0)
+    (urgent,) = session.new_frames(0.0, 0)
     assert urgent.commands == [messages.KeepAlive(1)]
     while frames:
         for frame in frames:
-            session.written(Written(session.id, frame.first, applied(1) * len(frame.commands)), 0.0)
-        frames = list(session.frames(0.0, 0))
+            session.on_written(
+                Written(session.id, frame.first, applied(1) * len(frame.commands)), 0.0
+            )
+        frames = list(session.new_frames(0.0, 0))
     assert all(result.done() for result in results)
 
 
@@ -120,9 +122,9 @@ async def test_a_cancelled_write_is_not_sent_again() -> None:
     """Otherwise, it might take effect after the next one."""
     session = Session(0.0)
     first, second = sent(session, A, B)
-    session.refused(refused(1, 3, "late"))
+    session.on_refused(refused(1, 3, "late"))
     second.future.cancel()
-    (frame,) = session.again(0.0, 0)
+    (frame,) = session.repeated_frames(0.0, 0)
     assert frame.commands == [OpenSession(), first.command, NoOp()]
 
 
@@ -133,7 +135,7 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
     session.expire(9.0, "no answer")
     with pytest.raises(OutcomeUnknown) as unknown:
         await call.future
-    session.unfit(refused(2, 1, Code.STORE_FULL, "the disk is full"))
+    session.on_rejected(refused(2, 1, Code.STORE_FULL, "the disk is full"))
     assert await unknown.value.resolve(5) is None
 
 
@@ -141,11 +143,11 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
 async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() -> None:
     session = Session(0.0)
     a, b, c = sent(session, A, B, C)
-    session.written(Written(session.id, 3, applied(7)), 0.0)
+    session.on_written(Written(session.id, 3, applied(7)), 0.0)
     assert b.future.result() == changed(7)
-    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A]), (4, [C])]
-    assert numbered(session.again(0.0, 0, range(4, 5))) == [(4, [C])]
-    session.written(Written(session.id, 1, applied(0, 8, 7, 9)), 0.0)
+    assert numbered(session.repeated_frames(0.0, 0)) == [(1, [OpenSession(), A]), (4, [C])]
+    assert numbered(session.repeated_frames(0.0, 0, range(4, 5))) == [(4, [C])]
+    session.on_written(Written(session.id, 1, applied(0, 8, 7, 9)), 0.0)
     assert (a.future.result(), c.future.result()) == (changed(8), changed(9))
     assert not session
 
@@ -154,7 +156,7 @@ async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() ->
 async def test_results_of_another_session_are_ignored() -> None:
     session = Session(0.0)
     (a,) = sent(session, A)
-    session.written(Written(session.id + 1, 1, applied(0, 1)), 0.0)
+    session.on_written(Written(session.id + 1, 1, applied(0, 1)), 0.0)
     assert not a.future.done()
 
 
@@ -162,9 +164,9 @@ async def test_results_of_another_session_are_ignored() -> None:
 async def test_the_floor_is_the_oldest_number_without_a_result() -> None:
     session = Session(0.0)
     sent(session, A, B)
-    session.written(Written(session.id, 1, applied(0, 1)), 0.0)
+    session.on_written(Written(session.id, 1, applied(0, 1)), 0.0)
     ask(session, C)
-    assert [frame.floor for frame in session.frames(0.0, 0)] == [3]
+    assert [frame.floor for frame in session.new_frames(0.0, 0)] == [3]
 
 
 @on_a_loop
@@ -172,11 +174,11 @@ async def test_a_frame_expires_with_its_first_command_by_the_leaders_clock() -> 
     session = Session(0.0)
     ask(session, A, deadline=5.0)
     ask(session, B, deadline=3.0)
-    assert [frame.expires_ms for frame in session.frames(1.0, 70_000)] == [72_000]
+    assert [frame.expires_ms for frame in session.new_frames(1.0, 70_000)] == [72_000]
     session.expire(4.0, "late")
-    assert [frame.expires_ms for frame in session.again(4.0, 73_000)] == [74_000]
+    assert [frame.expires_ms for frame in session.repeated_frames(4.0, 73_000)] == [74_000]
     session.expire(6.0, "late")  # the rest has no effect, and may arrive at any time
-    assert [frame.expires_ms for frame in session.again(6.0, 75_000)] == [0]
+    assert [frame.expires_ms for frame in session.repeated_frames(6.0, 75_000)] == [0]
 
 
 # How calls end.
@@ -190,7 +192,7 @@ async def test_a_call_that_was_never_sent_certainly_did_not_happen() -> None:
     session.expire(6.0, "no answer")
     with pytest.raises(Unavailable):
         a.future.result()
-    assert list(session.frames(6.0, 0)) == []
+    assert list(session.new_frames(6.0, 0)) == []
 
 
 @on_a_loop
@@ -198,18 +200,18 @@ async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen
     """Its program had blocked the event loop."""
     session = Session(0.0)
     (late,), _ = ask(session, A, deadline=1.0), ask(session, B)
-    assert numbered(session.frames(2.0, 0)) == [(1, [OpenSession(), B])]
+    assert numbered(session.new_frames(2.0, 0)) == [(1, [OpenSession(), B])]
     with pytest.raises(Unavailable):
         late.future.result()
 
 
 @pytest.mark.parametrize(
-    ("result", "fate"),
+    ("result", "outcome"),
     [(changed(3), changed(3)), (UNMET, UNMET), (Code.ABANDONED, None), (Code.STORE_FULL, None)],
 )
 @on_a_loop
 async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_reported(
-    result: Result, fate: WriteResult | None
+    result: Result, outcome: WriteResult | None
 ) -> None:
     session = Session(0.0)
     a, _ = sent(session, A, B)
@@ -219,9 +221,9 @@ async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_re
         a.future.result()
     with pytest.raises(OutcomeUnknown, match="still unknown"):
         await caught.value.resolve(0)
-    assert numbered(session.again(2.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
-    session.written(Written(session.id, 1, [DONE, result]), 2.0)
-    assert await caught.value.resolve() == fate
+    assert numbered(session.repeated_frames(2.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
+    session.on_written(Written(session.id, 1, [DONE, result]), 2.0)
+    assert await caught.value.resolve() == outcome
 
 
 @on_a_loop
@@ -230,15 +232,17 @@ async def test_a_cancelled_call_is_given_up_too() -> None:
     a, _ = sent(session, A, B)
     a.future.cancel()
     session.expire(0.0, "cancelled")
-    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
+    assert numbered(session.repeated_frames(0.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
 
 
 @on_a_loop
 async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> None:
     session = Session(0.0)
     a, b = sent(session, A, B)
-    list(session.again(0.0, 0, range(3, 4)))  # the second was sent twice, but refused once
-    session.refused(refused(1, 3))
+    list(
+        session.repeated_frames(0.0, 0, range(3, 4))
+    )  # the second was sent twice, but refused once
+    session.on_refused(refused(1, 3))
     session.expire(6.0, "no answer")
     with pytest.raises(Unavailable):
         a.future.result()
@@ -250,11 +254,11 @@ async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> N
 async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() -> None:
     session = Session(0.0)
     a, b = sent(session, A, B)
-    session.unfit(refused(3, 1, Code.STORE_FULL, "the disk is full"))
+    session.on_rejected(refused(3, 1, Code.STORE_FULL, "the disk is full"))
     with pytest.raises(StoreFull, match="the disk is full"):
         b.future.result()
     assert not a.future.done()
-    assert numbered(session.again(0.0, 0)) == [(1, [OpenSession(), A, NoOp()])]
+    assert numbered(session.repeated_frames(0.0, 0)) == [(1, [OpenSession(), A, NoOp()])]
 
 
 @on_a_loop
@@ -275,7 +279,7 @@ async def test_resending_one_call_does_not_scan_all_others() -> None:
     sent(session, *[A] * 500)
     session._sent = Looked(session._sent)
     for number in range(1, 501):
-        assert len(list(session.again(0.0, 0, range(number, number + 1)))) == 1
+        assert len(list(session.repeated_frames(0.0, 0, range(number, number + 1)))) == 1
     assert looks <= 500
 
 
@@ -283,7 +287,7 @@ async def test_resending_one_call_does_not_scan_all_others() -> None:
 async def test_a_full_store_is_reported_as_full() -> None:
     session = Session(0.0)
     (a,) = sent(session, A)
-    session.written(Written(session.id, 2, [Code.STORE_FULL]), 0.0)
+    session.on_written(Written(session.id, 2, [Code.STORE_FULL]), 0.0)
     with pytest.raises(StoreFull, match="full: delete something"):
         a.future.result()
 
@@ -294,15 +298,15 @@ async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_agai
     (a,) = sent(session, A)
     (b,) = sent(session, B)
     old = session.id
-    session.refused(refused(3, 1, "session"))
-    session.lost(0.0)
+    session.on_refused(refused(3, 1, "session"))
+    session.restart(0.0)
     with pytest.raises(OutcomeUnknown) as caught:
         a.future.result()
     with pytest.raises(OutcomeUnknown, match="no longer knows"):
         await caught.value.resolve()
-    assert numbered(session.frames(0.0, 0)) == [(1, [OpenSession(), B])]
+    assert numbered(session.new_frames(0.0, 0)) == [(1, [OpenSession(), B])]
     assert session.id != old
-    session.written(Written(session.id, 1, applied(0, 1)), 0.0)
+    session.on_written(Written(session.id, 1, applied(0, 1)), 0.0)
     assert b.future.result() == changed(1)
 
 
@@ -310,13 +314,15 @@ async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_agai
 async def test_a_session_that_the_store_may_have_forgotten_is_not_used_again() -> None:
     session = Session(0.0)
     sent(session, A)
-    session.written(Written(session.id, 1, applied(0, 1)), 1.0)
+    session.on_written(Written(session.id, 1, applied(0, 1)), 1.0)
     old = session.id
     ask(session, B, deadline=FORGOTTEN_S * 3)
-    assert numbered(session.frames(FORGOTTEN_S + 2, 0)) == [(1, [OpenSession(), B])]
+    assert numbered(session.new_frames(FORGOTTEN_S + 2, 0)) == [(1, [OpenSession(), B])]
     assert session.id != old
-    assert list(session.again(FORGOTTEN_S * 2 + 3, 0)) == []  # nothing is sent again in it either
-    assert numbered(session.frames(FORGOTTEN_S * 2 + 3, 0)) == []
+    assert (
+        list(session.repeated_frames(FORGOTTEN_S * 2 + 3, 0)) == []
+    )  # nothing is sent again in it either
+    assert numbered(session.new_frames(FORGOTTEN_S * 2 + 3, 0)) == []
 
 
 @on_a_loop
@@ -328,13 +334,13 @@ async def test_closing_a_client_ends_every_call_and_every_wait_for_an_outcome() 
     session.expire(0.0, "no answer")
     error = given_up.future.exception()
     assert isinstance(error, OutcomeUnknown)
-    fate = asyncio.ensure_future(error.resolve(20))
+    outcome = asyncio.ensure_future(error.resolve(20))
     await asyncio.sleep(0)
-    session.fail("closed")
+    session.fail_all("closed")
     ends = [type(call.future.exception()) for call in (under_way, waiting)]
     assert ends == [OutcomeUnknown, Unavailable]
     with pytest.raises(OutcomeUnknown, match="client was closed"):
-        await fate
+        await outcome
 
 
 @on_a_loop
@@ -344,7 +350,7 @@ async def test_closing_a_client_still_releases_its_locks() -> None:
     link.lost.is_set.return_value = False
     put, _ = ask(session, A, messages.Revoke(7))
     session.leave(link)
-    session.fail("closed")
+    session.fail_all("closed")
     ((frame,),) = [call.args for call in link.write.call_args_list]
     assert frame.commands == [OpenSession(), messages.Revoke(7)]
     assert frame.expires_ms == 0
@@ -358,7 +364,7 @@ async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -
     link.lost.is_set.return_value = False
     ask(session, *[Put(b"a", bytes(500_000))] * 6, messages.Revoke(7))
     assert messages.Revoke(7) not in [
-        each for frame in session.frames(0.0, 0) for each in frame.commands
+        each for frame in session.new_frames(0.0, 0) for each in frame.commands
     ]
     session.leave(link)
     ((frame,),) = [call.args for call in link.write.call_args_list]
@@ -372,7 +378,7 @@ async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
         b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
     )
     ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)
-    first, again = list(session.frames(0.0, 0)), list(session.again(0.0, 0))
+    first, again = list(session.new_frames(0.0, 0)), list(session.repeated_frames(0.0, 0))
     for frames in (first, again):
         assert sum(len(frame.commands) for frame in frames) == COMMANDS_PER_FRAME_MAX * 2 + 3
         for frame in frames:
@@ -395,7 +401,7 @@ class Meeting:
 
     def ask(self) -> None:
         self.calls += ask(self.session, Put(b"%d" % len(self.calls), b""))
-        self.link += self.session.frames(0.0, 0)
+        self.link += self.session.new_frames(0.0, 0)
 
     def give_up(self) -> None:
         for call in self.calls[::3]:
@@ -404,7 +410,7 @@ class Meeting:
 
     def reconnect(self) -> None:
         self.earlier += self.link
-        self.link = [*self.session.again(0.0, 0), *self.session.frames(0.0, 0)]
+        self.link = [*self.session.repeated_frames(0.0, 0), *self.session.new_frames(0.0, 0)]
 
     def apply(self, frame: Write) -> list[Result] | None:
         """The results of a frame, or None if the store does not know its session."""
@@ -422,16 +428,16 @@ class Meeting:
         if not hears:
             self.reconnect()
         elif results is None:
-            self.session.refused(refused(frame.first, len(frame.commands)))
-            self.session.lost(0.0)
+            self.session.on_refused(refused(frame.first, len(frame.commands)))
+            self.session.restart(0.0)
             self.reconnect()
         else:
-            self.session.written(Written(frame.session, frame.first, results), 0.0)
+            self.session.on_written(Written(frame.session, frame.first, results), 0.0)
 
     def refuse(self) -> None:
         if self.link:
             frame = self.link.pop(0)
-            self.session.refused(refused(frame.first, len(frame.commands)))
+            self.session.on_refused(refused(frame.first, len(frame.commands)))
 
     def decide_earlier(self) -> None:
         if self.earlier:
@@ -449,8 +455,8 @@ class Meeting:
             assert happened is None
         else:
             assert isinstance(error, OutcomeUnknown)
-            (fate,) = await asyncio.gather(error.resolve(0), return_exceptions=True)
-            assert fate == happened or "no longer knows" in str(fate)
+            (outcome,) = await asyncio.gather(error.resolve(0), return_exceptions=True)
+            assert outcome == happened or "no longer knows" in str(outcome)
 
 
 EVENTS: list[Callable[[Meeting], None]] = [

@@ -1,63 +1,78 @@
-"""The fence: lets a database refuse late writes by a former holder of a lock.
-
-A holder that was paused does not know that its lease has run out, and no lock service can stop it.
-The database can: each transaction first announces the token of its holder, and is refused if a
-later holder has been there. Call `fence` before the first read, too; otherwise, the data read may
-be out of date. So the body of a lock begins with a transaction, and the transaction with `fence`.
-Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4 (sequencers).
-"""
+"""The fence for SQL databases: a table with the latest token of each lock."""
 
 from __future__ import annotations
 
-import hashlib
 import inspect
-import re
-from typing import Any, Protocol
-from urllib.parse import quote
+from typing import Any
 
 from quorate.errors import UsageError
-from quorate.service.api.errors import Fenced
+from quorate.service.client.fencing.tokens import (
+    Fenceable,
+    require_token,
+    stale_token_error,
+    storage_name,
+)
 
 TABLE = "quorate_fence"
-HEADER = "Fencing-Token"
 MYSQL_IN_TRANSACTION = 1
 """The flag in PyMySQL's `server_status` that says that a transaction is open."""
 COLUMNS = "name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL, uses BIGINT NOT NULL"
 
 
-class Holds(Protocol):
-    """A lock: its name and its token."""
-
-    @property
-    def name(self) -> str:
-        """The same for all holders."""
-
-    @property
-    def token(self) -> int:
-        """Greater than the token of any earlier holder."""
-
-
 def create_fence(connection: Any) -> None:
-    """Create the table for `fence` unless it exists, for example in a migration. `connection` is as
-    in `fence`; commit afterwards."""
+    """Create the table that `fence` needs, unless it exists. Commit afterwards.
+
+    Args:
+        connection: A DB-API connection or cursor, a `Connection` or `Session` of SQLAlchemy, or
+            `django.db.connection`.
+
+    Raises:
+        TypeError: If the connection is asynchronous.
+
+    Example:
+        >>> import sqlite3, quorate
+        >>> database = sqlite3.connect("shop.db")
+        >>> with database:
+        ...     quorate.create_fence(database)
+        >>> database.close()
+    """
     _execute(connection, f"CREATE TABLE IF NOT EXISTS {TABLE} ({COLUMNS})")
 
 
-def fence(connection: Any, lock: Holds) -> None:
-    """Announce `lock` at the start of a transaction. Raises Fenced if a later holder has been
-    there, and UsageError outside a transaction.
+def fence(connection: Any, lock: Fenceable) -> None:
+    """Make a database refuse this transaction if a later holder of the lock has been there.
 
-    `connection` is one of sqlite3, psycopg, or another driver of the Python database API, a cursor,
-    a Connection or Session of SQLAlchemy, or `django.db.connection`; with an AsyncSession or
-    AsyncConnection, `await session.run_sync(fence, lock)`.
+    Call it first in each transaction, even before reads; otherwise what was read may be out of
+    date. The database needs the table that `create_fence` creates.
 
     Each transaction changes a row for its lock, so holders of the same lock wait for each other. If
     one hangs, the next one waits until the database ends the transaction, as PostgreSQL does after
     `idle_in_transaction_session_timeout`. If the first two holders of a lock come at the same time,
     one gets an IntegrityError from its driver, and must repeat its transaction.
+
+    Args:
+        connection: A DB-API connection or cursor, such as one of sqlite3, psycopg or PyMySQL, a
+            `Connection` or `Session` of SQLAlchemy, or `django.db.connection`. With SQLAlchemy's
+            asyncio classes, write `await session.run_sync(fence, lock)`.
+        lock: A `Lock`, `HeldLock` or `JobRun`.
+
+    Raises:
+        Fenced: If a later holder has been there, or the lock has been released. Roll back.
+        UsageError: If the connection is not in a transaction.
+        TypeError: If the connection is asynchronous.
+
+    Example:
+        >>> import sqlite3, quorate
+        >>> database = sqlite3.connect("shop.db")
+        >>> quorate.create_fence(database)
+        >>> with client.lock("invoices") as lock, database:
+        ...     quorate.fence(database, lock)
+        ...     cursor = database.execute("CREATE TABLE invoices (number INTEGER)")
+        >>> database.close()
     """
-    check_held(lock)
-    name, token = row_name(lock.name), int(lock.token)
+    require_token(lock)
+    name = storage_name(lock.name)
+    token = int(lock.token)
     # `uses` changes each time, because MySQL does not count a row whose values stay the same.
     changed = _execute(
         connection,
@@ -70,33 +85,8 @@ def fence(connection: Any, lock: Holds) -> None:
         return
     latest = _execute(connection, f"SELECT token FROM {TABLE} WHERE name = '{name}'").fetchone()
     if latest is not None:
-        raise older(lock, *(latest.values() if isinstance(latest, dict) else latest))
+        raise stale_token_error(lock, *(latest.values() if isinstance(latest, dict) else latest))
     _execute(connection, f"INSERT INTO {TABLE} (name, token, uses) VALUES ('{name}', {token}, 1)")
-
-
-def fence_headers(lock: Holds) -> dict[str, str]:
-    """The header that announces a lock to a server: `httpx.post(url, headers=fence_headers(lock))`.
-    A server with a FenceMiddleware refuses former holders."""
-    check_held(lock)
-    return {HEADER: f"{quote(lock.name, safe='')}:{lock.token}"}
-
-
-def check_held(lock: Holds) -> None:
-    """Raise Fenced if a lock has no token."""
-    if lock.token <= 0:
-        raise Fenced(f"lock {lock.name!r} is not held")
-
-
-def older(lock: Holds, latest: int) -> Fenced:
-    """The error for a former holder."""
-    return Fenced(f"lock {lock.name!r}: token {lock.token} is older than {latest}, seen before")
-
-
-def row_name(name: str) -> str:
-    """The name of a lock's row in a database, or of its file. It differs for each lock, even if
-    letter case is ignored there, and is safe in any SQL statement."""
-    readable = re.sub(r"\W+", "-", name, flags=re.ASCII)[:180]
-    return f"{readable}.{hashlib.sha256(name.encode()).hexdigest()}"
 
 
 def _is_sqlalchemy(connection: Any) -> bool:
@@ -108,13 +98,13 @@ def _execute(connection: Any, statement: str) -> Any:
     if _is_sqlalchemy(connection):
         from sqlalchemy import text
 
-        return _done(connection.execute(text(statement)))
+        return _not_awaitable(connection.execute(text(statement)))
     target = connection if hasattr(connection, "execute") else connection.cursor()
-    result = _done(target.execute(statement))  # the cursor, nothing, or the number of rows
+    result = _not_awaitable(target.execute(statement))  # the cursor, nothing, or the number of rows
     return result if hasattr(result, "rowcount") else target
 
 
-def _done(result: Any) -> Any:
+def _not_awaitable(result: Any) -> Any:
     """The result of a statement. Raises TypeError if it is awaitable, and so not executed yet."""
     if inspect.isawaitable(result):
         if hasattr(result, "close"):
@@ -136,7 +126,16 @@ def _in_transaction(connection: Any) -> bool:
         driver = connection.connection.driver_connection
     else:
         driver = getattr(connection, "connection", connection)  # in case this is a cursor
-    in_mysql = getattr(driver, "server_status", MYSQL_IN_TRANSACTION) & MYSQL_IN_TRANSACTION
-    in_asyncpg = getattr(driver, "is_in_transaction", lambda: in_mysql)()
-    in_psycopg = getattr(getattr(driver, "info", None), "transaction_status", in_asyncpg)  # 0: idle
-    return bool(getattr(driver, "in_transaction", in_psycopg))
+    return _driver_in_transaction(driver)
+
+
+def _driver_in_transaction(driver: Any) -> bool:
+    if hasattr(driver, "in_transaction"):  # sqlite3
+        return bool(driver.in_transaction)
+    if hasattr(getattr(driver, "info", None), "transaction_status"):  # psycopg; 0 means idle
+        return bool(driver.info.transaction_status)
+    if hasattr(driver, "is_in_transaction"):  # asyncpg, below SQLAlchemy
+        return bool(driver.is_in_transaction())
+    if hasattr(driver, "server_status"):  # PyMySQL
+        return bool(driver.server_status & MYSQL_IN_TRANSACTION)
+    return True

@@ -13,133 +13,220 @@ from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
 from quorate.errors import UsageError
-from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.values import as_bytes, encode, seconds, value_or
-from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.api.values import apply_update, as_bytes, decode_or, encode, seconds
+from quorate.service.client.recipes.store import Store
 
 T = TypeVar("T")
-_running: ContextVar[tuple[tuple[Transaction, asyncio.Lock], ...]]
-_running = ContextVar("running", default=())
+
+_enclosing: ContextVar[tuple[tuple[_Attempt, asyncio.Lock], ...]] = ContextVar(
+    "enclosing transactions", default=()
+)
 """The transactions that enclose the current call, innermost first. The lock of each lets functions
 that it calls concurrently run one after the other, so that they see each other's changes."""
 
 
 class Transaction:
-    """What an `atomic` function reads and writes."""
+    """The reads and writes of one call of an atomic function.
 
-    def __init__(self, client: Dispatcher) -> None:
-        self._client, self._store, self._ended = client, 0, False
-        self._read: dict[bytes, int] = {}
-        self._values: dict[bytes, bytes | None] = {}
-        self._writes: dict[bytes, bytes | None] = {}  # None: to be deleted
+    Created by `AsyncClient.atomic`, which passes it as the function's first argument.
 
-    def _named(self, key: str | bytes) -> bytes:
-        """A key as bytes. Raises UsageError after the transaction has ended."""
-        if self._ended:
+    Writes are collected, and take effect together when the function returns. Text and bytes are
+    stored as they are, other values as JSON.
+
+    Example:
+        >>> @client.atomic
+        ... async def rename(t, old, new):
+        ...     t.put(new, await t.get(old, ""))
+        ...     t.delete(old)
+        >>> revision = await client.put("color", "green")
+        >>> await rename("color", "colour")
+        >>> [(item.key, item.value) for item in await client.range()]
+        [(b'colour', b'green')]
+    """
+
+    def __init__(self, attempt: _Attempt) -> None:
+        self._attempt = attempt
+
+    async def get(self, key: str | bytes, default: T) -> T:
+        """Read a key, including what this transaction has written to it.
+
+        Args:
+            key: The key.
+            default: The result if the key does not exist. Its type is the type of the result; with
+                None, an existing value is returned as bytes.
+
+        Returns:
+            The decoded value, or a copy of `default`.
+
+        Raises:
+            msgspec.ValidationError: If the value does not have the type of `default`.
+            Unavailable: If no leader can be reached.
+            UsageError: If the atomic function has already returned.
+        """
+        raw = await self._attempt.read(self._key(key))
+        if default is None and raw != encode(None):
+            return raw  # type: ignore[return-value]
+        return decode_or(raw, default)
+
+    def put(self, key: str | bytes, value: Any) -> None:
+        """Set a key when the transaction commits.
+
+        Args:
+            key: The key.
+            value: Text, bytes, or anything that can be encoded as JSON.
+
+        Raises:
+            TypeError: If the value cannot be encoded.
+            UsageError: If the atomic function has already returned.
+        """
+        self._attempt.writes[self._key(key)] = encode(value)
+
+    def delete(self, key: str | bytes) -> None:
+        """Delete a key, if it exists, when the transaction commits.
+
+        Args:
+            key: The key.
+
+        Raises:
+            UsageError: If the atomic function has already returned.
+        """
+        self._attempt.writes[self._key(key)] = None
+
+    def _key(self, key: str | bytes) -> bytes:
+        if self._attempt.has_ended:
             raise UsageError("this transaction has ended: its function must await what uses it")
         return as_bytes(key)
 
-    async def get(self, key: str | bytes, default: T) -> T:
-        """The value at `key`, or `default` if there is no such key. The value has the type of
-        `default`; if that is None, it is bytes."""
-        name = self._named(key)
-        if name not in self._writes and name not in self._values:
-            item = await self._client.read(messages.Get(name))
-            self._store = self._store or self._client.store
-            if name not in self._values:  # another task may have read it meanwhile
-                value, revision = (None, 0) if item is None else (item[0], item[2])
-                self._values[name], self._read[name] = value, revision
-        value = (self._writes if name in self._writes else self._values)[name]
-        if default is None and value != encode(None):
-            return value  # type: ignore[return-value]
-        return value_or(value, default)
 
-    def put(self, key: str | bytes, value: Any) -> None:
-        """Set `key` to `value`."""
-        self._writes[self._named(key)] = encode(value)
+class _Attempt:
+    """The read set and the write set of one try at a transaction."""
 
-    def delete(self, key: str | bytes) -> None:
-        """Remove `key`."""
-        self._writes[self._named(key)] = None
+    def __init__(self, store: Store) -> None:
+        self.store = store
+        self.has_ended = False
+        self.revisions: dict[bytes, int] = {}  # of the keys that were read; 0 if absent
+        self.writes: dict[bytes, bytes | None] = {}  # None deletes
+        self._values: dict[bytes, bytes | None] = {}
+        self._store_id = 0
 
-    async def commit(self, writes: bool = True) -> bool:
-        """Send the writes. Returns False, without effect, if a key that was read has changed."""
-        self._ended = True
-        asked = [
-            messages.Delete(key) if raw is None else messages.Put(key, raw)
-            for key, raw in (self._writes.items() if writes else ())
-        ]
-        if not writes and len(self._read) < 2:
-            return True  # a single read is always consistent
-        change = messages.Transaction(list(self._read.items()), asked, self._store)
+    def is_open_on(self, store: Store) -> bool:
+        return self.store is store and not self.has_ended
+
+    async def read(self, key: bytes) -> bytes | None:
+        if key not in self.writes and key not in self._values:
+            item = await self.store.get(key)
+            self._store_id = self._store_id or self.store.store_id
+            if key not in self._values:  # another task may have read it meanwhile
+                self._values[key] = None if item is None else item.value
+                self.revisions[key] = 0 if item is None else item.mod_revision
+        return self.writes[key] if key in self.writes else self._values[key]
+
+    async def call(self, function: Callable[[Transaction], Awaitable[T]]) -> T:
+        """Call a function as part of this transaction. Its writes are dropped if it raises."""
+        earlier_writes = self.writes.copy()
+        token = _enclosing.set(((self, asyncio.Lock()), *_enclosing.get()))
         try:
-            return (await self._client.write(change)).succeeded
+            return await function(Transaction(self))
+        except BaseException:
+            self.writes = earlier_writes
+            raise
+        finally:
+            _enclosing.reset(token)
+
+    async def commit(self) -> bool:
+        """Send the writes. Returns False, without effect, if a key that was read has changed."""
+        return await self._end_with(self.writes)
+
+    async def reads_were_consistent(self) -> bool:
+        """End without writing. Returns whether all reads came from one state of the store."""
+        self.has_ended = True
+        return len(self.revisions) < 2 or await self._end_with({})
+
+    async def _end_with(self, writes: dict[bytes, bytes | None]) -> bool:
+        self.has_ended = True
+        try:
+            return await self.store.commit(self.revisions, writes, self._store_id)
         except OutcomeUnknown as error:
-            if asked:
+            if writes:
                 raise
             raise Unavailable(str(error)) from None  # as with a read: there was nothing to write
 
-    async def run(self, function: Callable[[Transaction], Awaitable[T]]) -> T:
-        """Call a function as part of this transaction. Its writes are dropped if it raises."""
-        earlier = self._writes.copy()
-        outside = _running.set(((self, asyncio.Lock()), *_running.get()))
-        try:
-            return await function(self)
-        except BaseException:
-            self._writes = earlier
-            raise
-        finally:
-            _running.reset(outside)
 
-
-def key_of(client: Dispatcher, key: str | bytes) -> bytes:
-    """The key of a write outside of transactions, as bytes. Raises UsageError within an atomic
-    function that has read the key: the function would be called again and again."""
-    name = as_bytes(key)
-    for transaction, _ in _running.get():
-        if transaction._client is client and name in transaction._read and not transaction._ended:
-            advice = "must change it through its transaction, as in t.put(…)"
-            raise UsageError(f"an atomic function that has read {key!r:.99} {advice}")
-    return name
-
-
-class Turns:
-    """Lets the tasks of a client that update the same key take turns. If hundreds of them just
-    retried, as tasks of different clients do, nearly all of their requests would be in vain."""
-
-    def __init__(self) -> None:
-        self._locks = WeakValueDictionary[tuple[Any, bytes], asyncio.Lock]()
-
-    @contextlib.asynccontextmanager
-    async def turn(self, key: bytes, timeout: float) -> AsyncIterator[None]:
-        """Wait for a turn, but at most `timeout` seconds: the tasks ahead may get no answer."""
-        lock = self._locks.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
-        async with contextlib.AsyncExitStack() as held:
-            with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(seconds(timeout)):
-                    await held.enter_async_context(lock)
-            yield
-
-
-async def atomically(client: Dispatcher, function: Callable[[Transaction], Awaitable[T]]) -> T:
+async def run_atomically(store: Store, function: Callable[[Transaction], Awaitable[T]]) -> T:
     """Call a function until no key that it reads changes while it runs. Returns its result."""
-    for transaction, turn in _running.get():
-        if transaction._client is client and not transaction._ended:
+    for outer, turn in _enclosing.get():
+        if outer.is_open_on(store):
             async with turn:
-                if not transaction._ended:  # it may have ended meanwhile
-                    return await transaction.run(function)
+                if not outer.has_ended:  # it may have ended meanwhile
+                    return await outer.call(function)
     while True:
-        transaction = Transaction(client)
+        attempt = _Attempt(store)
         try:
-            result = await transaction.run(function)
+            result = await attempt.call(function)
         except ServiceError:
             raise
         except Exception:
-            if await transaction.commit(writes=False):
-                raise  # inconsistent reads were not the cause
+            if await attempt.reads_were_consistent():
+                raise  # the error is the function's own
         else:
-            if await transaction.commit():
+            if await attempt.commit():
                 return result
         finally:
-            transaction._ended = True  # also for tasks that the function has left running
+            attempt.has_ended = True  # also for tasks that the function has left running
+
+
+def writable_key(store: Store, key: str | bytes) -> bytes:
+    """The key of a write outside of transactions, as bytes.
+
+    Raises UsageError within an atomic function that has read the key: the write would make the
+    function run again, forever.
+    """
+    raw = as_bytes(key)
+    for attempt, _ in _enclosing.get():
+        if attempt.is_open_on(store) and raw in attempt.revisions:
+            advice = "must change it through its transaction, as in t.put(…)"
+            raise UsageError(f"an atomic function that has read {key!r:.99} {advice}")
+    return raw
+
+
+class Updater:
+    """Read-modify-write of single keys.
+
+    Tasks whose first attempt meets a conflict take turns. If hundreds of them just retried, as the
+    tasks of different clients do, nearly all of their requests would be in vain.
+    """
+
+    def __init__(self, store: Store) -> None:
+        self._store = store
+        self._turns = WeakValueDictionary[tuple[asyncio.AbstractEventLoop, bytes], asyncio.Lock]()
+
+    async def update(
+        self, key: str | bytes, function: Callable[[T], T], default: T, timeout: float | None
+    ) -> T:
+        """Replace a value by what `function` returns for it, and return that."""
+        store = self._store
+
+        async def attempt() -> tuple[T, bool]:
+            item = await store.get(as_bytes(key), timeout)
+            old = None if item is None else item.value
+            value, new = apply_update(old, function, default)
+            result = await store.compare_and_set(writable_key(store, key), old, new, timeout)
+            return value, result.succeeded
+
+        value, succeeded = await attempt()
+        if not succeeded:
+            async with self._turn(as_bytes(key), timeout or store.timeout):
+                while not succeeded:
+                    value, succeeded = await attempt()
+        return value
+
+    @contextlib.asynccontextmanager
+    async def _turn(self, key: bytes, timeout: float) -> AsyncIterator[None]:
+        """Wait for a turn, but at most `timeout` seconds: the tasks ahead may get no answer."""
+        lock = self._turns.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
+        async with contextlib.AsyncExitStack() as stack:
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(seconds(timeout)):
+                    await stack.enter_async_context(lock)
+            yield

@@ -30,7 +30,12 @@ class Field(NamedTuple):
             span, slash, step = part.partition("/")
             first, dash, last = span.partition("-")
             start = self.low if span == "*" else self._number(first)
-            end = self._last(last) if dash else self.high if slash or span == "*" else start
+            if dash:
+                end = self._last(last)
+            elif slash or span == "*":
+                end = self.high
+            else:
+                end = start
             if not self.low <= start <= end <= self.high:
                 raise ValueError
             found.update(range(start, end + 1, int(step) if slash else 1))
@@ -62,7 +67,8 @@ class Schedule:
     """
 
     def __init__(self, text: str, tz: str = "UTC") -> None:
-        self.text, self.tz = text, UTC if tz == "UTC" else ZoneInfo(tz)
+        self.text = text
+        self.tz = UTC if tz == "UTC" else ZoneInfo(tz)  # UTC needs no time zone database
         parts = text.split()
         if len(parts) != len(FIELDS):
             raise ValueError(f"{text!r}: a cron expression has 5 fields, as in '0 3 * * mon-fri'")
@@ -76,9 +82,10 @@ class Schedule:
         self._times = [(hour, minute) for hour in sorted(hours) for minute in sorted(minutes)]
         self._every_hour = len(hours) == 24
         self._weekdays = {day % 7 for day in weekdays}
+        # As in Vixie cron: if both day fields are restricted, it is enough that one matches.
         self._either_day = "*" not in (parts[2][0], parts[4][0])
         self._slots = lru_cache(4)(self._slots_of)  # a day may take some milliseconds
-        self.after(0)
+        self.after(0)  # raises ValueError for a day that never comes, such as 30 February
 
     def after(self, moment: float) -> float:
         """The first time after `moment`."""
@@ -108,8 +115,8 @@ class Schedule:
     def _slots_of(self, day: date) -> list[float]:
         if day.month not in self._months:
             return []
-        of_month, of_week = day.day in self._days, day.isoweekday() % 7 in self._weekdays
-        if not (of_month or of_week if self._either_day else of_month and of_week):
+        matches = day.day in self._days, day.isoweekday() % 7 in self._weekdays
+        if not (any(matches) if self._either_day else all(matches)):
             return []
         found = set()
         for hour, minute in self._times:
@@ -123,5 +130,5 @@ class Schedule:
         return sorted(found)
 
 
-schedule = lru_cache(Schedule)
+parse_schedule = lru_cache(Schedule)
 """The Schedule of an expression, shared by all its jobs: hundreds may begin a new day together."""

@@ -1,4 +1,4 @@
-"""Groups: each member has a key that exists as long as its lease."""
+"""Group membership: each member has a key that exists as long as its lease."""
 
 from __future__ import annotations
 
@@ -9,50 +9,52 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError, Unavailable
-from quorate.service.client.recipes.lock import Lease, prefix_of
-from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.client.recipes.lease import Lease, key_prefix
+from quorate.service.client.recipes.store import Store
 
-AGAIN_S = 1.0
+NAMESPACE = "quorate/groups/"
+RETRY_S = 1.0
 
 
-GROUPS = "quorate/groups/"
+def group_prefix(group: str) -> bytes:
+    """The prefix of the keys of a group's members."""
+    return key_prefix(NAMESPACE, group)
 
 
 @contextlib.asynccontextmanager
-async def join_group(client: Dispatcher, group: str, info: Any, ttl: float) -> AsyncIterator[None]:
-    """Be a member of a group; join again whenever the lease runs out."""
+async def membership(store: Store, group: str, info: Any, ttl_s: float) -> AsyncIterator[None]:
+    """Be a member of a group, and join it again whenever the lease runs out."""
     value = msgspec.json.encode(info)
-    lease = await _join(client, group, value, ttl)
+    lease = await _join(store, group, value, ttl_s)
 
-    async def stay() -> None:
+    async def keep_rejoining() -> None:
         nonlocal lease
         while True:
-            await lease.ended.wait()
+            await lease.expired.wait()
             await lease.end()  # otherwise this member might appear twice for a while
             try:
-                lease = await _join(client, group, value, ttl)
+                lease = await _join(store, group, value, ttl_s)
             except ServiceError:
-                await asyncio.sleep(AGAIN_S)
+                await asyncio.sleep(RETRY_S)
 
-    staying = asyncio.create_task(stay())
+    rejoining = asyncio.create_task(keep_rejoining())
     try:
         yield
     finally:
-        staying.cancel()
+        rejoining.cancel()
         try:
-            await asyncio.gather(staying, return_exceptions=True)
+            await asyncio.gather(rejoining, return_exceptions=True)
         finally:
             await lease.end()
 
 
-async def _join(client: Dispatcher, group: str, value: bytes, ttl: float) -> Lease:
-    lease = Lease(client, ttl)
+async def _join(store: Store, group: str, value: bytes, ttl_s: float) -> Lease:
+    lease = Lease(store, ttl_s)
     try:
         await lease.begin()
-        key = f"{prefix_of(GROUPS, group)}{lease.number:016x}".encode()
-        if not (await lease.ask(messages.PutLeased(key, value, lease.number))).succeeded:
+        joined = await lease.put(lease.key_in(group_prefix(group)), value)
+        if not joined.succeeded:
             raise Unavailable(f"the lease in group {group!r} ran out before it was used")
     except BaseException:
         await lease.end()

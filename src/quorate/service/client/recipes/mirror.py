@@ -4,179 +4,240 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import logging
 from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
-from quorate._util.clock import now
+from quorate._util import clock
 from quorate._util.fork import process
-from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
-from quorate.service.client.recipes.singleton import log
-from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.client.recipes.store import Store, unavailable_after
+
+log = logging.getLogger("quorate")
 
 T = TypeVar("T")
-CHECK_S, LATE_S = 1.0, 5.0
+BlockingRunner = Callable[[Coroutine[Any, Any, None]], None]
+
+CONFIRM_S = 1.0
+"""The interval at which a mirror makes sure that it is current."""
+STALE_S = 5.0
+"""How long a mirror may be read without a warning after its event loop has ended."""
 
 
 class Mirror(Generic[T]):
-    """A live view of some keys, as `await client.mirror("config/", Settings)` returns it. It
-    follows the store until it or its client is closed."""
+    """A local, typed copy of some keys that follows the store until it or its client is closed.
 
-    owner: Callable[[Coroutine[Any, Any, None]], None] | None = None
-    """The method with which a blocking client runs a coroutine, even in a forked child. This
-    reference keeps that client alive while the mirror is used."""
+    Created by `AsyncClient.mirror` and `Client.mirror`.
 
-    def __init__(self, client: Dispatcher, prefix: bytes, kind: type[T]) -> None:
-        self._client, self._prefix, self._kind = client, prefix, kind
-        mapping = (get_origin(kind) or kind) is dict
-        self._hints = _fields(kind) if isinstance(kind, type) and not mapping else {}
-        if not (mapping or self._hints):
-            raise TypeError(f"a mirror needs a type with fields, or dict[str, …], not {kind}")
-        self._others = (*get_args(kind), str, str)[1] if mapping else None
-        self._raw: dict[str, bytes] = {}
-        self._values: dict[str, Any] = {}  # decoded, for a dict
-        self._news: dict[str, None] = {}  # keys that have changed since
-        self._tasks: list[asyncio.Task[None]] = []
+    Reading it does no I/O, and works during an outage; `age` tells how stale it may be.
+
+    Example:
+        >>> revision = client.put("limits/uploads", "20")
+        >>> limits = client.mirror("limits/", dict[str, int])
+        >>> limits.value
+        {'uploads': 20}
+        >>> limits.close()
+    """
+
+    def __init__(self, follower: _Follower[T], run_blocking: BlockingRunner | None) -> None:
+        self._follower = follower
+        self._run_blocking = run_blocking
         self._pid = process()
-
-    async def begin(self) -> None:
-        """Read the first value, and follow the store from then on."""
-        self._current_at = now()
-        self._watch_keys()
-        try:
-            self._take(await self._watch.next())
-            await self._check()
-            self._value = self._decoded()
-        except BaseException:
-            self._client.end_watch(self._watch)
-            raise
-        self._go_on()
-
-    def _watch_keys(self) -> None:
-        self._loop = asyncio.get_running_loop()
-        self._watch = self._client.begin_watch(self._prefix, prefix_end(self._prefix))
-
-    def _go_on(self) -> None:
-        for work in (self._follow(), self._keep_checking()):
-            self._tasks.append(self._loop.create_task(_until_closed(work)))
-
-    async def _begin_again(self) -> None:
-        """Follow the store anew in a forked child, which has no tasks or connections."""
-        self._tasks.clear()
-        self._watch_keys()
-        self._go_on()
-        await self._check()
-
-    def _look_after_fork(self) -> None:
-        if self._tasks and self._pid != process() and self.owner is not None:
-            self._pid = process()
-            with contextlib.suppress(ServiceError):  # keep the old value; `age` shows its age
-                self.owner(self._begin_again())
 
     @property
     def value(self) -> T:
-        """The latest value that fits the type."""
-        self._look_after_fork()
-        ended = self._tasks and self._tasks[0].cancelled()
-        if ended and now() > self._current_at + LATE_S:  # a program may read it once, soon after
-            self._tasks.clear()  # warn only once
-            log.warning(
-                "the mirror of %r is no longer updated, because its event loop has ended: "
-                "mirrors of quorate.Client need no event loop",
-                self._prefix.decode(errors="replace"),
-            )
-        return self._value
-
-    def close(self) -> None:
-        """Stop following the store. Any thread may call this."""
-        with contextlib.suppress(RuntimeError):  # the event loop has ended
-            self._loop.call_soon_threadsafe(self._end)
-
-    def _end(self) -> None:
-        if self._tasks:
-            self._client.end_watch(self._watch)
-        while self._tasks:
-            self._tasks.pop().cancel()
+        """The latest known value that fits the type. Values that do not fit are logged."""
+        self._resume_after_fork()
+        self._follower.warn_if_abandoned()
+        return self._follower.value
 
     @property
     def age(self) -> float:
-        """How many seconds ago the value was certainly current: little more than 1 at most, while
-        the store can be reached."""
-        self._look_after_fork()
-        return now() - self._current_at
+        """Seconds since the value was certainly current; about 1 at most, except in an outage."""
+        self._resume_after_fork()
+        return clock.now() - self._follower.confirmed_at
 
-    async def _follow(self) -> None:
-        while True:
-            self._take(await self._watch.next())
-            await self._take_all()
+    def close(self) -> None:
+        """Stop following the store, and keep the last value. Any thread may call this."""
+        self._follower.stop_soon()
 
-    async def _keep_checking(self) -> None:
-        following = self._tasks[0]
-        while not following.done():
-            await asyncio.sleep(CHECK_S)
-            with contextlib.suppress(RequestFailed):
-                await self._check()
+    def _resume_after_fork(self) -> None:
+        if self._run_blocking is not None and self._pid != process() and self._follower.is_started:
+            self._pid = process()
+            with contextlib.suppress(ServiceError):  # keep the old value; `age` shows how old
+                self._run_blocking(self._follower.restart())
 
-    async def _check(self) -> None:
-        """Make sure that the value is current: the answer to a linearizable read comes after all
-        earlier changes, over the same connection."""
-        asked_at = now()
-        await self._client.read(messages.Get(self._prefix))
-        if self._watch.changes:
-            await self._take_all()
-        if not self._watch.resumes:
-            self._current_at = asked_at
 
-    async def _take_all(self) -> None:
-        """Apply all changes that have arrived, and only then decode the value."""
-        while self._watch.changes:
-            self._take(await self._watch.next())
-        self._refresh()
+async def open_mirror(
+    store: Store,
+    prefix: bytes,
+    kind: type[T],
+    timeout: float | None,
+    run_blocking: BlockingRunner | None = None,
+) -> Mirror[T]:
+    """Read the first value of a mirror, and follow the store from then on.
 
-    def _take(self, change: Change) -> None:
+    A blocking client passes the function that runs a coroutine on its event loop. With that, the
+    mirror resumes in a forked child.
+    """
+    follower = _Follower(store, Decoder(prefix, kind), keep_alive=run_blocking)
+    async with unavailable_after(store, timeout):
+        await follower.start()
+    return Mirror(follower, run_blocking)
+
+
+class Decoder(Generic[T]):
+    """Keeps the raw values below a prefix, and builds a `kind` from them."""
+
+    def __init__(self, prefix: bytes, kind: type[T]) -> None:
+        self.prefix = prefix
+        self._kind = kind
+        self._is_dict = (get_origin(kind) or kind) is dict
+        self._field_types: dict[str, Any] = {}
+        if isinstance(kind, type) and not self._is_dict:
+            # Keep constraints such as Annotated[int, Meta(ge=1)], but not a TypedDict's Required.
+            self._field_types = get_type_hints(kind, include_extras=not is_typeddict(kind))
+        if not (self._is_dict or self._field_types):
+            raise TypeError(f"a mirror needs a type with fields, or dict[str, …], not {kind}")
+        self._raw: dict[str, bytes] = {}
+        self._decoded: dict[str, Any] = {}  # for a dict
+        self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`
+
+    def apply(self, change: Change) -> None:
+        """Take an event of the watch."""
         if change.items is not None:
-            former = self._raw
-            self._raw = {self._name(item.key): item.value for item in change.items}
-            names = (*self._raw, *former)
-            self._news |= dict.fromkeys(n for n in names if former.get(n) != self._raw.get(n))
+            old = self._raw
+            new = self._raw = {self._name(item.key): item.value for item in change.items}
+            self._dirty |= {name: None for name in (*new, *old) if old.get(name) != new.get(name)}
             return
         name = self._name(change.key)
-        self._news[name] = None
+        self._dirty[name] = None
         if change.item is None:
             self._raw.pop(name, None)
         else:
             self._raw[name] = change.item.value
 
-    def _name(self, key: bytes) -> str:
-        return key.removeprefix(self._prefix).decode(errors="replace")
+    def build(self) -> T:
+        """A new value. Raises whatever the type raises if the keys do not fit it."""
+        return self._build_dict() if self._is_dict else self._build_record()
 
-    def _refresh(self) -> None:
-        try:
-            self._value = self._decoded()
-        except Exception as error:  # the type may raise anything
-            log.error("%s does not fit its type: %s", self._prefix.decode(errors="replace"), error)
+    def _build_record(self) -> T:
+        """Decode every field anew, because the type may change its arguments."""
+        self._dirty.clear()
+        fields = {
+            name: decode(self._raw[name], field_type)
+            for name, field_type in self._field_types.items()
+            if name in self._raw
+        }
+        return self._kind(**fields)
 
-    def _decoded(self) -> T:
-        if self._others is None:  # decode everything: the type may change its arguments
-            self._news.clear()
-            hints = ((name, hint) for name, hint in self._hints.items() if name in self._raw)
-            return self._kind(**{name: decode(self._raw[name], hint) for name, hint in hints})
-        for name in list(self._news):  # only the keys that have changed: there may be thousands
+    def _build_dict(self) -> T:
+        """Decode only the keys that have changed, because there may be thousands."""
+        arguments = get_args(self._kind)
+        value_type = arguments[1] if len(arguments) > 1 else str
+        for name in list(self._dirty):
             if name in self._raw:
-                self._values[name] = decode(self._raw[name], self._others)
+                self._decoded[name] = decode(self._raw[name], value_type)
             else:
-                self._values.pop(name, None)
-            del self._news[name]
-        return self._kind(self._values)  # type: ignore[call-arg]
+                self._decoded.pop(name, None)
+            del self._dirty[name]
+        return self._kind(self._decoded)  # type: ignore[call-arg]
+
+    def _name(self, key: bytes) -> str:
+        return key.removeprefix(self.prefix).decode(errors="replace")
 
 
-def _fields(kind: type) -> dict[str, Any]:
-    """The type of each field, with constraints such as `Annotated[int, Meta(ge=1)]`."""
-    return get_type_hints(kind, include_extras=not is_typeddict(kind))  # without `NotRequired`
+class _Follower(Generic[T]):
+    """The watch and the tasks that keep a mirror's value current."""
 
+    value: T
 
-async def _until_closed(work: Coroutine[Any, Any, None]) -> None:
-    with contextlib.suppress(ServiceError):
-        await work
+    def __init__(self, store: Store, decoder: Decoder[T], keep_alive: object) -> None:
+        self.confirmed_at = clock.now()
+        self._store = store
+        self._decoder = decoder
+        self._keep_alive = keep_alive  # a blocking client ends when it is garbage-collected
+        self._label = decoder.prefix.decode(errors="replace")
+        self._tasks: list[asyncio.Task[None]] = []
+
+    @property
+    def is_started(self) -> bool:
+        return bool(self._tasks)
+
+    async def start(self) -> None:
+        self._begin_watch()
+        try:
+            self._decoder.apply(await self._watch.next())
+            await self._confirm()
+            self.value = self._decoder.build()
+        except BaseException:
+            self._store.end_watch(self._watch)
+            raise
+        self._start_tasks()
+
+    async def restart(self) -> None:
+        """Follow the store anew in a forked child, which has no tasks or connections."""
+        self._begin_watch()
+        self._start_tasks()
+        await self._confirm()
+
+    def stop_soon(self) -> None:
+        with contextlib.suppress(RuntimeError):  # the event loop has ended
+            self._loop.call_soon_threadsafe(self._stop)
+
+    def warn_if_abandoned(self) -> None:
+        loop_has_ended = bool(self._tasks) and self._tasks[0].cancelled()
+        if loop_has_ended and clock.now() > self.confirmed_at + STALE_S:
+            self._tasks.clear()  # warn only once
+            log.warning(
+                "the mirror of %r is no longer updated, because its event loop has ended: "
+                "mirrors of quorate.Client need no event loop",
+                self._label,
+            )
+
+    def _begin_watch(self) -> None:
+        prefix = self._decoder.prefix
+        self._loop = asyncio.get_running_loop()
+        self._watch = self._store.begin_watch(prefix, prefix_end(prefix))
+
+    def _start_tasks(self) -> None:
+        following = self._loop.create_task(self._follow())
+        self._tasks = [following, self._loop.create_task(self._keep_confirming(following))]
+
+    def _stop(self) -> None:
+        if self._tasks:
+            self._store.end_watch(self._watch)
+        while self._tasks:
+            self._tasks.pop().cancel()
+
+    async def _follow(self) -> None:
+        with contextlib.suppress(ServiceError):  # the client was closed
+            while True:
+                self._decoder.apply(await self._watch.next())
+                await self._catch_up()
+
+    async def _keep_confirming(self, following: asyncio.Task[None]) -> None:
+        while not following.done():
+            await asyncio.sleep(CONFIRM_S)
+            with contextlib.suppress(RequestFailed):
+                await self._confirm()
+
+    async def _confirm(self) -> None:
+        """Make sure that the value is current: a read is answered after all earlier changes."""
+        asked_at = clock.now()
+        await self._store.get(self._decoder.prefix)
+        if self._watch.changes:
+            await self._catch_up()
+        if not self._watch.is_catching_up:
+            self.confirmed_at = asked_at
+
+    async def _catch_up(self) -> None:
+        """Apply all changes that have arrived, and only then build one new value."""
+        while self._watch.changes:
+            self._decoder.apply(await self._watch.next())
+        try:
+            self.value = self._decoder.build()
+        except Exception as error:  # the type may raise anything
+            log.error("%s does not fit its type: %s", self._label, error)

@@ -2,101 +2,69 @@
 
 The function is cancelled when the lock is lost. But a paused process notices that only when it
 continues, and the function may take a while to end. Meanwhile, another process may run it, too.
-Effects that must not happen twice need a fence (fence.py).
+Effects that must not happen twice need a fence.
 """
 
 from __future__ import annotations
 
 import asyncio
-import logging
-import random
 from collections.abc import Awaitable, Callable
 
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+from quorate.service.client.recipes.supervisor import (
+    RETRY_S,
+    raise_if_cancelled,
+    run_isolated,
+    supervise,
+)
 
-log = logging.getLogger("quorate")
-
-PAUSE_S = 1.0
-PAUSE_MAX_S = 60.0
-
-
-class Pauses:
-    """The pauses after failed attempts: each is twice as long as the one before."""
-
-    def __init__(self) -> None:
-        self._next_s = PAUSE_S
-
-    async def wait(self) -> None:
-        """Wait until the next attempt."""
-        pause_s, self._next_s = self._next_s, min(2 * self._next_s, PAUSE_MAX_S)
-        await asyncio.sleep(pause_s * random.uniform(0.5, 1))
+HEAD_START_S = 2 * RETRY_S
+"""How long other processes stay out of the queue after an outage, so that one whose function has
+returned gets its lock back."""
 
 
-async def keep_going(name: str, job: Callable[[], Awaitable[None]]) -> None:
-    """Run a job until it returns; if it raises, run it again after a pause."""
-    loop, pauses = asyncio.get_running_loop(), Pauses()
-    while True:
-        began = loop.time()
+class Singleton:
+    """A function that runs while this process holds a lock, until it returns.
+
+    The process keeps the lock afterwards, so that no other one runs the function again.
+    """
+
+    def __init__(self, spec: LockSpec, function: Callable[[Lock], Awaitable[None]]) -> None:
+        self._spec = spec
+        self._function = function
+
+    async def run(self) -> None:
+        """Compete for the lock, until cancelled."""
+        has_returned = False
+        had_outage = False
+
+        async def term() -> None:
+            nonlocal has_returned, had_outage
+            if had_outage and not has_returned:
+                await self._spec.store.get(b"")  # the head start counts from the end of the outage
+                await asyncio.sleep(HEAD_START_S)
+            had_outage = True  # unless the lock is acquired below
+            # A new lock each time: a thread that outlives its term must not see the next token.
+            contender = Contender(self._spec)
+            async with Lock(contender) as lock:
+                if contender.lost_place and not has_returned:
+                    raise Unavailable("it lost its place in the queue, probably in an outage")
+                had_outage = False
+                if not has_returned:
+                    await self._call(lock)
+                    has_returned = True
+                await asyncio.Event().wait()
+
+        await supervise(f"singleton {self._spec.name!r}", term)
+
+    async def _call(self, lock: Lock) -> None:
         try:
-            return await job()
-        except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
-            check_cancelled()
-            if isinstance(error, ServiceError):
-                log.warning("%s will start again: %s: %s", name, type(error).__name__, error)
-                await asyncio.sleep(random.uniform(0, PAUSE_S))
-                continue
-            log.exception("%s failed, and will start again", name)
-            if loop.time() - began > PAUSE_MAX_S:
-                pauses = Pauses()
-            await pauses.wait()
-
-
-def check_cancelled() -> None:
-    """End the current task if it was cancelled, even if a function that it called ignored that.
-
-    For this, users' functions run in tasks of their own, which are cancelled with the current one:
-    some libraries leave a task marked as cancelled after a timeout.
-    """
-    task = asyncio.current_task()
-    if task is not None and task.cancelling():
-        raise asyncio.CancelledError
-
-
-async def lead(
-    name: str,
-    new_lock: Callable[[], Lock],
-    function: Callable[[Lock], Awaitable[None]],
-    answered: Callable[[], Awaitable[object]],
-) -> None:
-    """Run `function` while this process holds the lock, until it returns.
-
-    This process keeps the lock afterwards, so that no other one runs the function again. After an
-    outage, it gets the lock back, because the others wait for a while after the service has
-    `answered`. Each term has its own lock object: a thread that outlives its term must not see the
-    token of the next one.
-    """
-    done = failed = False
-
-    async def term() -> None:
-        nonlocal done, failed
-        if failed and not done:
-            await answered()
-            await asyncio.sleep(2 * PAUSE_S)
-        failed = True
-        async with new_lock() as lock:
-            if lock.lost_place and not done:
-                raise Unavailable("it lost its place in the queue, probably in an outage")
-            failed = False
-            if not done:
-                try:
-                    await asyncio.ensure_future(function(lock))  # see `check_cancelled`
-                except ServiceError as error:
-                    if not lock.held:
-                        raise  # the lock was lost: start again soon
-                    raise RuntimeError(f"its function raised {type(error).__name__}") from error
-                check_cancelled()
-                done = True
-            await asyncio.Event().wait()
-
-    await keep_going(f"singleton {name!r}", term)
+            await run_isolated(self._function(lock))
+        except ServiceError as error:
+            if not lock.held:
+                raise
+            # The service works, so this is a failure of the function, which gets a backoff.
+            raise RuntimeError(f"its function raised {type(error).__name__}") from error
+        raise_if_cancelled()

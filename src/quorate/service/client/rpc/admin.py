@@ -1,4 +1,4 @@
-"""Dispatcher outside of sessions: for the status of replicas, and to change the members."""
+"""Requests outside of sessions: for the status of replicas, and to change the members."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from quorate.errors import QuorateError, UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed, Unavailable
-from quorate.service.client.rpc.connection import Link, connect, other_version
+from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
 from quorate.service.config import Address, Where, check_same_cluster, client_address
 
 
@@ -61,12 +61,12 @@ async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]
         found |= {client_address(answer.endpoint): answer for answer in answers}
         reports = [answer.report for answer in found.values() if answer.report]
         # Do not ask a replica again under another address: containers have their own.
-        there = {(report.cluster, report.node) for report in reports}
+        answered = {(report.cluster, report.node) for report in reports}
         known = {
             at
             for report in reports
             for node, at in report.endpoints.items()
-            if (report.cluster, node) not in there
+            if (report.cluster, node) not in answered
         }
         todo = sorted(at for at in known if client_address(at) not in found)
     if not any(report.leads for report in reports):
@@ -78,14 +78,15 @@ async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]
 
 
 async def _answer(endpoint: str, named: Where) -> Answer:
-    before, asked = time.time(), time.monotonic()
+    wall_time = time.time()
+    began = time.monotonic()
     try:
         report = await status(endpoint)
         check_same_cluster(named, report.cluster)
     except (RequestFailed, UsageError) as error:
         return Answer(endpoint, why=error)
-    half_s = (time.monotonic() - asked) / 2
-    return Answer(endpoint, report, ahead_s=report.clock - before - half_s, error_s=half_s)
+    half_s = (time.monotonic() - began) / 2
+    return Answer(endpoint, report, ahead_s=report.clock - wall_time - half_s, error_s=half_s)
 
 
 async def _leader_through(others: Sequence[str]) -> Answer | None:
@@ -116,13 +117,13 @@ async def ask(
 
     try:
         link = await connect(received, client_address(endpoint), timeout_s)
-    except (OSError, UnicodeError, RuntimeError) as error:  # see quorate._util.net.join
+    except CONNECT_ERRORS as error:
         raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
     try:
-        if onward and not await link.relayed(timeout_s):
+        if onward and not await link.request_relay(timeout_s):
             raise Unavailable(f"{endpoint} cannot reach the leader")
-        if (other := other_version(link.hello, client_address(endpoint))) is not None:
-            raise other
+        if (mismatch := version_mismatch(link.hello, client_address(endpoint))) is not None:
+            raise mismatch
         link.write(message)
         lost = loop.create_task(link.lost.wait())
         await asyncio.wait((answer, lost), timeout=timeout_s, return_when="FIRST_COMPLETED")

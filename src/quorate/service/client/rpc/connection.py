@@ -13,23 +13,35 @@ import msgspec
 
 from quorate._util.fork import process
 from quorate._util.net import join, unblocked
+from quorate._version import __version__
 from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.client.rpc import embedded as folder
+from quorate.service.client.rpc import embedded
 from quorate.service.config import Address, check_same_cluster, client_address, resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
-answers = msgspec.msgpack.Decoder(messages.FromServer)
+CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
+"""The errors of a failed attempt to connect. A host name that cannot be encoded raises
+UnicodeError, and a lookup raises RuntimeError if no thread can be started for it."""
+
+_answers = msgspec.msgpack.Decoder(messages.FromServer)
 
 
 class Link(Protocol):
-    """A way to send requests. `lost` is set when it can no longer be used."""
+    """A way to send requests. Times are on the event loop's clock.
+
+    Attributes:
+        lost: Set when the link can no longer be used.
+        hello: The replica's greeting, with the latest reading of its clock.
+        hello_at: When that reading arrived.
+        heard_at: When any data last arrived.
+    """
 
     lost: asyncio.Event
     hello: messages.Hello
-    since: float
-    heard: float
+    hello_at: float
+    heard_at: float
 
     def write(self, message: Any) -> None:
         """Send a message."""
@@ -38,22 +50,26 @@ class Link(Protocol):
         """End the connection."""
 
     def abort(self) -> None:
-        """Give the connection up."""
+        """End the connection without sending what is still buffered."""
+
+
+Receiver = Callable[[Link, Any], None]
+"""A function that handles the messages that arrive over a link."""
 
 
 class Connection(asyncio.Protocol):
-    """A connection to one replica. `hello` arrived at `since`, and the latest data at `heard`, on
-    the loop's clock."""
+    """A Link over a socket to one replica."""
 
-    def __init__(self, received: Callable[[Link, Any], None]) -> None:
-        self._received = received
+    def __init__(self, receiver: Receiver) -> None:
+        self._receiver = receiver
         self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
         self._transport: asyncio.Transport | None = None
         self._pid = process()
         self.greeted: asyncio.Future[bool] = self._loop.create_future()
         self.hello = messages.Hello()
-        self.since = self.heard = self._loop.time()
+        self.hello_at = self._loop.time()
+        self.heard_at = self.hello_at
         self.lost = asyncio.Event()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
@@ -61,14 +77,15 @@ class Connection(asyncio.Protocol):
         self._transport.write(messages.encode(messages.Hello()))
 
     def data_received(self, data: bytes) -> None:
-        self.heard = self._loop.time()
+        self.heard_at = self._loop.time()
         try:
             for body in self._frames.feed(data):
-                message = answers.decode(body)
+                message = _answers.decode(body)
                 if type(message) is not messages.Hello:
-                    self._received(self, message)
+                    self._receiver(self, message)
                 elif not self.greeted.done():
-                    self.hello, self.since = message, self.heard
+                    self.hello = message
+                    self.hello_at = self.heard_at
                     self.greeted.set_result(True)
         except (BadMessage, msgspec.DecodeError, UnicodeDecodeError):
             self.close()
@@ -79,7 +96,7 @@ class Connection(asyncio.Protocol):
         if not self.greeted.done():
             self.greeted.set_result(False)
 
-    async def relayed(self, timeout_s: float) -> bool:
+    async def request_relay(self, timeout_s: float) -> bool:
         """Ask the replica to relay this connection to the leader. Returns whether that answers."""
         if self.hello.version != messages.VERSION:
             return False  # the replica accepts nothing from this client
@@ -115,64 +132,72 @@ class Connection(asyncio.Protocol):
 
 
 async def connect(
-    received: Callable[[Link, Any], None],
-    where: Address,
+    receiver: Receiver,
+    address: Address,
     timeout_s: float,
-    hangs: bool = False,
-    named: str | list[str] | None = None,
+    was_silent: bool = False,
+    location: str | list[str] | None = None,
 ) -> Connection:
-    """A connection to a replica that has sent its greeting. Raises OSError, such as TimeoutError,
-    and UsageError if the replica is not of the cluster whose file or folder was `named`.
+    """Connect to a replica, and wait for its greeting.
 
-    If `where` is a folder that no process serves, one is started, which may take longer than
-    `timeout_s`. `hangs`: a process seems to serve the folder, but does not answer.
+    Args:
+        receiver: Gets all later messages.
+        address: The replica. If it is a folder that no process serves, one is started, which may
+            take longer than `timeout_s`.
+        timeout_s: The time limit for connection and greeting.
+        was_silent: Whether a process seems to serve the folder, but has stopped answering.
+        location: The file or folder by which the user has named the cluster, if any.
+
+    Raises:
+        OSError: If it fails, or another of CONNECT_ERRORS.
+        UsageError: If the replica belongs to another cluster than the one at `location`.
     """
-    host, port = where
+    host, port = address
     if not port:
-        host, port = client_address(
-            random.choice(resolve_endpoints(host))
-        )  # it may have grown into a cluster
+        # The folder may have grown into a cluster.
+        host, port = client_address(random.choice(resolve_endpoints(host)))
         if not port:
-            await folder.served(host, hangs)
-    link = Connection(received)
+            await embedded.ensure_server(host, was_silent)
+    link = Connection(receiver)
     loop = asyncio.get_running_loop()
     try:
         async with unblocked(timeout_s):
             if port:
                 await join(link, (host, port), timeout_s)
             else:
-                await loop.create_unix_connection(lambda: link, sock=folder.connected(host))
+                await loop.create_unix_connection(lambda: link, sock=embedded.open_socket(host))
             if not await link.greeted:
                 raise ConnectionResetError("the program that listens there is not a replica")
-            check_same_cluster(named, link.hello.cluster)
+            check_same_cluster(location, link.hello.cluster)
     except BaseException:
         link.abort()
         raise
     return link
 
 
-def problem_of(error: Exception, where: Address) -> str:
-    """The message for an address that could not be reached; empty for a common error."""
+def describe_failure(error: Exception, address: Address) -> str | None:
+    """Why an address could not be reached; None if a replica is merely down."""
+    host, port = address
     if isinstance(error, socket.gaierror | UnicodeError):  # there is no such host
-        folder = "" if "." in where[0] else f" (a folder would be ./{where[0]})"
-        return f": {where[0]}: {error.args[-1]}{folder}"
-    return "" if where[1] and isinstance(error, ConnectionError) else f": {error}"
+        advice = "" if "." in host else f" (a folder would be ./{host})"
+        return f"{host}: {error.args[-1]}{advice}"
+    if port and isinstance(error, ConnectionError):
+        return None
+    return str(error)
 
 
-def other_version(hello: messages.Hello, where: Address) -> IncompatibleVersion | None:
+def version_mismatch(hello: messages.Hello, address: Address) -> IncompatibleVersion | None:
     """The error for a replica with another version of the protocol, or None."""
     if hello.version == messages.VERSION:
         return None
-    import quorate  # here, because it refers to this module for type checkers
-
-    place, port = where
-    who = f"the replica at {place}:{port}" if port else f"the process that serves {place}"
+    host, port = address
+    peer = f"the replica at {host}:{port}" if port else f"the process that serves {host}"
+    age = "a newer" if hello.version > messages.VERSION else "an older"
     if hello.version > messages.VERSION:
-        age, advice = "a newer", "upgrade this one"
+        advice = "upgrade this one"
     elif port:
-        age, advice = "an older", "upgrade the replicas first, or use the older one here"
+        advice = "upgrade the replicas first, or use the older one here"
     else:
-        age, advice = "an older", "stop all programs that use it, and start them 15 seconds later"
-    return IncompatibleVersion(
-        f"{who} has {age} version of Quorate than this program ({quorate.__version__})", advice
-    )
+        advice = "stop all programs that use it, and start them 15 seconds later"
+    problem = f"{peer} has {age} version of Quorate than this program ({__version__})"
+    return IncompatibleVersion(problem, advice)

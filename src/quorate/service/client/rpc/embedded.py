@@ -23,89 +23,87 @@ from quorate.service.api.paths import SOCKET, lock_directory
 NAME_BYTES_MAX = 96
 """The longest path of a folder. With SOCKET, the address of a Unix socket has at most 103 bytes on
 macOS."""
-OPEN = "/proc/self/fd"
+FD_DIRECTORY = "/proc/self/fd"
 """The directory in which Linux lists the open files of this process."""
-TRIES = 3
+ATTEMPTS = 3
 """How often a client tries to connect: a killed process may be replaced within moments."""
 RETRY_S = 0.02
-LOOK_S = 3.0
+POLL_S = 3.0
 """The interval at which a client that has started a process checks whether it serves the folder."""
 
 
-async def served(folder: str, hangs: bool = False) -> None:
+async def ensure_server(folder: str, was_silent: bool = False) -> None:
     """Return when a process serves the folder. Raises OSError that says why none does.
 
-    `hangs`: a process seems to serve it, but does not answer.
+    With `was_silent`, a new process is started even if the socket accepts connections.
     """
-    for _ in range(0 if hangs else TRIES):
+    for _ in range(0 if was_silent else ATTEMPTS):
         try:
-            return connected(folder).close()
+            return open_socket(folder).close()
         except OSError as error:
             if error.errno == errno.EAFNOSUPPORT:  # Windows, and simulated hosts
                 raise OSError(
                     "a folder needs Unix sockets, which this system does not have"
                 ) from error
         await asyncio.sleep(RETRY_S)
-    if problem := await asyncio.get_running_loop().run_in_executor(THREADS, _serve, folder):
-        raise OSError(problem)
+    await asyncio.get_running_loop().run_in_executor(THREADS, _start_server_once, folder)
 
 
-def connected(folder: str) -> socket.socket:
+def open_socket(folder: str) -> socket.socket:
     """A connection to the process that serves the folder. Raises OSError if there is none."""
     if not hasattr(socket, "AF_UNIX"):
         raise OSError(errno.EAFNOSUPPORT, os.strerror(errno.EAFNOSUPPORT))
-    there = socket.socket(socket.AF_UNIX)
-    there.setblocking(False)
+    sock = socket.socket(socket.AF_UNIX)
+    sock.setblocking(False)
     try:
         if len(os.fsencode(folder)) < NAME_BYTES_MAX:
-            there.connect(f"{folder}/{SOCKET}")
+            sock.connect(f"{folder}/{SOCKET}")
         else:
-            with _short(folder) as name:
-                there.connect(f"{name}/{SOCKET}")
+            with _short_path(folder) as name:
+                sock.connect(f"{name}/{SOCKET}")
     except BaseException:
-        there.close()
+        sock.close()
         raise
-    return there
+    return sock
 
 
 @contextlib.contextmanager
-def _short(folder: str) -> Iterator[str]:
+def _short_path(folder: str) -> Iterator[str]:
     """A short path for a folder, valid within the `with` block."""
-    if not os.path.isdir(OPEN):  # as on macOS
+    if not os.path.isdir(FD_DIRECTORY):  # as on macOS
         import tempfile
 
-        with tempfile.TemporaryDirectory() as place:
-            os.symlink(folder, f"{place}/to")
-            yield f"{place}/to"
+        with tempfile.TemporaryDirectory() as temporary:
+            os.symlink(folder, f"{temporary}/to")
+            yield f"{temporary}/to"
         return
     directory = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
     try:
-        yield f"{OPEN}/{directory}"
+        yield f"{FD_DIRECTORY}/{directory}"
     finally:
         os.close(directory)
 
 
-def _serve(folder: str) -> str:
-    """Start a process for the folder, unless another client has just done so. Returns an error
-    message, or an empty text."""
+def _start_server_once(folder: str) -> None:
+    """Start a process for the folder, unless another client has just done so. Raises OSError."""
     try:
         with contextlib.suppress(FileExistsError):
             os.mkdir(folder, 0o700)
             Path(folder, ".gitignore").write_text("*\n")
         lock = lock_directory(folder)
     except OSError as error:
-        return f"cannot use the folder {folder}: {error.strerror}"
+        raise OSError(f"cannot use the folder {folder}: {error.strerror}") from error
     with lock:
         # A client that held the lock has started the process, unless that client hangs.
-        return "" if lock.contended and lock.acquired else _start(folder)
+        if not (lock.contended and lock.acquired):
+            start_server(folder)
 
 
-def _start(folder: str) -> str:
-    """Start a process that serves the folder, unless one does. Returns an error message, or an
-    empty text."""
-    own = os.path.dirname(os.__file__)  # first, so that the program cannot hide Python's modules
+def start_server(folder: str) -> None:
+    """Start a process that serves the folder, unless one does. Raises OSError."""
+    stdlib = os.path.dirname(os.__file__)  # first, so that the program cannot hide Python's modules
     paths = [path for path in sys.path if path and isinstance(path, str)]  # as imports do
-    paths = [own, os.path.join(own, "lib-dynload"), *paths]
+    paths = [stdlib, os.path.join(stdlib, "lib-dynload"), *paths]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(paths)}
     environment.pop("PYTHONOPTIMIZE", None)  # replicas rely on assertions
     command = [_python(), "-P", "-m", "quorate.service.server.embedded", folder]
@@ -115,16 +113,23 @@ def _start(folder: str) -> str:
             stderr=subprocess.STDOUT, encoding="utf-8", errors="replace",
         )  # fmt: skip
     except OSError as error:
-        return f"cannot start a process that serves {folder}: {error}"
+        raise OSError(f"cannot start a process that serves {folder}: {error}") from error
     with started:
-        while True:
-            try:
-                return started.communicate(timeout=LOOK_S)[0].strip().rpartition("\n")[2]
-            except subprocess.TimeoutExpired:  # a fork of this process may keep the pipe open
-                with contextlib.suppress(OSError), connected(folder) as there:
-                    there.settimeout(LOOK_S)
-                    if there.recv(1):  # a process that hangs greets nobody
-                        return ""
+        output = _wait_for_output(started, folder).strip()
+    if output:  # it prints nothing unless it fails, and then the reason comes last
+        raise OSError(output.rpartition("\n")[2])
+
+
+def _wait_for_output(started: subprocess.Popen[str], folder: str) -> str:
+    """Wait until a new process has ended or serves the folder. Returns what it has printed."""
+    while True:
+        try:
+            return started.communicate(timeout=POLL_S)[0]
+        except subprocess.TimeoutExpired:  # a fork of this process may keep the pipe open
+            with contextlib.suppress(OSError), open_socket(folder) as sock:
+                sock.settimeout(POLL_S)
+                if sock.recv(1):  # a process that hangs greets nobody
+                    return ""
 
 
 def _python() -> str:

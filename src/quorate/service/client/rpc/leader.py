@@ -1,81 +1,249 @@
-"""The search for the leader: which replica a client asks next."""
+"""Finding the leader, and staying connected to it."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
-from typing import Any
+import math
+from collections.abc import AsyncGenerator, Sequence
+from contextvars import Context
+from typing import Any, Protocol
 
+from quorate._util.fork import process
 from quorate.errors import UsageError
-from quorate.service.client.rpc.connection import Connection, connect, other_version, problem_of
-from quorate.service.client.rpc.linking import receiver
+from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.client.rpc.backoff import Backoff
+from quorate.service.client.rpc.connection import (
+    CONNECT_ERRORS,
+    Connection,
+    Link,
+    Receiver,
+    connect,
+    describe_failure,
+    version_mismatch,
+)
 from quorate.service.config import Address, client_address
 
-CONNECT_S = 0.5, 1.5
-"""The first and the longest timeout for connecting. It doubles after each timeout; otherwise, none
-of a crowd of clients might ever get through."""
+CONNECT_S = 0.5
+CONNECT_MAX_S = 1.5
+"""The timeout for connecting doubles up to this after each timeout; otherwise, none of a crowd of
+clients might ever get through."""
 RETRY_S = 0.05
-AVOIDED_S, REFUSED_S = 1.0, 10.0
-"""How long a silent replica is tried last; and how long others are asked to relay to a leader that
-refused the connection."""
+RETRY_MAX_S = 0.5
+"""The longest pause between attempts to find a leader: replicas without one are busy."""
+RETRY_FACTOR = 1.05
+"""Pauses grow slowly, so that they are still short when an ordinary election ends."""
+STABLE_S = 1.0
+"""A link that ends sooner counts as a failed attempt: the replica may have too many clients."""
+AVOID_S = 1.0
+"""How long a silent replica is tried last."""
+RELAY_S = 10.0
+"""How long other replicas are asked to relay to a leader that has refused the connection."""
 
 
-class LeaderSearch:
-    """What one client knows of the replicas.
+class Connector:
+    """A way to reach one kind of cluster. Only `connect` is required.
 
-    `hint` is the reported address of the leader, `where` that of the replica that was asked last,
-    and `problem` the text to add to an error message if no leader was reached.
+    Attributes:
+        problem: Why the latest attempts failed, if that is worth telling the user.
+        hint: The address to try next, without a pause.
     """
 
-    def __init__(self, endpoints: Sequence[Address], named: str | list[str]) -> None:
-        self._endpoints, self._named = endpoints, named
-        self.hint: Address | None = None
-        self.where, self.problem = endpoints[0], ""
-        self._connect_s = CONNECT_S[0]
-        self._asked: dict[Address, float] = {}  # when; a time in the future means: avoid until then
-        self._unreached: dict[Address, float] = {}  # until when others are asked to relay to it
+    problem: str | None = None
+    hint: Address | None = None
+
+    async def connect(self, receiver: Receiver) -> Link | None:
+        """Make one attempt. Returns None if it fails; raises IncompatibleVersion."""
+        raise NotImplementedError
+
+    def redirect(self, leader: str) -> None:
+        """Note that the replica does not lead. `leader` is the address that it names, if any."""
+
+    def stay(self) -> None:
+        """Try the same replica first after the link has been closed."""
 
     def avoid(self) -> None:
-        """Ask other replicas first for a while, because the last one is silent."""
-        until = asyncio.get_running_loop().time() + AVOIDED_S
-        self._asked[self.where] = self._unreached[self.where] = until
+        """Note that the replica has gone silent."""
 
-    async def ask_next(self, client: Any) -> Connection | None:
-        """Ask the next replica for `client`. Returns a connection to the leader if that replica
-        leads or relays to the leader. Raises OtherVersion if client and leader are incompatible."""
-        clock = asyncio.get_running_loop().time
-        now, hint, self.hint = clock(), self.hint, None
-        if hint is not None and self._asked.get(hint, now) > now:
-            hint = None
-        where = hint or min(self._endpoints, key=lambda each: self._asked.get(each, 0.0))
-        hangs = self._asked.get(where, now) > now
-        self.where, self._asked[where] = where, now
+    def check_watches_supported(self) -> None:
+        """Raise Unsupported if this kind of cluster has no watches."""
+
+    def check_given_up(self) -> float:
+        """Called while a write that was given up is pending. Returns seconds to the next call."""
+        return math.inf
+
+    async def close(self) -> None:
+        """Release whatever outlives a link."""
+
+
+class LeaderSearch(Connector):
+    """Asks the replicas of a folder or a Paxos cluster in turn, and follows their hints."""
+
+    def __init__(self, addresses: Sequence[Address], location: str | list[str]) -> None:
+        self._addresses = addresses
+        self._location = location
+        self._current = addresses[0]
+        self._timeout_s = CONNECT_S
+        self._asked_at: dict[Address, float] = {}  # a time in the future means: avoid until then
+        self._unreachable_until: dict[Address, float] = {}
+
+    def redirect(self, leader: str) -> None:
+        self.hint = client_address(leader) if leader else None
+
+    def stay(self) -> None:
+        self.hint = self._current
+
+    def avoid(self) -> None:
+        until = asyncio.get_running_loop().time() + AVOID_S
+        self._asked_at[self._current] = until
+        self._unreachable_until[self._current] = until
+
+    async def connect(self, receiver: Receiver) -> Connection | None:
+        """Ask the next replica. Returns the connection if it leads or relays to the leader."""
+        loop = asyncio.get_running_loop()
+        now = loop.time()
+        hint = None if self.hint is None or self._is_avoided(self.hint, now) else self.hint
+        address = hint or min(self._addresses, key=lambda each: self._asked_at.get(each, 0.0))
+        was_silent = self._is_avoided(address, now)
+        self.hint = None
+        self._current = address
+        self._asked_at[address] = now
         try:
-            link = await connect(receiver(client), where, self._connect_s, hangs, self._named)
+            link = await connect(receiver, address, self._timeout_s, was_silent, self._location)
         except TimeoutError:
-            self._connect_s = min(2 * self._connect_s, CONNECT_S[1])
+            self._timeout_s = min(2 * self._timeout_s, CONNECT_MAX_S)
             self.avoid()
             return None
-        except (
-            OSError,
-            UsageError,
-            UnicodeError,
-            RuntimeError,
-        ) as error:  # see quorate._util.net.join
-            self._unreached[where] = clock() + (REFUSED_S if hint else 0.0)
-            self.problem = problem_of(error, where) or self.problem
+        except (*CONNECT_ERRORS, UsageError) as error:
+            self._unreachable_until[address] = loop.time() + (RELAY_S if hint else 0.0)
+            self.problem = describe_failure(error, address) or self.problem
             return None
-        leader = client_address(link.hello.leader) if link.hello.leader else where
-        unreached = self._unreached.get(leader, 0.0) > now
-        leads = link.hello.leads or (unreached and await link.relayed(self._connect_s))
-        other = other_version(link.hello, where) if leads or unreached else None
-        self.problem = f": {other}" if other else ""
-        if leads and other is None:
-            self._connect_s = CONNECT_S[0]
+        return await self._keep_if_leader(link, address, now)
+
+    async def _keep_if_leader(
+        self, link: Connection, address: Address, now: float
+    ) -> Connection | None:
+        leader = client_address(link.hello.leader) if link.hello.leader else address
+        needs_relay = self._unreachable_until.get(leader, 0.0) > now
+        leads = link.hello.leads or (needs_relay and await link.request_relay(self._timeout_s))
+        # A follower of another version does no harm: it only names the leader.
+        mismatch = version_mismatch(link.hello, address) if leads or needs_relay else None
+        self.problem = None if mismatch is None else str(mismatch)
+        if leads and mismatch is None:
+            self._timeout_s = CONNECT_S
             return link
-        if self._asked.get(leader, 0.0) + RETRY_S < now:  # neither avoided nor just asked
+        if self._asked_at.get(leader, 0.0) + RETRY_S < now:  # neither avoided nor just asked
             self.hint = leader
         link.abort()
-        if leads and other is not None:
-            raise other
+        if leads and mismatch is not None:
+            raise mismatch
         return None
+
+    def _is_avoided(self, address: Address, now: float) -> bool:
+        return self._asked_at.get(address, now) > now
+
+
+class LinkListener(Protocol):
+    """The user of a LinkKeeper."""
+
+    def on_connected(self, link: Link) -> None:
+        """There is a new link."""
+
+    def on_message(self, link: Link, message: Any) -> None:
+        """A message has arrived."""
+
+    def on_incompatible(self, error: IncompatibleVersion) -> None:
+        """The leader has another version."""
+
+    def on_leaving(self, link: Link) -> None:
+        """The keeper stops: say goodbye, and close the link."""
+
+
+class LinkKeeper:
+    """Connects whenever a link is wanted and there is none.
+
+    Attributes:
+        link: The current link, or None.
+        wanted: Set by the listener while it has requests.
+        task: The task that connects.
+    """
+
+    def __init__(self, connector: Connector, listener: LinkListener) -> None:
+        self.link: Link | None = None
+        self.wanted = asyncio.Event()
+        self._connector = connector
+        self._listener = listener
+        self._pid = process()
+        self._finalizer: AsyncGenerator[None, None] | None = None
+        self.task = self._start()
+
+    def revive(self) -> None:
+        """Start anew if the program has cancelled all tasks, but goes on using its client."""
+        if self.task.done() and (self.link is None or self.link.lost.is_set()):
+            self.link = None
+            self.task = self._start()
+
+    def stop(self) -> None:
+        """Close the link, and open no other."""
+        self.task.cancel()
+        if self.link is not None:
+            self._listener.on_leaving(self.link)
+
+    async def wait_stopped(self) -> None:
+        """After `stop`, wait until nothing is left on the event loop."""
+        await asyncio.gather(self.task, return_exceptions=True)
+        if self._finalizer is not None:
+            await self._finalizer.aclose()
+
+    def _start(self) -> asyncio.Task[None]:
+        # An empty context, because the caller's context variables might keep the client alive.
+        task = Context().run(asyncio.create_task, self._run())
+        # It may be garbage-collected together with a client that was never closed.
+        task._log_destroy_pending = False  # type: ignore[attr-defined]
+        return task
+
+    async def _stop_with_loop(self) -> AsyncGenerator[None, None]:
+        """Stop when the event loop ends.
+
+        A loop closes its generators only after its tasks have ended, so these can still use the
+        link to release their locks.
+        """
+        try:
+            yield
+        finally:
+            self.stop()
+
+    async def _run(self) -> None:
+        if self._finalizer is None:
+            self._finalizer = self._stop_with_loop()
+            await anext(self._finalizer)
+        try:
+            await self._keep_connected()
+        except asyncio.CancelledError:
+            if self._pid == process():  # a forked child leaves its parent's connections alone
+                await self._connector.close()
+            raise
+
+    async def _keep_connected(self) -> None:
+        clock = asyncio.get_running_loop().time
+        backoff = Backoff(RETRY_S, RETRY_MAX_S, factor=RETRY_FACTOR, jitter=False)
+        while True:
+            await self.wanted.wait()
+            link = await self._connect()
+            if link is not None:
+                connected_at = clock()
+                self.link = link
+                self._listener.on_connected(link)
+                await link.lost.wait()
+                self.link = None
+                if clock() > connected_at + STABLE_S:
+                    backoff.reset()
+                    continue
+            if self._connector.hint is None:
+                await backoff.wait()
+
+    async def _connect(self) -> Link | None:
+        try:
+            return await self._connector.connect(self._listener.on_message)
+        except IncompatibleVersion as error:
+            self._listener.on_incompatible(error)
+            return None

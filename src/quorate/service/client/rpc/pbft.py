@@ -1,4 +1,4 @@
-"""The client of a Byzantine cluster: it believes an answer that f + 1 replicas give.
+"""The way to a Byzantine cluster: the client believes an answer that f + 1 replicas give.
 
 It runs the client role of PBFT on links to all replicas. Its name is the public key of a key pair
 that it generates. It trusts only the public keys in the cluster's file.
@@ -7,6 +7,7 @@ that it generates. It trusts only the public keys in the cluster's file.
 from __future__ import annotations
 
 import asyncio
+import math
 import secrets
 import time
 from collections import deque
@@ -14,7 +15,6 @@ from typing import Any
 
 import msgspec
 
-from quorate._util.fork import process
 from quorate.kernel import NodeId, Output
 from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
@@ -25,40 +25,51 @@ from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.pbft import Answers, node_credentials, replica_group
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.connection import Link
+from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.dispatcher import SILENCE_S
-from quorate.service.client.rpc.watch import Watch
-from quorate.service.config import Members, address, find_cluster, locate
+from quorate.service.client.rpc.leader import Connector
+from quorate.service.config import Members, address
 
-OPERATION_BYTES_SOFT = 1 << 20
-LINKS_S = 0.002
+OPERATION_BYTES = 1 << 20
+"""The size at which an operation takes no more requests."""
+POLL_S = 0.002
 IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
-_told = msgspec.msgpack.Decoder(Answers)
+_answers = msgspec.msgpack.Decoder(Answers)
 
 
-class _QuorumLink:
-    """A link to all replicas, which believes an answer that enough of them give.
+class _Identity:
+    """A client's key and the number of its latest operation.
 
-    They execute one operation at a time. Messages that are written meanwhile form the next one. A
-    new link takes over the key and the numbers of the `former` one, because the client's session
-    belongs to them.
+    Each new link takes them over, because the client's session belongs to them.
     """
 
-    def __init__(self, client: AsyncClient, members: Members, former: _QuorumLink | None) -> None:
-        self._client = client
-        self._unasked: deque[bytes] = deque()
-        self._number: int = former._number if former else 0
-        self._busy, self._asked = False, 0.0
+    def __init__(self) -> None:
+        self.private_key = secrets.token_bytes(KEY_BYTES)
+        self.name = public_of(self.private_key).hex()
+        self.operation = 0
+
+
+class QuorumLink:
+    """A link to all replicas, which passes on an answer once enough of them have given it.
+
+    They execute one operation at a time. Messages that are written meanwhile form the next one.
+    """
+
+    def __init__(self, members: Members, identity: _Identity, receiver: Receiver) -> None:
         self.lost = asyncio.Event()
-        self.hello, self.since, self.heard = messages.Hello(), 0.0, float("inf")  # never "silent"
-        self._private: bytes = former._private if former else secrets.token_bytes(KEY_BYTES)
-        me, self._group = public_of(self._private).hex(), replica_group(members)
-        cluster, authenticator = node_credentials(me, self._private, members)
-        self.node = Node(
-            pbft.Client(me, self._group, 0),
+        self.hello = messages.Hello()
+        self.hello_at = 0.0
+        self.heard_at = math.inf  # never silent: PBFT itself deals with replicas that are
+        self._identity = identity
+        self._receiver = receiver
+        self._group = replica_group(members)
+        self._unsent: deque[bytes] = deque()
+        self._submitted_at: float | None = None  # of the operation that is in flight
+        cluster, authenticator = node_credentials(identity.name, identity.private_key, members)
+        self._node = Node(
+            pbft.Client(identity.name, self._group, 0),
             directory=None,
             cluster=cluster,
             authenticator=authenticator,
@@ -68,101 +79,101 @@ class _QuorumLink:
             on_stop=lambda _: self.lost.set(),
         )
 
-    async def start(self) -> None:
-        """Connect to all replicas but f: the correct ones among them are enough for an answer."""
-        await self.node.start()
-        enough = len(self._group.nodes) - self._group.strong.faults
-        while len(self.node.transport.linked) < enough:
-            await asyncio.sleep(LINKS_S)
-        self._rest(-1)
-
-    def _rest(self, number: int) -> None:
-        """Disconnect if there was no operation since `number`; otherwise check again later."""
-        if self._number == number and not self._busy:
-            self.abort()
-        if not self.lost.is_set():
-            asyncio.get_running_loop().call_later(IDLE_S, self._rest, self._number)
-
-    def write(self, message: Any) -> None:
-        if type(message) is messages.Ping:
-            return  # `hangs` tells whether replicas answer
-        self._unasked.append(messages.encode_body(message))
-        if not self._busy:
-            self._ask()
+    @property
+    def is_busy(self) -> bool:
+        """Whether an operation waits for its answer."""
+        return self._submitted_at is not None
 
     @property
-    def hangs(self) -> bool:
-        """Whether an operation has waited too long for its answer."""
-        return self._busy and time.monotonic() > self._asked + SILENCE_S
+    def is_stuck(self) -> bool:
+        """Whether an operation has waited too long."""
+        return self._submitted_at is not None and time.monotonic() > self._submitted_at + SILENCE_S
 
-    def _ask(self) -> None:
-        taken, size = [], 0
-        while self._unasked and size < OPERATION_BYTES_SOFT:
-            taken.append(msgspec.Raw(self._unasked.popleft()))
-            size += len(taken[-1])
-        self._busy, self._asked = True, time.monotonic()
-        self._number += 1
-        self.node.submit(self.node.actor.me, Invoke(self._number, messages.encode_body(taken)))
+    async def start(self) -> None:
+        """Connect to all replicas but f: the correct ones among them are enough for an answer."""
+        await self._node.start()
+        enough = len(self._group.nodes) - self._group.strong.faults
+        while len(self._node.transport.linked) < enough:
+            await asyncio.sleep(POLL_S)
+        self._abort_if_idle(last_seen=None)
 
-    def _on_output(self, role: NodeId, output: Output) -> None:
-        if type(output) is Accepted:
-            self._busy = False
-            for answer in _told.decode(output.result):
-                self._client.received(self, answer)
-            if self._unasked and not self._busy:
-                self._ask()
+    async def stop(self) -> None:
+        """Send what has been written, and disconnect."""
+        await self._node.stop()
+
+    def write(self, message: Any) -> None:
+        """Send a message with the next operation."""
+        if type(message) is messages.Ping:
+            return  # `is_stuck` tells whether replicas answer
+        self._unsent.append(messages.encode_body(message))
+        if not self.is_busy:
+            self._submit()
 
     def close(self) -> None:
+        """Stop using the link. Its connector then calls `stop`."""
         self.lost.set()
 
     def abort(self) -> None:
-        self.node.transport.abort()
+        """Disconnect at once."""
+        self._node.transport.abort()
         self.lost.set()
 
+    def _abort_if_idle(self, last_seen: int | None) -> None:
+        """Disconnect if there was no operation since the last check; otherwise check again."""
+        operation = self._identity.operation
+        if operation == last_seen and not self.is_busy:
+            self.abort()
+        if not self.lost.is_set():
+            asyncio.get_running_loop().call_later(IDLE_S, self._abort_if_idle, operation)
 
-class PbftClient(AsyncClient):
-    """An AsyncClient for a Byzantine cluster, which no single replica can deceive."""
+    def _submit(self) -> None:
+        requests = []
+        size = 0
+        while self._unsent and size < OPERATION_BYTES:
+            requests.append(msgspec.Raw(self._unsent.popleft()))
+            size += len(requests[-1])
+        self._submitted_at = time.monotonic()
+        self._identity.operation += 1
+        invocation = Invoke(self._identity.operation, messages.encode_body(requests))
+        self._node.submit(self._identity.name, invocation)
 
-    def __init__(self, endpoints: Any = None, timeout: float = 5.0) -> None:
-        members = endpoints if isinstance(endpoints, Members) else find_cluster(locate(endpoints))
-        assert members is not None
-        super().__init__(list(members.clients().values()), timeout)
-        # Errors are raised here; otherwise they would end the task that connects.
-        require_assertions()
-        _QuorumLink(self, members, None)
+    def _on_output(self, role: NodeId, output: Output) -> None:
+        if type(output) is Accepted:
+            self._submitted_at = None
+            for answer in _answers.decode(output.result):
+                self._receiver(self, answer)
+            if self._unsent and not self.is_busy:  # the receiver may have submitted them
+                self._submit()
+
+
+class PbftConnector(Connector):
+    """Reaches a Byzantine cluster, in which no single replica can deceive the client."""
+
+    def __init__(self, members: Members) -> None:
         self._members = members
-        self._quorum: _QuorumLink | None = None
+        self._identity = _Identity()
+        self._link: QuorumLink | None = None
 
-    def __reduce__(self) -> tuple[type[AsyncClient], tuple[Any, float]]:
-        return type(self), (self._members, self._timeout)
+    async def connect(self, receiver: Receiver) -> Link:
+        await self.close()
+        self._link = QuorumLink(self._members, self._identity, receiver)
+        await self._link.start()
+        return self._link
 
-    async def _keep_linked(self) -> None:
-        self._quorum = None  # a former one belongs to another event loop
-        try:
-            await super()._keep_linked()
-        finally:
-            if self._linking is asyncio.current_task() and self._pid in (0, process()):
-                await self._dismiss()
-
-    async def _open_link(self) -> Link:
-        await self._dismiss()
-        self._quorum = _QuorumLink(self, self._members, self._quorum)
-        await self._quorum.start()
-        return self._quorum
-
-    def _tick(self) -> None:
-        super()._tick()
-        if self._quorum is None or not self._session.has_given_up:
-            return
-        if self._quorum.hangs:
-            self._quorum.abort()  # otherwise it would keep asking until the replicas are back
-        else:
-            self._due = min(self._due, self._time() + SILENCE_S)
-            self._tick_at(self._due)
-
-    def begin_watch(self, start: bytes, end: bytes, since: int = -1, of: int = 0) -> Watch:
+    def check_watches_supported(self) -> None:
         raise Unsupported("PBFT clusters do not support watches, and so no mirrors")
 
-    async def _dismiss(self) -> None:
-        if self._quorum is not None:
-            await self._quorum.node.stop()
+    def check_given_up(self) -> float:
+        if self._link is not None and self._link.is_stuck:
+            self._link.abort()  # otherwise it would repeat the write until the replicas are back
+        return SILENCE_S
+
+    async def close(self) -> None:
+        if self._link is not None:
+            await self._link.stop()
+
+
+def check_usable(members: Members) -> None:
+    """Raise now whatever would later end the task that connects, such as a missing library."""
+    require_assertions()
+    QuorumLink(members, _Identity(), lambda *_: None)

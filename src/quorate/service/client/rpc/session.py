@@ -38,25 +38,33 @@ WINDOW_BYTES = 2 << 20
 wait behind them for longer than the lease lasts."""
 SLOW_BYTES_PER_S = 1 << 19
 """The slowest connection that is allowed for: during a long upload, no answers arrive."""
-FRESH_S = 30.0
+FRAME_TTL_S = 30.0
 """How long a frame is valid. Replicas refuse later ones, and the client sends their commands again.
 By then they may have forgotten a closed session, and would apply a command of it twice."""
 FORGOTTEN_S = 300.0
 """How long the client uses a session without contact; replicas keep it for twice as long."""
+NO_DEADLINE = 0.0
+"""The deadline of the client's own commands, for which no caller waits."""
 
 
 class Call(msgspec.Struct, eq=False):
     """A command, and the future of its result.
 
-    `flights` counts how often it was sent without being refused: at 0, it certainly has not
-    happened. `outcome` is the result of a call that was given up. `frame_size` is of the frame in
-    which it was last sent; sizes are in bytes. `refused` is the code of its latest refusal.
+    Attributes:
+        command: The command; a NoOp once the call has been given up.
+        future: The result, for the caller.
+        deadline: When it is given up, on the event loop's clock; NO_DEADLINE for never.
+        in_flight: How often it was sent without being refused. At 0, it has not happened.
+        outcome: The result of a call that was given up, for `resolve`.
+        size: The bytes of the command.
+        frame_size: The bytes of the frame in which it was last sent.
+        refused: The code of its latest refusal.
     """
 
     command: messages.Command
     future: asyncio.Future[WriteResult]
     deadline: float
-    flights: int = 0
+    in_flight: int = 0
     outcome: asyncio.Future[WriteResult | None] | None = None
     size: int = 0
     frame_size: int = 0
@@ -66,7 +74,7 @@ class Call(msgspec.Struct, eq=False):
         self.size = messages.encoded_size(self.command)
 
     def settle(self, result: messages.Result) -> None:
-        """Take the result."""
+        """Pass the result on to the caller, or to `resolve` if the call was given up."""
         if self.outcome is not None:
             if not self.outcome.done():
                 self.outcome.set_result(None if isinstance(result, Code) else result)
@@ -84,7 +92,7 @@ class Call(msgspec.Struct, eq=False):
             self.command = messages.NoOp()
             self.outcome = self.future.get_loop().create_future()
             if not self.future.done():
-                if self.flights > 0:
+                if self.in_flight > 0:
                     self.future.set_exception(OutcomeUnknown(why, self.resolve))
                 elif self.refused is Code.OVERLOADED:
                     self.future.set_exception(Overloaded("the leader is overloaded: try later"))
@@ -117,21 +125,27 @@ class Call(msgspec.Struct, eq=False):
 
 
 class Session:
-    """The pending writes, in the order of the calls. `contact` is when a leader last answered."""
+    """The pending writes of a client, in the order of the calls.
+
+    Attributes:
+        id: The random number by which the store knows the session.
+        waiting: The calls that were not sent yet, and so have no number.
+        last_contact: When a leader last answered.
+    """
 
     def __init__(self, now: float) -> None:
-        self.waiting: deque[Call] = deque()  # not sent yet, and so without a number
+        self.waiting: deque[Call] = deque()
         self._sent: dict[int, Call] = {}  # by number, ascending
-        self._since_ping = 0  # bytes
+        self._bytes_since_ping = 0
         self._begin(now)
 
     def _begin(self, now: float) -> None:
         self.id = secrets.randbits(62) + 1
-        self._next = 1
-        self._unanswered = 0  # bytes
-        self.contact = now
+        self._next_number = 1
+        self._unanswered_bytes = 0
+        self.last_contact = now
 
-    def ask(
+    def submit(
         self, command: messages.Command, future: asyncio.Future[WriteResult], deadline: float
     ) -> asyncio.Future[WriteResult]:
         """Queue a command: the renewal of a lease goes first, and all others in order."""
@@ -149,13 +163,13 @@ class Session:
         return longest / SLOW_BYTES_PER_S
 
     @property
-    def is_ready(self) -> bool:
+    def can_send(self) -> bool:
         """Whether the next command can be sent."""
         if not self.waiting:
             return False
-        return (
-            self._unanswered < WINDOW_BYTES or type(self.waiting[0].command) is messages.KeepAlive
-        )
+        if self._unanswered_bytes < WINDOW_BYTES:
+            return True
+        return type(self.waiting[0].command) is messages.KeepAlive
 
     def __bool__(self) -> bool:
         """Whether anything waits for a result."""
@@ -169,55 +183,59 @@ class Session:
     @property
     def is_open(self) -> bool:
         """Whether replicas may know the session."""
-        return self._next > 1
+        return self._next_number > 1
 
     @property
-    def begins(self) -> bool:
+    def is_opening(self) -> bool:
         """Whether the command that opens the session has no answer yet."""
         return 1 in self._sent
 
-    def frames(self, now: float, clock_ms: int) -> Iterator[messages.Write]:
+    def new_frames(self, now: float, clock_ms: int) -> Iterator[messages.Write]:
         """Frames with the commands that were not sent yet. `clock_ms`: the leader's clock now."""
-        if now - self.contact > FORGOTTEN_S and not self._sent:
+        if now - self.last_contact > FORGOTTEN_S and not self._sent:
             self._begin(now)
-        while self.is_ready:
-            first, size = self._next, 0
+        while self.can_send:
+            first = self._next_number
+            size = 0
             calls: list[Call] = []
-            while self.is_ready and len(calls) < COMMANDS_PER_FRAME_MAX and size < FRAME_BYTES:
+            while self.can_send and len(calls) < COMMANDS_PER_FRAME_MAX and size < FRAME_BYTES:
                 call = self.waiting.popleft()
                 if call.future.done():
                     continue  # cancelled before it was sent
-                if 0 < call.deadline <= now:  # this loop was blocked
+                if NO_DEADLINE < call.deadline <= now:  # this loop was blocked
                     call.fail(Unavailable("it was not sent in time"))
                     continue
-                if self._next == 1:
+                if self._next_number == 1:
                     opened: asyncio.Future[WriteResult] = asyncio.get_running_loop().create_future()
                     opened.set_result(WriteResult(True))  # nobody waits for it
-                    calls.append(self._add(Call(messages.OpenSession(), opened, 0.0)))
+                    calls.append(self._add(Call(messages.OpenSession(), opened, NO_DEADLINE)))
                 calls.append(self._add(call))
                 size += call.size
             if calls:
                 yield self._frame(first, calls, size, now, clock_ms)
 
-    def again(
+    def repeated_frames(
         self, now: float, clock_ms: int, among: range | None = None
     ) -> Iterator[messages.Write]:
         """Frames with the commands that were sent but have no result: all, or those `among`."""
-        if now - self.contact > FORGOTTEN_S:
-            self.lost(now)
-            return (yield from self.frames(now, clock_ms))
-        first = size = 0
+        if now - self.last_contact > FORGOTTEN_S:
+            self.restart(now)
+            return (yield from self.new_frames(now, clock_ms))
+        first = 0
+        size = 0
         calls: list[Call] = []
         for number in list(self._sent) if among is None else among:
             if (call := self._sent.get(number)) is None:
                 continue
-            if call.deadline and call.future.done():
+            if call.deadline != NO_DEADLINE and call.future.done():
                 call.give_up("its caller has gone")  # since the last call of `expire`
             full = len(calls) >= COMMANDS_PER_FRAME_MAX or size >= FRAME_BYTES
             if calls and (full or number != first + len(calls)):
                 yield self._frame(first, calls, size, now, clock_ms)
-                calls, size = [], 0
-            first = first if calls else number
+                calls = []
+                size = 0
+            if not calls:
+                first = number
             calls.append(call)
             size += messages.encoded_size(call.command)
         if calls:
@@ -228,9 +246,9 @@ class Session:
         agree on it, and only the answer to a ping shows that the leader is there."""
         for frame in frames:
             link.write(frame)
-            self._since_ping += self._sent[frame.first].frame_size
-            if self._since_ping >= FRAME_BYTES:
-                self._since_ping = 0
+            self._bytes_since_ping += self._sent[frame.first].frame_size
+            if self._bytes_since_ping >= FRAME_BYTES:
+                self._bytes_since_ping = 0
                 link.write(messages.Ping())
 
     def leave(self, link: Link) -> None:
@@ -241,28 +259,30 @@ class Session:
         waiting = self.waiting
         self.waiting = deque(call for call in waiting if type(call.command) is messages.Revoke)
         for call in self.waiting:
-            call.deadline = 0.0
-        self._unanswered = 0  # nothing will have to wait behind them, so ignore the window
-        for frame in self.frames(self.contact, 0):
+            call.deadline = NO_DEADLINE
+        self._unanswered_bytes = 0  # ignore the window: nothing will wait behind them
+        for frame in self.new_frames(self.last_contact, 0):
             link.write(frame)
         self.waiting = waiting
         if self.is_open and not self:
             link.write(
-                messages.Write(self.id, self._next, self._next, 0, [messages.CloseSession()])
+                messages.Write(
+                    self.id, self._next_number, self._next_number, 0, [messages.CloseSession()]
+                )
             )
         link.close()
 
-    def written(self, message: messages.Written, now: float) -> None:
-        """Take results."""
+    def on_written(self, message: messages.Written, now: float) -> None:
+        """Settle the calls whose results have arrived."""
         if message.session == self.id:
-            self.contact = now
+            self.last_contact = now
             for number, result in enumerate(message.results, message.first):
                 call = self._sent.pop(number, None)
                 if call is not None:
-                    self._unanswered -= call.size
+                    self._unanswered_bytes -= call.size
                     call.settle(result)
 
-    def refused(self, message: messages.Refused) -> list[Call]:
+    def on_refused(self, message: messages.Refused) -> list[Call]:
         """Note that a frame was refused and had no effect. Returns its calls."""
         calls = [
             self._sent[number]
@@ -270,21 +290,21 @@ class Session:
             if number in self._sent
         ]
         for call in calls:
-            call.flights -= 1
+            call.in_flight -= 1
             call.refused = message.code
         return calls
 
-    def unfit(self, message: messages.Refused) -> None:
+    def on_rejected(self, message: messages.Refused) -> None:
         """End calls whose commands the leader will never accept. `NoOp` takes their place."""
-        for call in self.refused(message):
-            if call.flights <= 0 and type(call.command) is not messages.OpenSession:
+        for call in self.on_refused(message):
+            if call.in_flight <= 0 and type(call.command) is not messages.OpenSession:
                 if call.outcome is None:
                     call.fail(message.error())
                 else:
                     call.settle(Code.ABANDONED)
                 call.command = messages.NoOp()
 
-    def lost(self, now: float) -> None:
+    def restart(self, now: float) -> None:
         """Begin a new session, because replicas have forgotten this one. It takes over the calls
         that certainly had no effect."""
         unknown = "the session expired before an answer came"
@@ -292,17 +312,18 @@ class Session:
         for call in self._sent.values():
             if type(call.command) is messages.OpenSession:
                 continue
-            if call.flights <= 0 and call.outcome is None and not call.future.done():
+            if call.in_flight <= 0 and call.outcome is None and not call.future.done():
                 certain.append(call)
             else:
-                call.fail(_lost(call, unknown))
+                call.fail(_error_without_result(call, unknown))
         self._sent.clear()
         self.waiting.extendleft(reversed(certain))
         self._begin(now)
 
     def expire(self, now: float, why: str, failure: type[RequestFailed] = Unavailable) -> float:
         """End the calls that timed out or were cancelled. Returns the next deadline."""
-        calls, self.waiting = self.waiting, deque()
+        calls = self.waiting
+        self.waiting = deque()
         earliest = math.inf
         for call in calls:
             if call.deadline <= now or call.future.done():
@@ -312,26 +333,26 @@ class Session:
                 self.waiting.append(call)
                 earliest = min(earliest, call.deadline)
         for call in self._sent.values():
-            if call.outcome is None and call.deadline:
+            if call.outcome is None and call.deadline != NO_DEADLINE:
                 if call.deadline <= now or call.future.done():
                     call.give_up(why, failure)
                 else:
                     earliest = min(earliest, call.deadline)
         return earliest
 
-    def fail(self, why: str) -> None:
+    def fail_all(self, why: str) -> None:
         """End every call: the client is closed."""
         for call in self.waiting:
             call.fail(Unavailable(why))
         for call in self._sent.values():
-            call.fail(_lost(call, why))
+            call.fail(_error_without_result(call, why))
         self.waiting.clear()
         self._sent.clear()
 
     def _add(self, call: Call) -> Call:
-        self._sent[self._next] = call
-        self._unanswered += call.size
-        self._next += 1
+        self._sent[self._next_number] = call
+        self._unanswered_bytes += call.size
+        self._next_number += 1
         return call
 
     def _frame(
@@ -340,21 +361,22 @@ class Session:
         earliest = math.inf
         commands: list[messages.Command] = []
         for call in calls:
-            call.flights += 1
+            call.in_flight += 1
             call.frame_size = size
             commands.append(call.command)
-            if call.outcome is None and 0 < call.deadline < earliest:
+            if call.outcome is None and NO_DEADLINE < call.deadline < earliest:
                 earliest = call.deadline
-        fresh_s = min(earliest - now, FRESH_S)
-        expires_ms = 0 if earliest == math.inf else clock_ms + int(fresh_s * 1000)
-        return messages.Write(self.id, first, next(iter(self._sent)), expires_ms, commands)
+        ttl_s = min(earliest - now, FRAME_TTL_S)
+        expires_ms = 0 if earliest == math.inf else clock_ms + int(ttl_s * 1000)
+        floor = next(iter(self._sent))  # the store may forget the results below it
+        return messages.Write(self.id, first, floor, expires_ms, commands)
 
 
-def _lost(call: Call, why: str) -> ServiceError:
+def _error_without_result(call: Call, why: str) -> ServiceError:
     """The error for a call whose result will never come."""
     if call.outcome is not None:
         return OutcomeUnknown(why, call.resolve)
-    if call.flights <= 0:
+    if call.in_flight <= 0:
         return Unavailable(why)
     call.outcome = call.future.get_loop().create_future()
     call.outcome.cancel()

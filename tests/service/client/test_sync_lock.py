@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import signal
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
@@ -69,3 +71,33 @@ def test_a_coroutine_does_not_wait_for_a_lock_that_only_its_thread_can_release(
     monkeypatch.chdir(tmp_path)
     with Client("./folder", 30) as client:
         asyncio.run(handle_requests())
+
+
+class Interrupted(BaseException):
+    """Like KeyboardInterrupt, which pytest would handle itself."""
+
+
+def test_an_interrupted_wait_for_a_lock_leaves_the_queue(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def interrupt(*_: object) -> None:
+        raise Interrupted
+
+    monkeypatch.chdir(tmp_path)
+    former = signal.signal(signal.SIGALRM, interrupt)
+    try:
+        with Client("./folder", 30) as client, client.lock("invoices"):
+            waiter = threading.Thread(target=alarm_when_two_are_there, args=(client,))
+            waiter.start()
+            with pytest.raises(Interrupted), client.lock("invoices"):
+                pass
+            waiter.join()
+            assert len(client.locks()) == 1
+    finally:
+        signal.signal(signal.SIGALRM, former)
+
+
+def alarm_when_two_are_there(client: Client) -> None:
+    while len(client.locks()) < 2:
+        time.sleep(0.01)
+    signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGALRM)

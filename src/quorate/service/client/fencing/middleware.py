@@ -1,0 +1,109 @@
+"""The fence for HTTP servers, as ASGI middleware."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import re
+import tempfile
+from collections.abc import Awaitable, Callable, MutableMapping
+from http import HTTPStatus
+from pathlib import Path
+from typing import IO, Any
+from urllib.parse import unquote
+
+import msgspec
+
+from quorate.service.api.errors import Fenced
+from quorate.service.client.fencing.files import POLL_S, TokenFile
+from quorate.service.client.fencing.tokens import HEADER, storage_name
+
+CHUNK_BYTES = 1 << 18
+"""The most of a request's body that is kept in memory; the rest goes to a file."""
+
+Message = MutableMapping[str, Any]
+Receive = Callable[[], Awaitable[Message]]
+Send = Callable[[Message], Awaitable[None]]
+App = Callable[[MutableMapping[str, Any], Receive, Send], Awaitable[None]]
+
+
+class _AnnouncedLock(msgspec.Struct):
+    name: str
+    token: int
+
+
+class FenceMiddleware:
+    """ASGI middleware that refuses requests from former holders of a lock.
+
+    It reads the header that `fence_headers` makes, and answers 412 if a later holder has sent a
+    request. Requests with the same lock are handled one after the other; those without the header
+    are not affected. In FastAPI and Starlette, write
+    `app.add_middleware(FenceMiddleware, directory="fences")`.
+
+    Args:
+        app: The ASGI application to protect.
+        directory: Where the tokens are stored. It is created if necessary, and all processes of the
+            application must share it.
+
+    Example:
+        >>> import quorate
+        >>> async def app(scope, receive, send): ...
+        >>> app = quorate.FenceMiddleware(app, directory="fences")
+    """
+
+    def __init__(self, app: App, directory: str | os.PathLike[str]) -> None:
+        self._app = app
+        self._directory = Path(directory)
+        self._directory.mkdir(parents=True, exist_ok=True)
+
+    async def __call__(self, scope: MutableMapping[str, Any], receive: Receive, send: Send) -> None:
+        """Handle one request."""
+        header = dict(scope.get("headers", ())).get(HEADER.lower().encode())
+        if scope["type"] != "http" or header is None:
+            return await self._app(scope, receive, send)
+        match = re.fullmatch(r"([^:]*):(\d{1,18})", header.decode("latin-1"), re.ASCII)
+        if match is None:
+            why = f"{HEADER} is NAME:TOKEN, not {header!r}"
+            return await _refuse(send, HTTPStatus.BAD_REQUEST, why)
+        lock = _AnnouncedLock(unquote(match[1]), int(match[2]))
+        with (
+            tempfile.SpooledTemporaryFile(CHUNK_BYTES, dir=str(self._directory)) as body,
+            TokenFile(self._directory / storage_name(lock.name)) as file,
+        ):
+            # The sender may hang, and a later holder must not wait for that: lock only afterwards.
+            receive = await _buffer_request(receive, body)
+            while not file.try_lock():
+                await asyncio.sleep(POLL_S)
+            try:
+                file.announce(lock)
+            except Fenced as error:
+                return await _refuse(send, HTTPStatus.PRECONDITION_FAILED, str(error))
+            await self._app(scope, receive, send)
+
+
+async def _buffer_request(receive: Receive, body: IO[bytes]) -> Receive:
+    """Read a whole request into `body`. Returns a `receive` function that replays it."""
+    last: Message = {"more_body": True}
+    while last.get("more_body"):
+        last = await receive()
+        body.write(last.get("body", b""))
+    body.seek(0)
+    is_replayed = False
+
+    async def replay() -> Message:
+        nonlocal is_replayed
+        if is_replayed:
+            return await receive()
+        chunk = body.read(CHUNK_BYTES)
+        if len(chunk) == CHUNK_BYTES:
+            return {"type": "http.request", "body": chunk, "more_body": True}
+        is_replayed = True
+        return {**last, "body": chunk}
+
+    return replay
+
+
+async def _refuse(send: Send, status: HTTPStatus, why: str) -> None:
+    headers = [(b"content-type", b"text/plain; charset=utf-8")]
+    await send({"type": "http.response.start", "status": status.value, "headers": headers})
+    await send({"type": "http.response.body", "body": why.encode()})

@@ -1,0 +1,277 @@
+"""The queue behind a lock or semaphore, shared by the asyncio and the blocking lock.
+
+Each contender creates a key that is bound to its lease, and those with the oldest keys hold the
+lock. A holder that was paused may write before it notices that it has lost the lock: only a fence
+refuses such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import os
+import socket
+import time
+from collections import Counter
+from collections.abc import Iterator
+from operator import index
+from urllib.parse import unquote
+from weakref import WeakValueDictionary
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import LockLost, Unavailable
+from quorate.service.api.messages import LEASE_MS_MAX, STORE_ID_RANDOM_BITS
+from quorate.service.api.values import prefix_end, seconds
+from quorate.service.client.recipes.lease import Lease, key_prefix
+from quorate.service.client.recipes.store import Store, unavailable_after, watching
+from quorate.service.client.rpc.watch import Watch
+
+NAMESPACE = "quorate/locks/"
+TTL_MIN_S = 0.001
+TOKEN_BITS_PER_MS = 12
+"""A store's tokens begin 4,096 higher for each millisecond by which it is younger than another."""
+
+
+class Holder(msgspec.Struct, frozen=True):
+    """A process that holds a lock or waits for it.
+
+    Attributes:
+        host: The name of its machine.
+        pid: Its process id.
+        since: When it joined the queue, in seconds since 1970 on its own clock.
+        permits: How many holders it allows at once: 1 for a lock, more for a semaphore.
+    """
+
+    host: str
+    pid: int
+    since: float
+    permits: int = 1
+
+
+class QueueEntry(msgspec.Struct, frozen=True):
+    """A holder of a lock, or a waiter for it.
+
+    Attributes:
+        lock: The name of the lock or semaphore.
+        token: The fencing token that it has, or will have when its turn comes.
+        holder: The process.
+        holds: True if it holds the lock, False if it waits.
+    """
+
+    lock: str
+    token: int
+    holder: Holder
+    holds: bool
+
+
+class LockSpec:
+    """The checked arguments of `lock` or `semaphore`."""
+
+    def __init__(
+        self, store: Store, name: str, ttl: float, wait: float | None = None, permits: int = 1
+    ) -> None:
+        self.wait_s = None if wait is None else max(seconds(wait), 0)
+        if seconds(ttl) < TTL_MIN_S:
+            raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
+        if ttl > (longest := LEASE_MS_MAX // 1000):  # otherwise a singleton would never run
+            raise UsageError(f"a lease lasts at most {longest} s, not {ttl} s, but is renewed")
+        if index(permits) < 1:
+            raise ValueError(f"a semaphore has at least 1 permit, not {permits}")
+        self.store = store
+        self.name = name
+        self.ttl_s = ttl
+        self.permits = permits
+        self.prefix = key_prefix(NAMESPACE, name)
+
+    @property
+    def identity(self) -> tuple[str, str]:
+        """The same for all objects in this process that stand for one lock."""
+        return self.store.name, self.name
+
+
+_held_in_block: WeakValueDictionary[tuple[tuple[str, str], int], Contender] = WeakValueDictionary()
+"""The locks that tasks hold in `async with` blocks, by lock and task. The references are weak, so
+that killed programs on simulated hosts do not stay in memory."""
+
+
+class Contender:
+    """One party that queues for a lock, holds it and releases it, perhaps several times.
+
+    Attributes:
+        token: The fencing token; 0 unless the lock has been acquired and not released.
+        lease: The lease of the latest attempt.
+        is_waiting: Whether `acquire` is running.
+        lost_place: Whether its lease has ever run out while it waited, as in an outage.
+    """
+
+    def __init__(self, spec: LockSpec) -> None:
+        self.spec = spec
+        self.token = 0
+        self.lease: Lease | None = None
+        self.is_waiting = False
+        self.lost_place = False
+        self._saw_holder = False
+        self._block: tuple[tuple[str, str], int] | None = None
+
+    @property
+    def remaining_s(self) -> float:
+        """How long the lock can be relied on if its lease is not renewed."""
+        if self.token <= 0 or self.lease is None or self.lease.is_inherited:
+            return 0.0
+        return max(self.lease.remaining_s, 0.0)
+
+    @property
+    def held(self) -> bool:
+        """Whether the lock can be relied on now."""
+        return self.remaining_s > 0
+
+    def check(self) -> None:
+        """Raise LockLost unless the lock is held."""
+        if not self.held:
+            raise LockLost(f"lock {self.spec.name!r} is not held any more")
+
+    async def acquire(self) -> None:
+        """Wait for the lock. Raises TimeoutError if others hold it for too long."""
+        spec = self.spec
+        self.is_waiting = True
+        self._saw_holder = False
+        # Even a single attempt needs the time for its requests.
+        limit = asyncio.timeout(spec.store.timeout if spec.wait_s == 0 else spec.wait_s)
+        try:
+            async with limit:
+                while not await self._queue():
+                    self.lost_place = True
+                    await self.release()
+        except BaseException as error:
+            await self.release()
+            if not limit.expired() or isinstance(error, asyncio.CancelledError):
+                raise
+            if self._saw_holder:
+                raise self._not_free() from None
+            raise Unavailable(spec.store.timeout_message) from None
+        finally:
+            self.is_waiting = False
+
+    async def release(self) -> None:
+        """Leave the queue, which passes the lock on."""
+        self.token = 0
+        if self.lease is not None:
+            await self.lease.end()
+
+    def enter_block(self) -> None:
+        """Note that the current task holds the lock until `exit_block`, and so must not wait."""
+        self._block = self._current_block()
+        _held_in_block[self._block] = self
+
+    def exit_block(self) -> None:
+        """Undo `enter_block`."""
+        if self._block is not None:
+            _held_in_block.pop(self._block, None)
+
+    def _current_block(self) -> tuple[tuple[str, str], int]:
+        return self.spec.identity, id(asyncio.current_task())
+
+    async def _queue(self) -> bool:
+        """Join the end of the queue and wait for the lock. Returns False if the lease ran out."""
+        spec = self.spec
+        self.lease = lease = Lease(spec.store, spec.ttl_s)
+        await lease.begin()
+        holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
+        key = lease.key_in(spec.prefix)
+        queued = await lease.put(key, msgspec.json.encode(holder))
+        if not queued.succeeded:
+            return False
+        try:
+            return await self._wait_for_turn(key, queued.revision)
+        except LockLost:
+            return False
+
+    async def _wait_for_turn(self, key: bytes, revision: int) -> bool:
+        spec = self.spec
+        start, end = spec.prefix, prefix_end(spec.prefix)
+        while True:
+            # Unlike a range, the first event of a watch is one snapshot and names its store.
+            with self._watching(start, end) as watch:
+                items = (await watch.next()).items or ()
+            if all(item.key != key for item in items):
+                return False
+            in_order = sorted((item.create_revision, item.key) for item in items)
+            ahead = [other for created, other in in_order if created < revision]
+            if len(ahead) < spec.permits:
+                self.token = fencing_token(watch.store_id, revision)
+                return self.held
+            self._saw_holder = True
+            if spec.wait_s == 0:
+                raise self._not_free()
+            await self._refuse_self_deadlock()
+            # Watch only the nearest ones, so that a release does not wake every waiter.
+            await self._wait_for_vacancy(set(ahead[1 - 2 * spec.permits :]))
+            # Nobody else can get ahead of this contender, so the next look can be narrower.
+            start, end = min(key, *ahead), max(key, *ahead) + b"\0"
+
+    async def _wait_for_vacancy(self, keys: set[bytes]) -> None:
+        """Wait until fewer of `keys` exist than there are permits."""
+        with self._watching(min(keys), max(keys) + b"\0") as watch:
+            while len(keys) >= self.spec.permits:
+                change = await watch.next()
+                if change.items is not None:
+                    keys &= {item.key for item in change.items}
+                elif change.item is None:
+                    keys.discard(change.key)
+
+    async def _refuse_self_deadlock(self) -> None:
+        spec = self.spec
+        outer = _held_in_block.get(self._current_block())
+        if outer is not None and outer.held and spec.wait_s is None and spec.permits == 1:
+            await asyncio.sleep(spec.store.timeout)  # a timeout of the caller may end the wait
+            if outer.held:
+                raise UsageError(f"this task has lock {spec.name!r}, and waits for itself")
+
+    @contextlib.contextmanager
+    def _watching(self, start: bytes, end: bytes) -> Iterator[Watch]:
+        """A watch that raises LockLost when the lease ends, even if no replica can report that."""
+        assert self.lease is not None
+        renewal = self.lease.renewal
+        assert renewal is not None
+        with watching(self.spec.store, start, end) as watch:
+
+            def fail(_: asyncio.Task[None]) -> None:
+                watch.fail(LockLost("the lease ended"))
+
+            renewal.add_done_callback(fail)
+            try:
+                yield watch
+            finally:
+                renewal.remove_done_callback(fail)
+
+    def _not_free(self) -> TimeoutError:
+        return TimeoutError(f"lock {self.spec.name!r} is not free after {self.spec.wait_s} s")
+
+
+def fencing_token(store_id: int, revision: int) -> int:
+    """The token for a key that was created at `revision`.
+
+    A new or restored store numbers its revisions anew, so tokens start from the time at which the
+    store began, which is part of its id.
+    """
+    began_ms = store_id >> STORE_ID_RANDOM_BITS
+    return (began_ms << TOKEN_BITS_PER_MS) + revision
+
+
+async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
+    """All holders and waiters, sorted by lock and then in the order of its queue."""
+    start = NAMESPACE.encode()
+    with watching(store, start, prefix_end(start)) as watch:
+        async with unavailable_after(store, timeout):
+            items = (await watch.next()).items or ()
+    entries = []
+    ahead = Counter[str]()
+    for item in sorted(items, key=lambda item: item.create_revision):
+        name = unquote(item.key.decode().removeprefix(NAMESPACE).rpartition("/")[0])
+        holder = msgspec.json.decode(item.value, type=Holder)
+        token = fencing_token(watch.store_id, item.create_revision)
+        entries.append(QueueEntry(name, token, holder, holds=ahead[name] < holder.permits))
+        ahead[name] += 1
+    return sorted(entries, key=lambda entry: entry.lock)

@@ -1,0 +1,104 @@
+"""The interface on which all recipes are built: keys, transactions, leases and watches.
+
+A recipe does not know whether a folder, a Paxos cluster or a PBFT cluster is behind it.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator, Iterator, Mapping
+from typing import Protocol
+
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.items import Item
+from quorate.service.api.messages import WriteResult
+from quorate.service.api.values import seconds
+from quorate.service.client.rpc.watch import Watch
+
+
+class Store(Protocol):
+    """The replicated store, as one client sees it.
+
+    A call raises RequestFailed if it had no effect, and a write raises OutcomeUnknown if it may
+    have had one. Timeouts are in seconds; None stands for `timeout`.
+    """
+
+    timeout: float
+    closed: bool
+
+    @property
+    def name(self) -> str:
+        """The folder or the addresses, which tell stores apart within this process."""
+
+    @property
+    def store_id(self) -> int:
+        """The id of the store that answered the latest read."""
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+
+    def when_closed(self) -> asyncio.Future[None]:
+        """A future for `asyncio.wait` that is done when the client has been closed."""
+
+    async def replica_clocks(self, timeout: float) -> list[float]:
+        """The time of day on each replica that answers, in seconds since 1970."""
+
+    # Keys and transactions.
+
+    async def get(self, key: bytes, timeout: float | None = None) -> Item | None:
+        """Read a key. Watches have received all earlier changes when this returns."""
+
+    async def compare_and_set(
+        self, key: bytes, expected: bytes | None, value: bytes, timeout: float | None = None
+    ) -> WriteResult:
+        """Set a key if it holds `expected`, or is absent if that is None."""
+
+    async def commit(
+        self, reads: Mapping[bytes, int], writes: Mapping[bytes, bytes | None], store_id: int
+    ) -> bool:
+        """Apply `writes` (None deletes) if each key in `reads` still has that `mod_revision` (0 if
+        it is absent) in the store with this id. Returns whether they were applied."""
+
+    # Leases.
+
+    async def grant(self, ttl_s: float) -> int:
+        """Create a lease, and return its id."""
+
+    async def put_leased(self, key: bytes, value: bytes, lease_id: int) -> WriteResult:
+        """Set a key until a lease ends. It does not succeed if the lease has ended."""
+
+    async def keep_alive(self, lease_id: int) -> bool:
+        """Renew a lease. Returns False if it has ended."""
+
+    async def revoke(self, lease_id: int, timeout: float) -> None:
+        """End a lease and delete its keys. This works even after the client was closed."""
+
+    # Watches.
+
+    def begin_watch(self, start: bytes, end: bytes) -> Watch:
+        """Watch the keys from `start` up to, but not including, `end`."""
+
+    def end_watch(self, watch: Watch) -> None:
+        """End a watch."""
+
+
+@contextlib.contextmanager
+def watching(store: Store, start: bytes, end: bytes) -> Iterator[Watch]:
+    """A watch that ends with the `with` block."""
+    watch = store.begin_watch(start, end)
+    try:
+        yield watch
+    finally:
+        store.end_watch(watch)
+
+
+@contextlib.asynccontextmanager
+async def unavailable_after(store: Store, timeout: float | None) -> AsyncIterator[None]:
+    """Cancel the `with` block and raise Unavailable if it takes longer than `timeout` seconds."""
+    try:
+        async with asyncio.timeout(store.timeout if timeout is None else seconds(timeout)):
+            yield
+    except TimeoutError:
+        raise Unavailable(store.timeout_message) from None

@@ -1,0 +1,52 @@
+"""Restarts singletons and scheduled jobs when they fail."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import random
+from collections.abc import Awaitable, Callable
+
+from quorate.service.api.errors import ServiceError
+from quorate.service.client.rpc.backoff import Backoff
+
+log = logging.getLogger("quorate")
+
+RETRY_S = 1.0
+RETRY_MAX_S = 60.0
+
+
+async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
+    """Call `work` until it returns, with a pause after each failure."""
+    loop = asyncio.get_running_loop()
+    backoff = Backoff(RETRY_S, RETRY_MAX_S)
+    while True:
+        began = loop.time()
+        try:
+            return await work()
+        except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
+            raise_if_cancelled()
+            if isinstance(error, ServiceError):  # not the fault of the work, so no backoff
+                log.warning("%s will start again: %s: %s", name, type(error).__name__, error)
+                await asyncio.sleep(random.uniform(0, RETRY_S))
+                continue
+            log.exception("%s failed, and will start again", name)
+            if loop.time() - began > RETRY_MAX_S:
+                backoff.reset()
+            await backoff.wait()
+
+
+async def run_isolated(work: Awaitable[None]) -> None:
+    """Run a user's function in a task of its own, which is cancelled with the current one.
+
+    Some libraries leave a task marked as cancelled after a timeout. That must not be our task, or
+    `raise_if_cancelled` would end it.
+    """
+    await asyncio.ensure_future(work)
+
+
+def raise_if_cancelled() -> None:
+    """End the current task if it was cancelled, even if a function that it called ignored that."""
+    task = asyncio.current_task()
+    if task is not None and task.cancelling():
+        raise asyncio.CancelledError

@@ -1,0 +1,248 @@
+"""A client's handle on the service, which outlives event loops and forks.
+
+It finds out where the service is, and gives each event loop that uses it a Dispatcher of its own.
+It implements the interface of the recipes, `recipes.store.Store`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import sys
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Any, Self
+
+from quorate._util.fork import present_process, process
+from quorate.errors import UsageError
+from quorate.service.api import messages
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.items import Item
+from quorate.service.api.messages import WriteResult
+from quorate.service.api.values import seconds
+from quorate.service.client.rpc.admin import reports_of
+from quorate.service.client.rpc.dispatcher import LATE, Dispatcher
+from quorate.service.client.rpc.leader import Connector, LeaderSearch
+from quorate.service.client.rpc.watch import NO_REVISION, Watch
+from quorate.service.config import (
+    Members,
+    Where,
+    client_address,
+    find_cluster,
+    locate,
+    resolve_endpoints,
+)
+
+
+class Channel:
+    """Checks requests and hands them to the dispatcher of the running event loop.
+
+    The dispatcher's tasks and timers do not refer to the channel. So a channel that is no longer
+    used is garbage-collected, and then stops its dispatcher.
+
+    Attributes:
+        timeout: The default time limit of a call, in seconds.
+        closed: Whether calls are refused.
+        new_connector: Creates the object through which a dispatcher reaches the replicas.
+    """
+
+    new_connector: Callable[[], Connector]
+    _dispatcher: Dispatcher | None = None  # for `__del__`, even if `__init__` raises
+
+    def __init__(self, endpoints: Where | Members, timeout: float) -> None:
+        self._locate(endpoints)
+        self.timeout = seconds(timeout)
+        self.closed = False
+        # A module may create a client on import, before the program has set $QUORATE.
+        self._follows_environment = endpoints is None
+        self._open_blocks = 0
+        self._inherited: list[Dispatcher] = []
+
+    def _locate(self, endpoints: Where | Members) -> None:
+        """Find the replicas, and the way to reach them. Raises UsageError."""
+        if isinstance(endpoints, Members):
+            where: str | list[str] = list(endpoints.clients().values())
+            cluster: Members | None = endpoints
+        else:
+            where = locate(endpoints)
+            cluster = find_cluster(where)
+        self._location = endpoints if isinstance(endpoints, Members) else where
+        self._endpoints = resolve_endpoints(where)
+        addresses = [client_address(endpoint) for endpoint in self._endpoints]
+        if not addresses:
+            raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
+        if cluster is not None and cluster.protocol == "pbft":
+            from quorate.service.client.rpc import pbft  # slow to import: it runs the protocol
+
+            pbft.check_usable(cluster)
+            self.new_connector = partial(pbft.PbftConnector, cluster)
+        else:
+            self.new_connector = partial(LeaderSearch, addresses, where)
+
+    def location(self) -> str | list[str] | Members:
+        """The `endpoints` with which a process in any directory reaches the same service."""
+        if self._follows_environment:
+            self._locate(None)
+        return self._location
+
+    @property
+    def name(self) -> str:
+        """The folder or the addresses, which tell stores apart within this process."""
+        return str(self._location)
+
+    @property
+    def store_id(self) -> int:
+        """The id of the store that answered the latest read."""
+        return 0 if self._dispatcher is None else self._dispatcher.store_id
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+        return LATE if self._dispatcher is None else self._dispatcher.timeout_message
+
+    # Opening and closing.
+
+    async def __aenter__(self) -> Self:
+        self.closed = False
+        self._bind()
+        self._open_blocks += 1
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        self._open_blocks -= 1
+        if self._open_blocks <= 0:  # otherwise another task is still in such a block
+            await self.close()
+
+    def __del__(self) -> None:
+        dispatcher = self._dispatcher
+        if dispatcher is not None and not sys.is_finalizing() and dispatcher.pid == process():
+            with contextlib.suppress(RuntimeError):  # the event loop has ended
+                why = "the client was garbage-collected"
+                dispatcher.loop.call_soon_threadsafe(dispatcher.stop, why)
+
+    async def close(self) -> None:
+        """End the session and the connection, and fail pending and later calls."""
+        self.closed = True
+        self._open_blocks = 0
+        dispatcher = self._dispatcher
+        if dispatcher is None or dispatcher.pid != process():
+            return
+        if dispatcher.loop is asyncio.get_running_loop():
+            self._dispatcher = None
+            await dispatcher.close()
+
+    def when_closed(self) -> asyncio.Future[None]:
+        """A future for `asyncio.wait` that is done when the client has been closed."""
+        return self._bind().keeper.task
+
+    def _bind(self) -> Dispatcher:
+        """The dispatcher for the running event loop. Raises Unavailable if there can be none."""
+        if self.closed:
+            raise Unavailable("the client is closed: make a new one", retryable=False)
+        loop = asyncio.get_running_loop()
+        dispatcher = self._dispatcher
+        if dispatcher is not None:
+            if dispatcher.loop is loop and dispatcher.pid == process():
+                return dispatcher
+            self._retire(dispatcher, loop)
+        if self._follows_environment:
+            self._locate(None)
+            self._follows_environment = False
+        self._open_blocks = 0  # those on an earlier event loop will never end
+        self._dispatcher = Dispatcher(self.new_connector())
+        return self._dispatcher
+
+    def _retire(self, dispatcher: Dispatcher, loop: asyncio.AbstractEventLoop) -> None:
+        """Give up the dispatcher of another event loop or process."""
+        if dispatcher.pid != present_process():
+            if dispatcher.loop is loop:
+                why = "a forked process needs an event loop of its own"
+                raise Unavailable(why, retryable=False)
+            self._inherited.append(dispatcher)  # keep the parent's tasks and sockets as they are
+        elif dispatcher.loop.is_running():
+            why = "this client serves another event loop: make one for each loop"
+            raise Unavailable(why, retryable=False)
+        elif not dispatcher.loop.is_closed():
+            dispatcher.stop("the client went on to another event loop")
+
+    # Requests. `write` and `read` return futures, which saves each call a coroutine.
+
+    def write(
+        self, command: messages.Command, timeout: float | None = None
+    ) -> asyncio.Future[WriteResult]:
+        """The result of a command. Raises RequestFailed and OutcomeUnknown."""
+        dispatcher = self._bind()
+        messages.validate(command)
+        return dispatcher.write(command, self.timeout if timeout is None else seconds(timeout))
+
+    def read(
+        self, request: messages.Get | messages.Range, timeout: float | None = None
+    ) -> asyncio.Future[Any]:
+        """The answer to a read, as it is on the wire. Raises RequestFailed."""
+        dispatcher = self._bind()
+        if isinstance(request, messages.Get):
+            messages.validate_bound(len(request.key))
+        else:
+            messages.validate_bound(max(len(request.start), len(request.end)))
+        return dispatcher.read(request, self.timeout if timeout is None else seconds(timeout))
+
+    async def get(self, key: bytes, timeout: float | None = None) -> Item | None:
+        """Read a key."""
+        found = await self.read(messages.Get(key), timeout)
+        return None if found is None else Item(key, *found)
+
+    async def compare_and_set(
+        self, key: bytes, expected: bytes | None, value: bytes, timeout: float | None = None
+    ) -> WriteResult:
+        """Set a key if it holds `expected`."""
+        return await self.write(messages.CompareAndSet(key, expected, value), timeout)
+
+    async def commit(
+        self, reads: Mapping[bytes, int], writes: Mapping[bytes, bytes | None], store_id: int
+    ) -> bool:
+        """Apply `writes` if no key in `reads` has changed. Returns whether they were applied."""
+        commands = [
+            messages.Delete(key) if value is None else messages.Put(key, value)
+            for key, value in writes.items()
+        ]
+        result = await self.write(messages.Transaction(list(reads.items()), commands, store_id))
+        return result.succeeded
+
+    async def grant(self, ttl_s: float) -> int:
+        """Create a lease, and return its id."""
+        return (await self.write(messages.Grant(int(ttl_s * 1000)))).lease
+
+    async def put_leased(self, key: bytes, value: bytes, lease_id: int) -> WriteResult:
+        """Set a key until a lease ends."""
+        return await self.write(messages.PutLeased(key, value, lease_id))
+
+    async def keep_alive(self, lease_id: int) -> bool:
+        """Renew a lease. Returns False if it has ended."""
+        return (await self.write(messages.KeepAlive(lease_id))).succeeded
+
+    async def revoke(self, lease_id: int, timeout: float) -> None:
+        """End a lease, over a temporary channel if this one is closed."""
+        command = messages.Revoke(lease_id)
+        if not self.closed:
+            await self.write(command, timeout)
+            return
+        # The caller waits `self.timeout` at most, and its program may end then: be done earlier.
+        async with Channel(self._location, self.timeout / 2) as temporary:
+            await temporary.write(command)
+
+    def begin_watch(
+        self, start: bytes, end: bytes, since: int = NO_REVISION, store_id: int = 0
+    ) -> Watch:
+        """Watch the keys from `start` up to, but not including, `end`."""
+        dispatcher = self._bind()
+        messages.validate_bound(max(len(start), len(end)))
+        return dispatcher.begin_watch(start, end, since, store_id)
+
+    def end_watch(self, watch: Watch) -> None:
+        """End a watch."""
+        if self._dispatcher is not None:
+            self._dispatcher.end_watch(watch)
+
+    async def replica_clocks(self, timeout: float) -> list[float]:
+        """The time of day on each replica that answers, in seconds since 1970."""
+        return [report.clock for report in await reports_of(self._endpoints, timeout)]

@@ -1,0 +1,33 @@
+"""Small tools that several tests of the client share."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import AbstractContextManager
+from typing import Any
+from unittest import mock
+
+import msgspec
+
+
+def spy(cls: type, method: str) -> AbstractContextManager[Any]:
+    """Count the calls of a method within a `with` block, and leave its behaviour as it is."""
+    return mock.patch.object(cls, method, autospec=True, side_effect=getattr(cls, method))
+
+
+async def times_out() -> None:
+    """Time out as in aiohttp before 3.10.9, where the task stays marked as cancelled."""
+    task = asyncio.current_task()
+    assert task is not None
+    task.cancel()
+    try:
+        await asyncio.Event().wait()
+    except asyncio.CancelledError:
+        raise TimeoutError from None
+
+
+class Held(msgspec.Struct):
+    """The attributes of a lock that a fence uses."""
+
+    token: int
+    name: str = "ledger"

@@ -1,0 +1,248 @@
+"""The asyncio lock and semaphore, on simulated hosts that fail."""
+
+from __future__ import annotations
+
+import asyncio
+import gc
+import random
+import weakref
+from unittest import mock
+
+import pytest
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import LockLost, ServiceError, Unavailable
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.channel import Channel
+from quorate.service.client.rpc.watch import Watch
+from quorate.testing import World, simulate
+from quorate.testing.host import Host
+from service.client.helpers import spy
+from service.simulated import ENDPOINTS, NAMES, start_replicas
+
+TTL_S = 1.0
+
+
+@pytest.mark.slow
+@simulate(seeds=2)
+async def test_a_semaphore_limits_the_number_of_holders(world: World) -> None:
+    start_replicas(world)
+    inside, most, entered = 0, 0, 0
+
+    async def export() -> None:
+        nonlocal inside, most, entered
+        async with AsyncClient(ENDPOINTS, timeout=TTL_S) as client:
+            while True:
+                try:
+                    async with client.semaphore("export", 3, ttl=TTL_S):
+                        inside += 1
+                        entered += 1
+                        most = max(most, inside)
+                        try:
+                            await asyncio.sleep(random.uniform(0, 0.5))
+                        finally:
+                            inside -= 1
+                except ServiceError:
+                    pass
+
+    for number in range(6):
+        world.host(f"w{number}").run(export)
+    await asyncio.sleep(10)
+    assert most == 3
+    assert entered > 50
+
+
+@simulate(seeds=1)
+async def test_giving_up_a_place_in_a_semaphore_does_not_wake_all_waiters(world: World) -> None:
+    """Otherwise, each of 1,000 waiters would read the whole queue whenever a holder leaves."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+
+        async def export(number: int) -> None:
+            async with client.semaphore("export", 20):
+                await asyncio.sleep(0.2 + number % 20 / 10)
+
+        with spy(Channel, "begin_watch") as begun:
+            await asyncio.gather(*map(export, range(60)))
+        assert begun.call_count < 200
+
+
+@simulate(seeds=1)
+async def test_a_client_without_a_connection_is_not_told_that_the_lock_is_held(
+    world: World,
+) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        lock = client.lock("a", wait=1)
+        async with client.lock("a"):
+            with pytest.raises(TimeoutError):
+                await lock.acquire()
+        world.host("scenario").isolate()
+        with pytest.raises(Unavailable):
+            await lock.acquire()
+
+
+@simulate(seeds=1)
+async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: World) -> None:
+    """OutcomeUnknown would suggest that the protected work may have been done."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS, timeout=1) as client:
+        await client.get("a")
+        for name in NAMES:
+            world.host(name).pause()
+        for place in (client.lock("a"), client.join_group("web", "me")):
+            with pytest.raises(Unavailable, match="no answer in time"):
+                await place.__aenter__()
+
+
+@simulate(seeds=1)
+async def test_a_single_attempt_to_acquire_a_lock_fails_when_answers_stop(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        begin = Channel.begin_watch
+
+        def cut_off(channel: Channel, start: bytes, end: bytes) -> Watch:
+            world.host("scenario").isolate()
+            return begin(channel, start, end)
+
+        with mock.patch.object(Channel, "begin_watch", cut_off), pytest.raises(Unavailable):
+            await asyncio.wait_for(client.lock("a", wait=0).acquire(), 60)
+
+
+@pytest.mark.parametrize("permits", [1, 2])
+def test_tasks_share_a_lock_as_in_asyncio(permits: int) -> None:
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        inside, most, tokens = 0, 0, set()
+        async with AsyncClient(ENDPOINTS) as client:
+            gate = client.semaphore("export", permits)
+
+            async def work() -> None:
+                nonlocal inside, most
+                async with gate as place:
+                    inside += 1
+                    most = max(most, inside)
+                    await asyncio.sleep(0.1)
+                    assert place.held
+                    tokens.add(place.token)
+                    inside -= 1
+
+            async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
+                for _ in range(6):
+                    tasks.create_task(work())
+            assert (most, len(tokens)) == (permits, 6)
+            assert await client.locks() == []
+            await gate.acquire()
+            with pytest.raises(UsageError, match="in use"):
+                await gate.acquire()
+            await gate.release()
+
+    simulate(scenario, seeds=1)
+
+
+@simulate(seeds=1)
+async def test_cancellation_at_the_end_of_the_wait_is_not_lost(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client, client.lock("a"):
+        loop = asyncio.get_running_loop()
+        waiting = loop.create_task(client.lock("a", wait=1).acquire())
+        await asyncio.sleep(0)
+        loop.call_at(loop.time() + 1, waiting.cancel)
+        with pytest.raises(asyncio.CancelledError):
+            await waiting
+
+
+@simulate(seeds=1)
+async def test_the_holder_of_a_lock_notices_that_its_key_was_deleted(world: World) -> None:
+    """Otherwise, two clients would hold the lock from then on."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        lock = client.lock("a", TTL_S)
+        await lock.acquire()
+        for item in await client.range():
+            await client.delete(item.key)
+        await asyncio.sleep(TTL_S / 2)
+        assert not lock.held
+
+
+@simulate(seeds=2)
+async def test_waiting_for_a_lock_fails_when_all_replicas_are_gone(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS, TTL_S) as holder, AsyncClient(ENDPOINTS, TTL_S) as client:
+        await holder.lock("a").acquire()
+        waiting = asyncio.create_task(client.lock("a", TTL_S).acquire())
+        await asyncio.sleep(TTL_S)
+        for name in NAMES:
+            world.host(name).crash()
+        with pytest.raises(Unavailable):
+            await asyncio.wait_for(waiting, 3 * TTL_S)
+
+
+@simulate(seeds=1)
+async def test_a_task_does_not_wait_for_a_lock_that_it_holds(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
+
+        async def refund() -> None:
+            async with client.lock("order"):
+                await asyncio.sleep(1)
+
+        async with client.lock("order"):
+            with pytest.raises(TimeoutError):  # as in a test that shows what a lock is for
+                async with asyncio.timeout(1):
+                    await refund()
+            with pytest.raises(UsageError, match="this task has lock"):
+                await refund()
+            other = asyncio.create_task(refund())
+            await asyncio.sleep(1)
+        await other
+        await refund()
+
+
+@simulate(seeds=1)
+async def test_losing_a_lock_to_a_blocked_loop_says_why(world: World) -> None:
+    start_replicas(world)
+    told = list[str]()
+
+    async def work() -> None:
+        async with AsyncClient(ENDPOINTS, timeout=TTL_S) as client:
+            with pytest.raises(LockLost) as lost:
+                async with client.lock("a", TTL_S):
+                    await asyncio.sleep(20)
+            told.append(str(lost.value))
+
+    for strike in (Host.isolate, Host.pause):
+        host = world.host(strike.__name__)
+        running = host.run(work)
+        await asyncio.sleep(5)
+        strike(host)
+        await asyncio.sleep(5)
+        host.resume()
+        await running
+    async with AsyncClient(ENDPOINTS) as client:
+        with pytest.raises(LockLost) as early:
+            async with client.lock("b") as lock:
+                await lock.release()
+    assert ["was blocked" in text for text in (*told, str(early.value))] == [False, True, False]
+
+
+def test_a_program_killed_while_it_held_a_lock_is_garbage_collected() -> None:
+    """Otherwise, thousands of simulated runs would use more and more memory."""
+    holders: list[weakref.ref[AsyncClient]] = []
+
+    async def hold() -> None:
+        async with AsyncClient(ENDPOINTS) as client, client.lock("a"):
+            holders.append(weakref.ref(client))
+            await asyncio.sleep(1000)
+
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        host = world.host("w1")
+        host.run(hold)
+        while not holders:
+            await asyncio.sleep(0.1)
+        host.crash()
+
+    simulate(scenario, seeds=1)
+    gc.collect()
+    assert [holder() for holder in holders] == [None]

@@ -1,0 +1,115 @@
+"""Registering singletons and jobs with a client, and running them."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from functools import partial
+
+import pytest
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.recipes.jobs import JobRun
+from quorate.service.client.recipes.lock import Lock
+from quorate.testing import World, simulate
+from service.simulated import ENDPOINTS, start_replicas
+
+TTL_S = 2.0
+
+
+@simulate(seeds=1)
+async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: World) -> None:
+    start_replicas(world)
+    client, starts = AsyncClient(ENDPOINTS, timeout=TTL_S), list[int]()
+
+    @client.singleton("mailer", ttl=TTL_S)
+    async def mailer(lock: Lock) -> None:
+        starts.append(lock.token)
+
+    async def app() -> None:
+        for _ in range(2):
+            async with client.lifespan(None):
+                await asyncio.sleep(1)
+
+    await world.host("w1").run(app)
+    assert len(starts) == 2
+    assert starts[0] < starts[1]
+
+
+async def work(lock: Lock) -> None:
+    """Do nothing."""
+
+
+@simulate(seeds=1)
+async def test_nothing_runs_after_the_client_is_closed(world: World) -> None:
+    start_replicas(world)
+    client = AsyncClient(ENDPOINTS)
+    client.singleton("mailer")(work)
+    async with client:
+        running = asyncio.create_task(client.run())
+        await asyncio.sleep(1)
+    for run in (running, client.run()):
+        with pytest.raises(Unavailable, match="closed"):
+            await asyncio.wait_for(run, 60)
+
+
+def test_two_functions_need_two_names() -> None:
+    client = AsyncClient(ENDPOINTS)
+    client.singleton("mailer")(work)
+    with pytest.raises(ValueError, match="two functions named 'mailer'"):
+        client.singleton("mailer")(work)
+
+
+def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFixture) -> None:
+    async def body() -> None:
+        client = AsyncClient(ENDPOINTS)
+        running = asyncio.create_task(client.run())
+        await asyncio.sleep(0)
+        assert "decorate no function" in caplog.text
+        with pytest.raises(UsageError, match="'mailer' would never run"):
+            client.singleton("mailer")(work)
+        running.cancel()
+        await asyncio.wait([running])
+        client.singleton("mailer")(work)
+
+    asyncio.run(body())
+
+
+def test_invalid_functions_are_refused_when_decorated() -> None:
+    client = AsyncClient(ENDPOINTS)
+    with pytest.raises(TypeError, match="'mailer' must be `async def`"):
+        client.singleton("mailer")(lambda lock: time.sleep(1))  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="an atomic function must be `async def`"):
+        client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="needs a name"):
+        client.singleton(work)  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="a job needs a schedule"):
+        client.cron(work)  # type: ignore[arg-type]
+
+    async def nightly() -> None: ...
+
+    for decorate in (client.singleton("a"), client.cron("0 3 * * *")):
+        with pytest.raises(TypeError, match="must take one argument"):
+            decorate(nightly)  # type: ignore[arg-type]
+    for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
+        with pytest.raises(ValueError, match="a lease of 0 s is too short"):
+            decorate(work)  # type: ignore[arg-type]
+    with pytest.raises(UsageError, match="not inf s"):
+        client.singleton("a", ttl=math.inf)(work)  # type: ignore[arg-type]
+
+
+def test_a_job_without_a_name_is_refused() -> None:
+    async def send(where: str, run: JobRun) -> None: ...
+
+    client, nightly = AsyncClient(ENDPOINTS), partial(send, "there")
+    with pytest.raises(TypeError, match="has no name: give it one"):
+        client.cron("0 3 * * *")(nightly)
+    client.cron("0 3 * * *", name="nightly")(nightly)
+
+
+def test_invalid_numbers_are_refused() -> None:
+    with pytest.raises(ValueError, match="at least 1"):
+        AsyncClient(ENDPOINTS).cron("0 3 * * *", attempts=0)(lambda run: asyncio.sleep(0))

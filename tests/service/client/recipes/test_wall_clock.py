@@ -1,0 +1,52 @@
+"""The comparison of the time of day with the clocks of the replicas."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from unittest import mock
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.recipes.wall_clock import WallClock
+from quorate.service.client.rpc.channel import Channel
+
+
+def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
+    clock = WallClock(channel_of(AsyncClient(["host1", "host2", "host3"])))
+    report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
+    for answer in (report, Unavailable("it is busy")):
+        with mock.patch(
+            "quorate.service.client.rpc.admin.status", mock.AsyncMock(side_effect=[answer] * 3)
+        ):
+            asyncio.run(clock.synchronize())
+        assert clock.now() < time.time() - 3000
+
+
+def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
+    """Each request for the time needs a connection, and every job starts with one."""
+    client = AsyncClient(["host1", "host2", "host3"])
+    open_ones = 0
+    most = 0
+
+    async def status(*_: object) -> messages.Report:
+        nonlocal open_ones, most
+        open_ones += 1
+        most = max(most, open_ones)
+        await asyncio.sleep(0)
+        open_ones -= 1
+        raise Unavailable("it does not matter")
+
+    async def body() -> None:
+        for number in range(400):
+            client.cron("0 3 * * *", name=f"job {number}")(mock.AsyncMock())
+        read = mock.AsyncMock(side_effect=Unavailable("enough"))
+        with mock.patch.object(Channel, "get", read):
+            async with client.lifespan():
+                while read.await_count < 400:
+                    await asyncio.sleep(0)
+
+    with mock.patch("quorate.service.client.rpc.admin.status", status):
+        asyncio.run(body())
+    assert most == 3

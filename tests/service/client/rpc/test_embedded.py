@@ -1,0 +1,47 @@
+"""Starting the process that serves a folder, from any program."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from quorate._util import net
+from quorate.service.client.async_client import AsyncClient
+
+
+@pytest.mark.parametrize("kind", [Path, str])
+def test_the_import_paths_of_a_program_do_not_prevent_it_from_using_a_folder(
+    kind: type[Path | str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Imports silently ignore a Path, and a module may have the name of one of Python's."""
+    (tmp_path / "resource.py").write_text("")
+    monkeypatch.setattr(sys, "path", [kind(tmp_path), *sys.path])
+
+    async def put() -> int:
+        async with AsyncClient(tmp_path / "folder") as client:
+            return await client.put("key", "value")
+
+    assert asyncio.run(put()) == 1
+
+
+def test_a_program_whose_threads_are_all_busy_reaches_the_service(tmp_path: Path) -> None:
+    """Otherwise, it would lose its locks when the leader fails, just because it is busy."""
+    done = threading.Event()
+
+    async def work() -> None:
+        asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(1))
+        working = asyncio.create_task(asyncio.to_thread(done.wait, 10))
+        try:
+            assert await net._addresses(("localhost", 7001))
+            async with AsyncClient(tmp_path / "folder") as client:
+                assert await client.put("key", "value") == 1
+            assert not working.done()
+        finally:
+            done.set()
+
+    asyncio.run(work())

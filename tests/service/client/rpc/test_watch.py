@@ -1,0 +1,132 @@
+"""Watches that fail, time out and resume."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from quorate import Code, Unsupported
+from quorate.service.api import messages
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.items import Change
+from quorate.service.api.messages import (
+    Refused,
+    RequestKind,
+)
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.client.rpc.watch import ChangeStream, Watch
+from quorate.testing import World, simulate
+from service.client.helpers import spy
+from service.client.scripted import ScriptedClient
+from service.simulated import ENDPOINTS, NAMES, start_replicas
+
+
+@simulate(seeds=1)
+async def test_a_watch_fails_when_replicas_stop_answering(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(10):
+        await client.put("key", "value")
+        for name in NAMES:
+            world.host(name).pause()
+        with pytest.raises(Unavailable):
+            await anext(client.watch())
+
+
+@simulate(seeds=1)
+async def test_a_watch_that_got_no_answer_can_be_continued(world: World) -> None:
+    async with AsyncClient(ENDPOINTS) as client:
+        changes = client.watch()
+        for _ in range(2):
+            before = asyncio.get_running_loop().time()
+            with pytest.raises(Unavailable):
+                await anext(changes)
+            assert asyncio.get_running_loop().time() > before + 1
+        start_replicas(world)
+        assert (await anext(changes)).items == ()
+        asyncio.get_running_loop().call_later(1, lambda: asyncio.ensure_future(client.put("a", "")))
+        assert (await anext(changes)).key == b"a"
+
+
+@simulate(seeds=1)
+async def test_a_watch_continues_after_a_wait_timed_out(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client, asyncio.TaskGroup() as tasks:
+        news = client.watch("colour")
+        assert await tasks.create_task(anext(news)) == Change(b"", None, 0, ())
+        for number in (1, 2):
+            with pytest.raises(TimeoutError):
+                await asyncio.wait_for(anext(news), 1)
+            await client.put("colour", "red")
+            assert (await anext(news)).revision == number
+        waiting = tasks.create_task(anext(news, "the end"))
+        await asyncio.sleep(0)
+        with spy(Dispatcher, "end_watch") as ended:
+            await news.aclose()
+        assert ended.call_count == 1
+        assert await waiting == "the end"
+        assert [change async for change in news] == []
+        with spy(Dispatcher, "end_watch") as ended:
+            async for _ in client.watch():
+                break
+            await asyncio.sleep(0)
+        assert ended.call_count == 1
+
+
+@simulate(seeds=1)
+async def test_a_watch_is_resumed_only_in_the_same_store(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        for colour in ("red", "green"):
+            await client.put("colour", colour)
+        former = client.watch("colour", since=0)
+        kept = (await anext(former)).revision
+        assert (await anext(client.watch("colour", kept, former.store_id))).revision == 2
+        present = await anext(client.watch("colour", kept, former.store_id - 1))
+        assert [item.value for item in present.items or ()] == [b"green"]
+
+
+def test_the_store_id_of_a_stream_is_that_of_the_latest_change_read() -> None:
+    """With the id of a later store, a program would miss its snapshot after a restart."""
+    watch = Watch(1, b"", b"", since=0)
+
+    async def follow() -> None:
+        changes = ChangeStream(lambda: watch, lambda _: None)
+        watch.take(messages.Changes(1, 2, False, [(b"a", None, 1), (b"b", None, 2)], False, 7))
+        assert (await anext(changes)).revision == 1
+        watch.take(messages.Changes(1, 1, True, [], True, 8))  # a part of what the new store holds
+        assert changes.store_id == 7
+        watch.take(messages.Changes(1, 1, True, [], False, 8))
+        assert (await anext(changes)).items == ()
+        assert changes.store_id == 8
+
+    asyncio.run(follow())
+
+
+def test_a_permanently_refused_watch_says_why() -> None:
+    async def body() -> None:
+        async with ScriptedClient() as client:
+            change = asyncio.ensure_future(anext(client.watch("a")))
+            replica = await client.next_replica()
+            watch = await replica.asked.get()
+            replica.answer(
+                Refused(RequestKind.WATCH, watch.id, Code.UNSUPPORTED, "pbft has no watches")
+            )
+            with pytest.raises(Unsupported, match="pbft has no watches"):
+                await asyncio.wait_for(change, 10)
+
+    asyncio.run(body())
+
+
+def test_a_watch_continued_in_another_event_loop_says_what_to_do() -> None:
+    client = ScriptedClient()
+    changes = client.watch()
+
+    async def wait() -> None:
+        await asyncio.wait_for(anext(changes), 0.01)
+
+    with pytest.raises(TimeoutError):
+        asyncio.run(wait())
+    with pytest.raises(Unavailable, match="another event loop: begin a new one"):
+        asyncio.run(wait())
