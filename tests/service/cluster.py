@@ -18,7 +18,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import reports_of
 from quorate.service.config import CLUSTER_FILE, Members, load_config, load_members
-from quorate.service.server.replica import Server, as_it_is
+from quorate.service.server.replica import Server
 from service.counting import HANG_S
 
 # Below the ports that the system assigns, and different for each process that runs tests.
@@ -66,12 +66,13 @@ async def replicas(
     """Run replicas until the context ends."""
     servers = {}
     for path in prepare(directory, nodes, free_port(nodes), "pbft", signed):
-        config, arm = load_config(path), as_it_is
+        config = load_config(path)
+        wrap_actor = None
         if config.node in (traitors or {}):
             names = tuple(sorted(config.replicas))
-            arm = partial(as_traitor, name=(traitors or {})[config.node], replicas=names)
+            wrap_actor = partial(as_traitor, name=(traitors or {})[config.node], replicas=names)
         record = path.with_suffix(".trace") if recorded else None
-        servers[config.node] = Server(config, lambda _: None, record, arm)
+        servers[config.node] = Server(config, lambda _: None, record, wrap_actor)
     for server in servers.values():
         await server.start()
     try:

@@ -24,7 +24,7 @@ from quorate.service.client.recipes import lease, lock_queue
 from quorate.service.client.rpc import connection, dispatcher, session
 from quorate.service.client.rpc import watch as watching
 from quorate.service.replication import watchers
-from quorate.service.store import state_machine
+from quorate.service.store import sessions
 from quorate.testing import Run, SimulationError, run_seed
 from service.campaign import judged
 from service.simulated import Violated
@@ -91,11 +91,11 @@ def asks_again(replica: Any) -> Any:
 # Sessions.
 
 
-def applies_again(write: Any) -> Any:
-    def mutant(self: state_machine.StateMachine, batch: messages.Write, owner: str = "") -> Any:
+def applies_again(execute_once: Any) -> Any:
+    def mutant(self: sessions.Sessions, batch: messages.Write, *args: Any) -> Any:
         if (known := self._sessions.get(batch.session)) is not None:
             known.results.clear()
-        return write(self, batch, owner)
+        return execute_once(self, batch, *args)
 
     return mutant
 
@@ -144,9 +144,9 @@ def numbered_by_lease(queue: Any) -> Any:
 
 
 def begins_now(add: Any) -> Any:
-    def mutant(self: Any, requester: Any, watch: messages.Watch, machine: Any) -> None:
-        since = watch.since if watch.since < 0 else machine.revision
-        add(self, requester, messages.Watch(watch.id, watch.start, watch.end, since), machine)
+    def mutant(self: Any, requester: Any, watch: messages.Watch) -> None:
+        since = watch.since if watch.since < 0 else self._machine.revision
+        add(self, requester, messages.Watch(watch.id, watch.start, watch.end, since))
 
     return mutant
 
@@ -197,7 +197,7 @@ GUARDS = {
         (reconfigurable_paxos, "Replica", asks_again), LOST, seed=82
     ),
     "a write that is sent again takes effect once": Guard(
-        (state_machine.StateMachine, "write", applies_again), OUTAGES, seed=1
+        (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=1
     ),
     "a write that was given up takes no effect afterwards": Guard(
         (session.Call, "give_up", may_happen_later), SILENT, seed=11

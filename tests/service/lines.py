@@ -15,16 +15,16 @@ from quorate.testing import run_seed
 from service.campaign import judged
 
 PACKAGE = Path(quorate.__file__).parent
-SHIPPED = {
-    "client": "async_client asking connection locks requests search session watching wire",
-    "service": "checkpoint copying membership paxos_ordering server state_machine state_transfer "
-    "watchers",
-    "protocols/reconfigurable_paxos": "members replica seating",
-    "runtime": "disk durable link node queue segment timers transport wal",
-}
-FILES = [
-    PACKAGE / folder / f"{name}.py" for folder, names in SHIPPED.items() for name in names.split()
-]
+SHIPPED = (
+    "protocols/reconfigurable_paxos",
+    "runtime",
+    "service/api",
+    "service/client/rpc",
+    "service/replication",
+    "service/server",
+    "service/store",
+)
+FILES = [path for folder in SHIPPED for path in sorted((PACKAGE / folder).glob("*.py"))]
 
 
 def functions(code: CodeType) -> Iterator[CodeType]:

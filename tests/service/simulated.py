@@ -11,8 +11,8 @@ from unittest import mock
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import state_transfer
-from quorate.service.store import state_machine
+from quorate.service.replication import compaction, corruption
+from quorate.service.store import history
 from quorate.testing import DATA_LOSS_FAULTS, Fault, World, start_service
 
 NAMES = ("n1", "n2", "n3")
@@ -39,9 +39,9 @@ def limits(world: World) -> Iterator[None]:
     log_bytes = world.draw.choice((4 << 20, 20_000, 2_000))
     changes = world.draw.choice((10_000, 50))
     with (
-        mock.patch.object(state_transfer, "CHECKPOINT_BYTES_MIN", log_bytes),
-        mock.patch.object(state_transfer, "COMPARE_EVERY", 16),
-        mock.patch.object(state_machine, "HISTORY_MAX", changes),
+        mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes),
+        mock.patch.object(corruption, "COMPARE_EVERY", 16),
+        mock.patch.object(history, "HISTORY_MAX", changes),
     ):
         yield
 

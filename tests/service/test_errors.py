@@ -10,7 +10,7 @@ import quorate
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
-from quorate.service.replication import paxos
+from quorate.service.replication import proposals
 from quorate.testing import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
@@ -45,7 +45,7 @@ async def test_a_full_store_needs_a_person(world: World) -> None:
 
 
 def test_an_overload_may_pass(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(paxos, "PENDING_BYTES_MAX", -1)
+    monkeypatch.setattr(proposals, "QUEUED_BYTES_MAX", -1)
 
     async def scenario(world: World) -> None:
         async with AsyncClient(start_service(world, NAMES), timeout=1) as client:

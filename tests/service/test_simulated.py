@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import errno
 import itertools
 import os
 import socket
@@ -12,8 +11,7 @@ from collections.abc import Callable, Coroutine
 from functools import partial
 from itertools import pairwise
 from pathlib import Path
-from types import SimpleNamespace
-from typing import Any, cast
+from typing import Any
 from unittest import mock
 
 import pytest
@@ -33,11 +31,9 @@ from quorate.service.client.rpc import leader as search
 from quorate.service.client.rpc.admin import ask, status
 from quorate.service.client.rpc.connection import Connection, connect
 from quorate.service.config import Members, Replica
-from quorate.service.replication import flow_control, state_transfer
-from quorate.service.replication.state_transfer import StateTransfer
+from quorate.service.replication import compaction, flow_control
 from quorate.service.server import replica as server
 from quorate.service.store import cursor
-from quorate.service.store.state_machine import StateMachine
 from quorate.testing import FaultKind, World, run_seed, simulate
 from quorate.testing.loop import Loop
 from quorate.testing.service import _replica, start_service
@@ -110,28 +106,6 @@ def test_seeds_that_have_failed(seed: int, at_once: int, kinds: tuple[str, ...])
     error = run_seed(partial(judged, kinds=kinds, at_once=at_once), seed).error
     if error is not None:
         raise error
-
-
-def test_a_state_that_does_not_fit_on_disk_is_not_fetched_again_at_once() -> None:
-    times = []
-
-    async def no_room(*_: Any) -> None:
-        raise OSError(errno.ENOSPC, "no room")
-
-    async def fetch() -> None:
-        restored, loop = asyncio.Event(), asyncio.get_running_loop()
-        transfer = StateTransfer("n1", cast("Any", SimpleNamespace(fetch=no_room)))
-        node = SimpleNamespace(submit=lambda *_: restored.set())
-        began = loop.time()
-        transfer.fetch(cast("Any", node), "n2", 5, lambda _: StateMachine())
-        await restored.wait()
-        times.append(loop.time() - began)
-
-    async def scenario(world: World) -> None:
-        await world.host("n1").run(fetch)
-
-    assert run_seed(scenario, 0).error is None
-    assert times[0] >= 1
 
 
 def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
@@ -213,7 +187,7 @@ def test_a_cluster_restored_from_backups_of_different_days_has_the_latest_state(
             assert item is not None
             assert item.value == b"1" * 500
 
-    with mock.patch.object(state_transfer, "CHECKPOINT_BYTES_MIN", 2_000):
+    with mock.patch.object(compaction, "LOG_BYTES_MIN", 2_000):
         simulate(scenario, seeds=2)
 
 
@@ -467,7 +441,7 @@ def test_a_slow_disk_that_is_always_busy_still_truncates_its_log() -> None:
         (log,) = directory.glob("data/*.wal")
         assert int(log.stem) > 1
 
-    with mock.patch.object(state_transfer, "CHECKPOINT_BYTES_MIN", 20_000):
+    with mock.patch.object(compaction, "LOG_BYTES_MIN", 20_000):
         simulate(scenario, seeds=1)
 
 
@@ -590,7 +564,7 @@ def test_a_replica_with_another_disk_is_admitted_by_a_leader_that_it_does_not_kn
         async with asyncio.timeout(30):
             await until("n3", lambda it: (it.role, it.leader) == ("follower", "n4"))
 
-    with mock.patch.object(state_transfer, "CHECKPOINT_BYTES_MIN", log_bytes):
+    with mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes):
         simulate(scenario, seeds=2)
 
 
@@ -834,8 +808,8 @@ def test_a_distant_replica_that_lost_its_disk_recovers_during_writes() -> None:
             assert (await status(f"{far}:7001")).decided > 0
 
     with (
-        mock.patch.object(state_transfer, "CHECKPOINT_BYTES_MIN", 20_000),
-        mock.patch.object(cursor, "PIECE_BYTES", 2500),
+        mock.patch.object(compaction, "LOG_BYTES_MIN", 20_000),
+        mock.patch.object(cursor, "CHUNK_BYTES", 2500),
     ):
         beside_replicas(work, seeds=1)
 

@@ -21,7 +21,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.pbft import INTERVAL
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members
-from quorate.service.replication.pbft import PbftOrdering
+from quorate.service.replication.pbft import PbftBackend
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
@@ -114,10 +114,10 @@ def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path
 
 def lies(server: Server) -> None:
     """Make a server report black instead of green."""
-    host = server.ordering
-    assert isinstance(host, PbftOrdering)
-    honest = host._execute
-    host._execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
+    backend = server.backend
+    assert isinstance(backend, PbftBackend)
+    honest = backend.execute
+    backend.execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
 
 
 def answers_late(server: Server) -> None:

@@ -8,7 +8,15 @@ from typing import Any
 import pytest
 
 from quorate.properties.history.models import MODELS
-from quorate.service.api.messages import CompareAndSet, Delete, Get, OpenSession, Put, Write
+from quorate.service.api.messages import (
+    CompareAndSet,
+    Delete,
+    Get,
+    OpenSession,
+    Put,
+    Write,
+    WriteResult,
+)
 from quorate.service.store.state_machine import StateMachine
 from quorate.workbench.history import (
     UNKNOWN,
@@ -96,10 +104,9 @@ def test_the_model_of_keys_with_revisions_matches_the_service() -> None:
     """The model accepts every result of the service's state machine, and no other."""
     draw = random.Random(3)
     machine, model = StateMachine(), KeyValue()
-    opened = machine.write(Write(0, 1, 1, 0, [OpenSession()]))
-    assert isinstance(opened, list)
+    machine.write(Write(0, 1, 1, 0, [OpenSession()]))
     state = model.initial
-    for number in range(1, 500):
+    for number in range(2, 500):
         key, value, old = draw.choice("abc"), draw.choice("xy"), draw.choice([None, "x", "y"])
         calls: list[tuple[str, Any, Any]] = [
             ("put", (key, value), Put(key.encode(), value.encode())),
@@ -111,11 +118,11 @@ def test_the_model_of_keys_with_revisions_matches_the_service() -> None:
             ),
         ]
         name, argument, command = draw.choice(calls)
-        results = machine.write(Write(opened[0], number, number, 0, [command]))
-        assert isinstance(results, list)
+        [result] = machine.write(Write(0, number, number, 0, [command]))
+        assert isinstance(result, WriteResult)
         for near in (-1, 1):
-            assert model.step(state, name, argument, results[0] + near) is None
-        state = model.step(state, name, argument, results[0])
+            assert model.step(state, name, argument, result.revision + near) is None
+        state = model.step(state, name, argument, result.revision)
         assert state == model.step(state, "get", key, item(machine, key))
         assert model.step(state, "get", key, ("z", 1, 1, 1)) is None
     assert state.revision == machine.revision > 100

@@ -26,8 +26,8 @@ from quorate.runtime.wal import Wal
 from quorate.service.admin.salvage import salvage
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError
-from quorate.service.replication.snapshots import FETCHED, Checkpoints, snapshots
-from quorate.service.store.log_entry import ANEW, Entry
+from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
+from quorate.service.store.log_entry import Entry, EntryKind
 from quorate.service.store.state_machine import StateMachine
 from service.counting import HANG_S
 
@@ -132,7 +132,7 @@ def test_the_later_vote_of_two_disks_counts(tmp_path: Path) -> None:
     two = replica("n2", {2: (2, put(2, b"k", b"new")), 3: (2, b"")})
     disks = [disk(tmp_path / each.me, each) for each in (one, two)]
     machine, lacking, damaged = salvage(disks, tmp_path / "scratch")
-    assert [(key, item[0]) for key, item in machine.items(b"", b"")] == [
+    assert [(key, item[0]) for key, item in machine.keyspace.items()] == [
         (b"k", b"new"),
         (b"l", b""),
     ]
@@ -148,12 +148,12 @@ def test_what_was_written_after_a_store_was_brought_back_from_a_copy_is_saved(
     change = messages.Transaction([], [messages.Put(b"k", b"v")], 7 << 40)
     entries = (
         Entry(1, 1, 0, []),
-        Entry(7 << 40, ANEW, 0, []),
+        Entry(7 << 40, 0, 0, [], EntryKind.NEW_STORE_ID),
         Entry(1, 2, 0, [messages.Write(1, 1, 1, 0, [messages.OpenSession(), change])]),
     )
     values = {slot: (1, msgspec.msgpack.encode(entry)) for slot, entry in enumerate(entries, 1)}
     machine, *_ = salvage([disk(tmp_path / "n1", replica("n1", values))], tmp_path / "scratch")
-    assert [key for key, _ in machine.items(b"", b"")] == [b"k"]
+    assert [key for key, _ in machine.keyspace.items()] == [b"k"]
 
 
 @pytest.mark.parametrize("cut", [False, True])
@@ -175,7 +175,7 @@ def test_the_readable_part_of_a_damaged_log_is_saved(cut: bool, tmp_path: Path) 
         data[ends[1] - 9] ^= 1
         log.write_bytes(data)
     machine, lacking, (damaged,) = salvage([tmp_path / "n1"], tmp_path / "scratch")
-    assert [key for key, _ in machine.items(b"", b"")] == [b"1", b"2" if cut else b"3"]
+    assert [key for key, _ in machine.keyspace.items()] == [b"1", b"2" if cut else b"3"]
     assert lacking == (not cut)
     assert f"{tmp_path / 'n1'} is damaged: offset {ends[cut]}" in damaged
 
@@ -184,19 +184,19 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Later writes in the log are saved too."""
-    monkeypatch.setattr("quorate.service.store.cursor.PIECE_ITEMS", 1)
+    monkeypatch.setattr("quorate.service.store.cursor.CHUNK_ITEMS", 1)
     directory = disk(tmp_path / "n1", replica("n1", {2: (1, put(2, b"later", b""))}, snapshot=1))
     store = StateMachine()
     store.slot = 1
     store.write(
         messages.Write(1, 1, 1, 0, [messages.OpenSession(), *(messages.Put(k, k) for k in KEYS)])
     )
-    asyncio.run(Checkpoints(directory).save(store))
-    (path,) = snapshots(directory)
+    asyncio.run(SnapshotStore(directory).save(store))
+    (path,) = snapshot_files(directory)
     whole = path.read_bytes()
     path.write_bytes(whole.replace(b"second", b"SECOND", 1))
     machine, _, (damaged,) = salvage([directory], tmp_path / "scratch")
-    assert [key for key, _ in machine.items(b"", b"")] == [b"first", b"later", b"third"]
+    assert [key for key, _ in machine.keyspace.items()] == [b"first", b"later", b"third"]
     assert f"{path} is damaged" in damaged
     _, head = wal_segment.read_header(whole)
     for kept in (head, head - 1):  # without any item, or without a complete header
@@ -215,7 +215,7 @@ def test_an_unusable_disk_is_refused_with_the_reason(tmp_path: Path) -> None:
     whole = replica("n1", {1: (1, put(1, b"k", b"v"))})
     good, new = disk(tmp_path / "good", whole), disk(tmp_path / "new", replica("n1", {}))
     refused("n1 had not copied the store yet", new)
-    (new / FETCHED).touch()
+    (new / FETCHING_FILE).touch()
     refused("only a part of the store", new)
     refused("only a part of the store", disk(tmp_path / "cut", replica("n1", {}, snapshot=7)))
     (tmp_path / "none").mkdir()

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from quorate.service.api.messages import Get, OpenSession, Put, Query, Write
-from quorate.service.replication import flow_control, turns
-from quorate.service.replication.flow_control import Answers
+from quorate.service.replication import flow_control
+from quorate.service.replication.flow_control import AnswerQueue
 from quorate.service.store.state_machine import StateMachine
 
 
@@ -17,10 +17,11 @@ class Slow:
     """A client that reads only when told to."""
 
     def __init__(self) -> None:
-        self.unsent_bytes = self.heard = 0
+        self.unsent_bytes = 0
+        self.heard = 0
 
     @property
-    def full(self) -> bool:
+    def congested(self) -> bool:
         return self.unsent_bytes > 100
 
     def send(self, answer: Any) -> None:
@@ -33,14 +34,14 @@ def test_a_large_read_by_a_slow_client_does_not_fill_the_memory(
 ) -> None:
     monkeypatch.setattr(flow_control, "FRAME_BYTES", 1000)
     monkeypatch.setattr(flow_control, "UNSENT_BYTES_MAX", 5000)
-    monkeypatch.setattr(turns, "AGAIN_S", 0)
+    monkeypatch.setattr(flow_control, "RETRY_S", 0)
     store, client = StateMachine(), Slow()
     store.write(Write(1, 1, 1, 0, [OpenSession(), Put(b"key", bytes(500))]))
 
     async def main() -> None:
-        told = Answers(lambda: store)
+        answers = AnswerQueue(store)
         for number in range(10):
-            told.give(client, Query(number, [Get(b"key")] * 10))
+            answers.add(client, Query(number, [Get(b"key")] * 10))
         while client.heard < 100:
             assert client.unsent_bytes <= 6000
             client.unsent_bytes = 0
@@ -51,14 +52,14 @@ def test_a_large_read_by_a_slow_client_does_not_fill_the_memory(
 
 def test_many_reads_at_once_do_not_block_the_leader(monkeypatch: pytest.MonkeyPatch) -> None:
     """Each may return a page of 10,000 items, so the leader must do other work in between."""
-    monkeypatch.setattr(turns, "TURN_S", 0)
+    monkeypatch.setattr(flow_control, "TIME_SLICE_S", 0)
     store, clients = StateMachine(), [Slow() for _ in range(20)]
     store.write(Write(1, 1, 1, 0, [OpenSession(), Put(b"key", b"value")]))
 
     async def main() -> None:
-        told = Answers(lambda: store)
+        answers = AnswerQueue(store)
         for client in clients:
-            told.give(client, Query(1, [Get(b"key")]))
+            answers.add(client, Query(1, [Get(b"key")]))
         heard = 0
         while heard < len(clients):
             now = sum(client.heard for client in clients)

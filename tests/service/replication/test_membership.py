@@ -7,21 +7,27 @@ import contextlib
 import shutil
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from benchmarks.speed.recorded_user import User
+from quorate import InvalidArgument, ServiceError
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
+from quorate.protocols import reconfigurable_paxos
+from quorate.protocols.reconfigurable_paxos import Member, value_of
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import Unavailable
-from quorate.service.api.messages import Report
+from quorate.service.api.messages import MemberAction, Reconfigure, Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Replica, load_config
+from quorate.service.replication.membership import Membership
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port
+from service.fakes import config_of, fake_node
 
 USERS = 4
 pytestmark = pytest.mark.slow
@@ -171,3 +177,42 @@ def test_impossible_changes_of_members_are_refused(
         assert (tmp_path / other).exists()
     assert quorate(["member", "list", *there]) == UNAVAILABLE
     assert quorate(["member", "remove", "n1", *there]) == UNAVAILABLE
+
+
+def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A client that was told that the change may still happen asks again, and gets the file."""
+    node = fake_node()
+    membership = Membership(config_of(), node)
+    members = Member("n1", "a disk"), Member("n2", "", False, "h:3 h:4")
+    membership.adopt(value_of(reconfigurable_paxos.Members(2, members)))
+
+    def change(request: Reconfigure) -> None:
+        asyncio.run(membership.change(request, lambda: "n1"))
+
+    monkeypatch.setattr("quorate.service.replication.membership.CHANGE_TIMEOUT_S", -1)
+    with pytest.raises(ServiceError, match="n2 did not take over in time"):
+        change(Reconfigure(MemberAction.LEAD, "n2"))
+    change(Reconfigure(MemberAction.ADD, "n2", "h:3", "h:4"))
+    with pytest.raises(InvalidArgument, match="n2 is a member already, at h:3 h:4"):
+        change(Reconfigure(MemberAction.ADD, "n2", "h:3", "h:5"))
+    assert node.submitted == []
+
+
+def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
+    """The files of the other replicas still have the old address."""
+    node = fake_node()
+    membership = Membership(config_of("n2"), node)
+    first = Member("n1", "a disk", True, "0.0.0.0:1 0.0.0.0:2")
+    membership.adopt(value_of(reconfigurable_paxos.Members(2, (first,))))
+
+    def decide(_: str, change: Any) -> None:
+        members = first, Member(change.name, "", False, change.address)
+        membership.adopt(value_of(reconfigurable_paxos.Members(3, members)))
+
+    request = Reconfigure(MemberAction.ADD, "n2", "new:3", "new:4")
+    node.submit = decide
+    asyncio.run(membership.change(request, lambda: "n1"))
+    assert membership.endpoints() == {"n1": "n1:2", "n2": "new:4"}
+    assert membership.peers() == {"n1": "n1:1", "n2": "new:3"}
+    node.submit = pytest.fail  # the repeated request changes nothing
+    asyncio.run(membership.change(request, lambda: "n1"))

@@ -24,18 +24,19 @@ from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft import Answers, replica_group
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.rpc.pbft import PbftConnector
-from quorate.service.config import Config, Members, load_config, load_members
-from quorate.service.replication.pbft import PbftOrdering
-from quorate.service.server import replica as server
+from quorate.service.config import Members, load_config, load_members
+from quorate.service.replication.pbft import PbftBackend
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
+from service.fakes import fake_node
 from service.results import applied
 
 
-def described(directory: Path) -> Config:
-    """The configuration of a replica."""
-    return load_config(prepare(directory, 4, 7001, "pbft", signed=False)[0])
+def backend_in(directory: Path) -> PbftBackend:
+    """A backend that executes what the test gives it."""
+    config = load_config(prepare(directory, 4, 7001, "pbft", signed=False)[0])
+    return PbftBackend(config, lambda _: fake_node())
 
 
 def patient(cluster: Replicas) -> AsyncClient:
@@ -45,7 +46,7 @@ def patient(cluster: Replicas) -> AsyncClient:
 
 async def settled(cluster: Replicas, requests: int) -> None:
     """Wait until every replica has executed this number of requests."""
-    while any(server.ordering.machine.slot < requests for server in cluster.servers.values()):
+    while any(server.backend.machine.slot < requests for server in cluster.servers.values()):
         await asyncio.sleep(0.005)
 
 
@@ -149,14 +150,14 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
 
 def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -> None:
     """Another client would use up its numbers, and the owner's commands would have no effect."""
-    host = PbftOrdering(described(tmp_path))
+    backend = backend_in(tmp_path)
     opened = messages.Write(7, 1, 1, 0, [messages.OpenSession()])
     put = messages.Write(7, 2, 1, 0, [messages.Put(b"k", b"v")])
 
     def told(
         client: str, write: messages.Write
     ) -> messages.Written | messages.Answer | messages.Refused:
-        answer = host._execute(Operation(client, 1, messages.encode_body([write])))
+        answer = backend.execute(Operation(client, 1, messages.encode_body([write])))
         [message] = msgspec.msgpack.decode(answer, type=Answers)
         return message
 
@@ -170,7 +171,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
 
 
 def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
-    host = PbftOrdering(described(tmp_path))
+    backend = backend_in(tmp_path)
     for op in (
         b"",
         b"x",
@@ -180,14 +181,14 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 5 + b"\x90",  # a query, followed by nested data
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
     ):
-        [told] = msgspec.msgpack.decode(host._execute(Operation("c", 1, op)), type=Answers)
+        [told] = msgspec.msgpack.decode(backend.execute(Operation("c", 1, op)), type=Answers)
         assert told == messages.Refused(
             RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, "not a list of requests"
         )
 
 
 def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
-    host = PbftOrdering(described(tmp_path))
+    backend = backend_in(tmp_path)
     long = [messages.Put(bytes([65 + i]), bytes(messages.VALUE_BYTES_MAX)) for i in range(3)]
     asked = [
         messages.Write(7, 1, 1, 0, [messages.OpenSession(), *long]),
@@ -197,7 +198,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
         messages.Query(7, [messages.Get(b"B")]),
         messages.Write(7, 5, 1, 0, [messages.Delete(b"A")]),
     ]
-    told = host._execute(Operation("c", 1, messages.encode_body(asked)))
+    told = backend.execute(Operation("c", 1, messages.encode_body(asked)))
     first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Answers)
     assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
     assert second == messages.Refused(
@@ -211,15 +212,27 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
         RequestKind.WRITE, 5, Code.INVALID_ARGUMENT, "a key has 1 to 4096 bytes, not 0", "", 1
     )
     assert later == [
-        messages.Refused(RequestKind.QUERY, 7, Code.OVERLOADED, "busy"),
-        messages.Refused(RequestKind.WRITE, 5, Code.OVERLOADED, "busy", "", 1),
+        messages.Refused(
+            RequestKind.QUERY,
+            7,
+            Code.OVERLOADED,
+            "the answers to earlier requests have left no room",
+        ),
+        messages.Refused(
+            RequestKind.WRITE,
+            5,
+            Code.OVERLOADED,
+            "the answers to earlier requests have left no room",
+            "",
+            1,
+        ),
     ]
-    assert len(host.machine) == 3
+    assert len(backend.machine.keyspace) == 3
 
 
 def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) -> None:
-    host = PbftOrdering(described(tmp_path))
-    host._execute(
+    backend = backend_in(tmp_path)
+    backend.execute(
         Operation(
             "c", 1, messages.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession()])])
         )
@@ -227,17 +240,17 @@ def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) ->
     for number in range(2, 200):
         put = messages.Write(7, number, number, 0, [messages.Put(b"%d" % number, bytes(500_000))])
         [told] = msgspec.msgpack.decode(
-            host._execute(Operation("c", number, messages.encode_body([put]))), type=Answers
+            backend.execute(Operation("c", number, messages.encode_body([put]))), type=Answers
         )
     assert told == messages.Written(7, 199, [Code.STORE_FULL])
-    assert 40 << 20 < len(host.machine.to_bytes()) < Limits().frame_bytes - LATEST_BYTES_MAX
+    assert 40 << 20 < len(backend.machine.to_bytes()) < Limits().frame_bytes - LATEST_BYTES_MAX
 
 
 def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
-    host = PbftOrdering(described(tmp_path))
+    backend = backend_in(tmp_path)
     put = messages.Put(b"k", bytes(messages.VALUE_BYTES_MAX))
-    host._execute(
+    backend.execute(
         Operation(
             "c",
             1,
@@ -245,8 +258,8 @@ def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
         )
     )
     asked = [messages.Query(number, [messages.Range(b"", b"", 0)] * 1000) for number in range(100)]
-    with mock.patch.object(host.machine, "read", side_effect=host.machine.read) as read:
-        host._execute(Operation("c", 2, messages.encode_body(asked)))
+    with mock.patch.object(backend.machine, "read", side_effect=backend.machine.read) as read:
+        backend.execute(Operation("c", 2, messages.encode_body(asked)))
     assert 0 < read.call_count < 100
 
 
@@ -313,15 +326,6 @@ def test_a_program_that_runs_without_assertions_is_refused_at_once(tmp_path: Pat
     program = f"from quorate import Client; Client({str(tmp_path / 'cluster.toml')!r})"
     ended = subprocess.run([sys.executable, "-O", "-c", program], capture_output=True, text=True)
     assert "run without -O" in ended.stderr
-
-
-def test_clients_leave_a_replica_the_files_that_it_needs(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(server, "raise_file_limit", lambda: 1024)
-    replica = server.Server(load_config(prepare(tmp_path, 4, 7001, "pbft", signed=False)[0]), print)
-    clients = replica._clients_max + replica.node.transport.limits.guests
-    assert clients == 1024 - server.RESERVED_FILES
 
 
 def test_three_replicas_tolerate_no_traitor(tmp_path: Path) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from collections import deque
 from collections.abc import Callable
 from typing import Any
 from unittest import mock
@@ -15,34 +14,38 @@ from hypothesis import strategies as st
 from quorate.service.api import messages
 from quorate.service.client.rpc import watch as watching
 from quorate.service.client.rpc.watch import Watch
-from quorate.service.replication import turns
+from quorate.service.replication import flow_control
 from quorate.service.replication.watchers import Watchers
-from quorate.service.store import cursor, state_machine
+from quorate.service.store import history
 from quorate.service.store.state_machine import StateMachine
+from service.store.machines import store_of
 
 
 class Client:
     """Reads only when told to."""
 
     def __init__(self) -> None:
-        self.full, self.unread = False, list[messages.Changes]()
+        self.congested = False
+        self.unread: list[messages.Changes] = []
         self.watch = Watch(1, b"", b"", 0)
 
     def send(self, message: Any) -> None:
         self.unread.append(message)
-        self.full = len(self.unread) > 1
+        self.congested = len(self.unread) > 1
 
     def read(self) -> None:
         while self.unread:
             self.watch.take(self.unread.pop(0))
-        self.full = False
+        self.congested = False
 
 
 @given(st.lists(st.sampled_from(["write", "write much", "read", "look"]), max_size=40))
 def test_a_client_that_does_not_read_takes_no_memory_and_misses_nothing(steps: list[str]) -> None:
     async def body() -> None:
-        machine, told, client = StateMachine(), Watchers(), Client()
-        told.add(client, client.watch.request(), machine)
+        machine = StateMachine()
+        watchers = Watchers(machine)
+        client = Client()
+        watchers.add(client, client.watch.request())
         machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession()]))
         number = 1
         for step in [*steps, "write", "read", "look", "read"]:
@@ -50,17 +53,19 @@ def test_a_client_that_does_not_read_takes_no_memory_and_misses_nothing(steps: l
                 puts = [messages.Put(b"%d" % number, b"x" * (300 if "much" in step else 1))] * 3
                 machine.write(messages.Write(1, number + 1, 1, 0, [*puts]))
                 number += 3
-                told.tell(machine)
+                watchers.notify()
             elif step == "read":
                 client.read()
             else:
-                told._catch_up(machine)
+                watchers._catch_up()
             assert len(client.unread) <= 3
         changes = [change.revision for change in client.watch.changes if change.items is None]
         assert changes == list(range(1, machine.revision + 1))
-        told.end("")
+        watchers.abort("")
 
-    with mock.patch.object(turns, "TURN_S", 60):  # one turn for all steps, however slow
+    with mock.patch.object(
+        flow_control, "TIME_SLICE_S", 60
+    ):  # one turn for all steps, however slow
         asyncio.run(body())
 
 
@@ -68,18 +73,20 @@ def test_after_more_changes_than_are_remembered_the_whole_range_is_sent(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Otherwise, a client would wait forever for a lock whose release was among them."""
-    monkeypatch.setattr(state_machine, "HISTORY_MAX", 5)
+    monkeypatch.setattr(history, "HISTORY_MAX", 5)
 
     async def body() -> None:
-        machine, told, client = StateMachine(), Watchers(), Client()
-        told.add(client, client.watch.request(), machine)
+        machine = StateMachine()
+        watchers = Watchers(machine)
+        client = Client()
+        watchers.add(client, client.watch.request())
         client.read()
         puts = [messages.Put(b"%d" % number, b"") for number in range(9)]
         machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
-        told.tell(machine)
-        told._catch_up(machine)
+        watchers.notify()
+        watchers._catch_up()
         client.read()
-        told.end("")
+        watchers.abort("")
         (change,) = client.watch.changes
         assert [item.key for item in change.items or ()] == [put.key for put in puts]
 
@@ -90,20 +97,22 @@ def test_a_client_that_is_behind_is_not_told_that_it_knows_more(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Otherwise, it would go on from there at another replica, and miss what it has yet to read."""
-    monkeypatch.setattr(state_machine, "HISTORY_MAX", 5)
+    monkeypatch.setattr(history, "HISTORY_MAX", 5)
 
     async def body() -> None:
-        machine, told, client = StateMachine(), Watchers(), Client()
-        told.add(client, client.watch.request(), machine)
+        machine = StateMachine()
+        watchers = Watchers(machine)
+        client = Client()
+        watchers.add(client, client.watch.request())
         client.read()
-        client.full = True
+        client.congested = True
         machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"a", b"")]))
-        told.tell(machine)
+        watchers.notify()
         puts = [messages.Put(b"%d" % number, b"") for number in range(9)]
         machine.write(messages.Write(1, 3, 1, 0, [*puts]))
-        told.tell(machine)
+        watchers.notify()
         assert [message.revision for message in client.unread] == [0]
-        told.end("")
+        watchers.abort("")
 
     asyncio.run(body())
 
@@ -112,27 +121,30 @@ def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later() -> 
     """The answer to a read may come first, and does not show that a mirror is current."""
 
     async def body() -> None:
-        machine, told, client = StateMachine(), Watchers(), Client()
-        told.add(client, client.watch.request(), machine)
+        machine = StateMachine()
+        watchers = Watchers(machine)
+        client = Client()
+        watchers.add(client, client.watch.request())
         client.read()
         assert not client.watch.is_catching_up
-        client.full = True
+        client.congested = True
         machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"k", b"")]))
-        told.tell(machine)
+        watchers.notify()
         client.read()
         assert client.watch.is_catching_up
-        told._catch_up(machine)
+        watchers._catch_up()
         client.read()
         assert not client.watch.is_catching_up
         assert [change.key for change in client.watch.changes] == [b"k"]
-        told.end("")
+        watchers.abort("")
 
     asyncio.run(body())
 
 
 def test_changes_are_sent_in_pieces_that_a_client_accepts(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(messages, "PAGE_BYTES", 1000)
-    machine, client = store_of(100), Client()
+    machine = store_of(100)
+    client = Client()
     assert read_all(machine, client) < 3000
     assert [change.revision for change in client.watch.changes] == list(range(1, 101))
 
@@ -141,8 +153,9 @@ def test_a_large_store_is_sent_as_fast_as_a_client_reads(monkeypatch: pytest.Mon
     """Otherwise, the leader would do nothing else, and be replaced. The client gets a consistent
     snapshot, although the store changes meanwhile."""
     monkeypatch.setattr(messages, "PAGE_BYTES", 1000)
-    machine, client = store_of(2000), Client()
-    machine.forgotten = machine.revision
+    machine = store_of(2000)
+    client = Client()
+    machine.keyspace.history.compacted = machine.revision
 
     def change() -> None:
         puts = [messages.Put(b"%d" % number, b"new") for number in (1, 1500, 5000)]
@@ -154,44 +167,7 @@ def test_a_large_store_is_sent_as_fast_as_a_client_reads(monkeypatch: pytest.Mon
         (b"%d" % number, number + 1) for number in range(2000)
     }
     assert [change.revision for change in others] == [2001, 2002, 2003]
-    assert not machine.copies
-
-
-def test_a_range_is_copied_as_it_was(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(cursor, "PIECE_ITEMS", 3)
-    machine = store_of(30)
-    was = list(machine.items(b"1", b"2"))
-    with machine.copied(b"1", b"2") as pieces:
-        found = next(pieces)
-        writes = [messages.Put(key, b"new") for key in (b"0", b"10", b"18", b"1x", b"20")]
-        machine.write(
-            messages.Write(1, 100, 1, 0, [*writes, messages.Delete(b"15"), messages.Delete(b"19")])
-        )
-        found += [item for piece in pieces for item in piece]
-    assert found == was
-
-
-def test_items_removed_meanwhile_are_also_copied_in_pieces(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Otherwise, the rest of a store that is emptied would be one piece, too long for a message."""
-    monkeypatch.setattr(cursor, "PIECE_BYTES", 1000)
-    machine = store_of(300)
-    was = list(machine.items(b"", b""))
-    with machine.copied() as pieces:
-        found = [next(pieces)]
-        removals = [messages.Delete(key) for key, _ in was]
-        machine.write(messages.Write(1, 1000, 1, 0, removals))
-        found += pieces
-    assert [item for piece in found for item in piece] == was
-    assert max(map(len, found)) < 12
-
-
-def test_resuming_a_watch_costs_no_more_than_the_new_changes() -> None:
-    """Thousands may be resumed at once after an election, which must not block the leader."""
-    machine = store_of(9)
-    unread: Any = [None] * 7
-    machine.history = deque([*unread, *list(machine.history)[7:]])
-    (change,) = machine.changes(b"", b"", machine.revision - 1) or ()
-    assert change[0] == b"8"
+    assert not machine.keyspace._cursors
 
 
 def test_a_disconnecting_client_costs_no_more_than_its_own_watches() -> None:
@@ -202,25 +178,20 @@ def test_a_disconnecting_client_costs_no_more_than_its_own_watches() -> None:
             raise AssertionError("went through the watches of all clients")
 
     async def body() -> None:
-        machine, told, clients = StateMachine(), Watchers(), [Client(), Client()]
-        told._watches = Crowd()
+        machine = StateMachine()
+        watchers = Watchers(machine)
+        clients = [Client(), Client()]
+        watchers._watches = Crowd()
         for client in clients:
             for id in (1, 2, 3):
-                told.add(client, messages.Watch(id, b"", b"", 0), machine)
-        told.remove(clients[0], 2)
-        assert len(told._watches) == 5
+                watchers.add(client, messages.Watch(id, b"", b"", 0))
+        watchers.remove(clients[0], 2)
+        assert len(watchers._watches) == 5
         for client in clients:
-            told.remove(client, None)
-        assert len(told._watches) == 0
+            watchers.forget(client)
+        assert len(watchers._watches) == 0
 
     asyncio.run(body())
-
-
-def store_of(count: int) -> StateMachine:
-    machine = StateMachine()
-    puts = [messages.Put(b"%d" % number, b"x" * 100) for number in range(count)]
-    machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
-    return machine
 
 
 def read_all(
@@ -230,17 +201,18 @@ def read_all(
     most bytes that waited for the client at any time."""
 
     async def body() -> int:
-        told, most = Watchers(), 0
-        told.add(client, client.watch.request(), machine)
+        watchers = Watchers(machine)
+        most = 0
+        watchers.add(client, client.watch.request())
         if change is not None:
             change()
-            told.tell(machine)
+            watchers.notify()
         while client.unread:
             most = max(most, sum(len(messages.encode(message)) for message in client.unread))
             client.read()
             await asyncio.sleep(0)  # give the event loop another turn
-            told._catch_up(machine)
-        told.end("")
+            watchers._catch_up()
+        watchers.abort("")
         return most
 
     return asyncio.run(body())
@@ -254,20 +226,22 @@ def test_a_client_that_reads_too_slowly_gets_each_item_once(
     monkeypatch.setattr(messages, "PAGE_BYTES", 1)
 
     async def body() -> None:
-        machine, told, client = StateMachine(), Watchers(), Client()
+        machine = StateMachine()
+        watchers = Watchers(machine)
+        client = Client()
         puts = [messages.Put(b"%02d" % number, b"") for number in range(20)]
         machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
         requests = [client.watch.request()]
-        while requests or told._behind:
+        while requests or watchers._lagging:
             for request in requests:
-                told.add(client, request, machine)
-            client.full = False
-            told._catch_up(machine)
+                watchers.add(client, request)
+            client.congested = False
+            watchers._catch_up()
             requests = [client.watch.request() for news in client.unread if client.watch.take(news)]
             client.unread.clear()
         (change,) = client.watch.changes
         assert [item.key for item in change.items or ()] == [put.key for put in puts]
-        told.end("")
+        watchers.abort("")
 
     asyncio.run(body())
 
@@ -291,13 +265,15 @@ def test_large_values_do_not_fill_the_memory_of_a_slow_reader() -> None:
 def test_a_crowd_of_new_watches_does_not_block_the_leader(monkeypatch: pytest.MonkeyPatch) -> None:
     """Thousands may wait for one lock, and each gets the whole queue. The leader must do other work
     in between."""
-    monkeypatch.setattr(turns, "TURN_S", 0)
+    monkeypatch.setattr(flow_control, "TIME_SLICE_S", 0)
 
     async def body() -> None:
-        machine, told, clients = store_of(10), Watchers(), [Client() for _ in range(20)]
+        machine = store_of(10)
+        watchers = Watchers(machine)
+        clients = [Client() for _ in range(20)]
         for client in clients:
-            told.add(client, client.watch.request(), machine)
-        told.tell(machine)
+            watchers.add(client, client.watch.request())
+        watchers.notify()
         heard, most = 0, 0
         while heard < len(clients):
             now = sum(len(client.unread) for client in clients)
@@ -307,7 +283,7 @@ def test_a_crowd_of_new_watches_does_not_block_the_leader(monkeypatch: pytest.Mo
         for client in clients:
             client.read()
             assert [change.revision for change in client.watch.changes] == list(range(1, 11))
-        told.end("")
+        watchers.abort("")
 
     asyncio.run(body())
 
@@ -323,19 +299,21 @@ def test_many_changes_at_once_are_not_compared_with_each_watch() -> None:
             return super().__getitem__(at)
 
     async def body() -> None:
-        machine, told, clients = store_of(100), Watchers(), [Client() for _ in range(100)]
+        machine = store_of(100)
+        watchers = Watchers(machine)
+        clients = [Client() for _ in range(100)]
         for number, client in enumerate(clients):
             start = b"%02d" % number
-            told.add(client, messages.Watch(1, start, start + b"\0", machine.revision), machine)
+            watchers.add(client, messages.Watch(1, start, start + b"\0", machine.revision))
             client.unread.clear()
-        told._behind.clear()
+        watchers._lagging.clear()
         news = [Change((b"%02d" % n, None, 200 - n)) for n in (*range(99, 0, -1), 7)]
-        machine.revision = 200
-        with mock.patch.object(machine, "changes", return_value=news):
-            told.tell(machine)
+        machine.keyspace.revision = 200
+        with mock.patch.object(machine.keyspace, "changes", return_value=news):
+            watchers.notify()
         heard = [len(message.events) for client in clients for message in client.unread]
         assert heard == [1] * 6 + [2] + [1] * 92
         assert looked < 1000
-        told.end("")
+        watchers.abort("")
 
     asyncio.run(body())

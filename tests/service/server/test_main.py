@@ -16,10 +16,10 @@ from quorate.errors import DataLost, StorageError
 from quorate.runtime.disk import Disk, open_directory
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.config import Config, Members, Replica
-from quorate.service.replication.snapshots import FETCHED
+from quorate.service.replication.snapshots import FETCHING_FILE
 from quorate.service.server.embedded import folder_config
 from quorate.service.server.main import run_replica
-from quorate.service.server.replica import Server, hidden
+from quorate.service.server.replica import Server, loopback_warning
 
 
 def test_a_second_start_does_not_disturb_what_the_running_replica_is_fetching(
@@ -33,7 +33,7 @@ def test_a_second_start_does_not_disturb_what_the_running_replica_is_fetching(
     monkeypatch.chdir(tmp_path)
     config = folder_config(tmp_path)
     lock = open_directory(Path(config.directory), Disk())
-    fetched = Path(config.directory) / FETCHED
+    fetched = Path(config.directory) / FETCHING_FILE
     fetched.touch()
     with pytest.raises(StorageError, match="in use by another node"):
         asyncio.run(start())
@@ -54,7 +54,7 @@ def test_a_log_does_not_grow_with_each_start(
         return size
 
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("quorate.service.replication.state_transfer.CHECKPOINT_BYTES_MIN", 10_000)
+    monkeypatch.setattr("quorate.service.replication.compaction.LOG_BYTES_MIN", 10_000)
     config = folder_config(tmp_path)
     assert max(asyncio.run(start()) for _ in range(60)) < 20_000
 
@@ -101,7 +101,7 @@ def test_a_replica_that_others_cannot_reach_reports_it(
         f"n{i}": Replica(f"{host}:710{i}", f"{host}:700{i}") for i, host in enumerate(hosts)
     }
     config = Members(cluster="c", replicas=replicas).of("n0", "a secret of all replicas")
-    assert ("/etc/hosts" in hidden(config, listens)) is warns
+    assert ("/etc/hosts" in (loopback_warning(config, listens) or "")) is warns
 
 
 def test_advice_for_a_path_with_spaces_can_be_followed(tmp_path: Path) -> None:

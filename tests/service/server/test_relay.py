@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import socket
 from typing import Any
 from unittest import mock
 
@@ -12,7 +11,6 @@ from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, Reconfigure
 from quorate.service.client.rpc.admin import ask_all, status
 from quorate.service.server.relay import relay
-from quorate.service.server.replica import Connection, Server
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
 from service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -56,28 +54,6 @@ async def test_a_leader_whose_name_resolves_slowly_is_found_by_a_later_attempt(
         for _ in range(4):
             await asyncio.wait({asyncio.create_task(relay(client, ("n1", 7001)))}, timeout=1)
     assert client.set_protocol.called
-
-
-def test_a_client_that_reads_nothing_can_still_be_disconnected() -> None:
-    """Otherwise, its file descriptor would stay in use without being counted."""
-
-    async def main() -> None:
-        loop = asyncio.get_running_loop()
-        crowded: Any = mock.Mock(connections={}, _tasks=(), _clients_max=0)
-        crowded.hello.return_value = bytes(8 << 20)
-        crowded.joined.side_effect = lambda connection: crowded.connections.update(
-            {connection: None}
-        )
-        async with await loop.create_server(lambda: Connection(crowded), "127.0.0.1", 0) as there:
-            with socket.create_connection(there.sockets[0].getsockname()):
-                while not crowded.connections:
-                    await asyncio.sleep(0)
-                Server._make_room(crowded)
-                async with asyncio.timeout(5):
-                    while not crowded.ordering.unwatch.called:  # set when the connection is lost
-                        await asyncio.sleep(0)
-
-    asyncio.run(main())
 
 
 @simulate(seeds=1)

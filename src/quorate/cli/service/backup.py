@@ -64,4 +64,4 @@ def _salvage(directories: list[Path], scratch: Path) -> tuple[KeyValues, int]:
             f"{missing:,} entries within the log are also missing, and with them some later "
             "changes: another disk may have them."
         )
-    return [(key, item[0]) for key, item in store.items(b"", b"")], store.revision
+    return [(key, item[0]) for key, item in store.keyspace.items()], store.revision

@@ -22,10 +22,9 @@ from quorate.protocols.reconfigurable_paxos import Replica, members_in
 from quorate.runtime import wal_segment
 from quorate.runtime.state_codec import Image
 from quorate.runtime.wal import Wal
-from quorate.service.api.errors import RequestFailed
-from quorate.service.replication.snapshots import FETCHED, Checkpoints, snapshots
+from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
 from quorate.service.store.log_entry import decode_entry
-from quorate.service.store.state_machine import StateMachine, decode_head, decode_piece
+from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
 
 _NOT_ZERO = re.compile(rb"[^\0]")
 _steps = msgspec.msgpack.Decoder(list[list[list[Any]]])
@@ -53,7 +52,7 @@ def salvage(directories: Sequence[Path], scratch: Path) -> tuple[StateMachine, i
             where = error.filename or directory
             raise UsageError(f"cannot copy {where}: {error.strerror}") from error
         empty = not (machine.slot or replica.votes)
-        if machine.slot < replica.snapshot.slot or (empty and (directory / FETCHED).exists()):
+        if machine.slot < replica.snapshot.slot or (empty and (directory / FETCHING_FILE).exists()):
             raise UsageError(
                 f"{directory} holds only a part of the store: {replica.me} had not yet copied all "
                 "of it from the others, or its .state file is missing"
@@ -80,11 +79,7 @@ def _go_on(machine: StateMachine, votes: dict[int, Vote]) -> int:
     for slot in later:
         value, machine.slot = votes[slot].value, slot
         if value and members_in(value) is None:
-            entry = decode_entry(value)
-            machine.advance(entry.now_ms, entry.origin, entry.number)
-            for batch in entry.batches:
-                with contextlib.suppress(RequestFailed):  # it was refused at the time, too
-                    machine.write(batch)
+            machine.apply(decode_entry(value))
     return lacking
 
 
@@ -111,7 +106,7 @@ def _copied(directory: Path, copy: Path) -> Iterator[None]:
     try:
         for file in (*directory.glob("*.wal"), *directory.glob("end*")):
             shutil.copyfile(file, copy / file.name)
-        for file in snapshots(directory):
+        for file in snapshot_files(directory):
             (copy / file.name).symlink_to(file.absolute())
         yield
     finally:
@@ -156,14 +151,14 @@ def _readable(log: Path, initial: Replica) -> Actor:
 def _snapshot(copy: Path) -> tuple[StateMachine, str]:
     """The store of the latest snapshot, or what can be read of it, and what is wrong with it."""
     try:
-        return Checkpoints(copy).load(), ""
+        return SnapshotStore(copy).load(), ""
     except StorageError as error:
         try:
-            first, *pieces = _whole(snapshots(copy)[-1]) or [b""]
-            head = decode_head(first)
+            first, *pieces = _whole(snapshot_files(copy)[-1]) or [b""]
+            head = decode_header(first)
         except (StorageError, msgspec.DecodeError):  # the rest is useless without the head
             raise error from None
-        return StateMachine.restored(head, map(decode_piece, pieces)), str(error)
+        return StateMachine.restored(head, map(decode_chunk, pieces)), str(error)
 
 
 def _whole(file: Path) -> list[bytes]:

@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING
 from quorate.errors import QuorateError, UsageError
 
 if TYPE_CHECKING:
-    from quorate.service.api.messages import WriteResult
+    from quorate.service.api.results import WriteResult
 
 
 class Code(enum.IntEnum):

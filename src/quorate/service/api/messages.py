@@ -13,6 +13,7 @@ import msgspec
 
 from quorate.errors import BadMessage
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
+from quorate.service.api.results import WriteResult as WriteResult
 
 VERSION = 2
 FRAME_BYTES_MAX = 4 << 20
@@ -122,23 +123,6 @@ Command = (
 _KEYED = Put, Delete, CompareAndSet, PutLeased
 
 
-class WriteResult(StrictStruct, frozen=True, array_like=True, gc=False):
-    """What a write did when the store applied it.
-
-    Created by the store; see `OutcomeUnknown.resolve`.
-
-    Attributes:
-        succeeded: False if the write changed nothing because its condition did not hold: the key
-            to delete was absent, the compared value differed, or the lease had ended.
-        revision: The revision of its last change to a key, or 0 if it changed none.
-        lease: The lease that it granted, or 0.
-    """
-
-    succeeded: bool
-    revision: int = 0
-    lease: int = 0
-
-
 Result = WriteResult | Code
 """The result of a command, or why it was not applied and never will be: STORE_FULL or ABANDONED."""
 
@@ -207,7 +191,7 @@ class Write(StrictStruct, frozen=True, array_like=True, tag="w", gc=False):
 
 
 class Get(msgspec.Struct, frozen=True, array_like=True, tag=1, gc=False):
-    """The item at `key`: (value, created, modified, version), or None."""
+    """The item at `key`: (value, create revision, mod revision, version), or None."""
 
     key: bytes
 
@@ -308,7 +292,7 @@ class RequestKind(enum.IntEnum):
     """The kind of request that a refusal answers."""
 
     FRAME = 1
-    """The frame as a whole, which could not be read or is of another version."""
+    """A frame that could not be read, is of another version, or has no id to refer to."""
     WRITE = 2
     QUERY = 3
     WATCH = 4
@@ -334,6 +318,29 @@ class Refused(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
     message: str = ""
     leader: str = ""
     count: int = 0
+
+    @staticmethod
+    def of(request: Request, error: ServiceError, leader: str = "") -> Refused:
+        """The refusal of a request because of `error`."""
+        code = error.code
+        message = str(error)
+        match request:
+            case Write():
+                count = len(request.commands)
+                return Refused(RequestKind.WRITE, request.first, code, message, leader, count)
+            case Query():
+                return Refused(RequestKind.QUERY, request.id, code, message, leader)
+            case Watch() | Unwatch():
+                return Refused(RequestKind.WATCH, request.id, code, message, leader)
+            case Reconfigure():
+                return Refused(RequestKind.RECONFIGURE, 0, code, message, leader)
+            case Status():
+                return Refused(RequestKind.FRAME, 0, code, message, leader)
+
+    @staticmethod
+    def of_frame(error: ServiceError) -> Refused:
+        """The refusal of bytes that are no request."""
+        return Refused(RequestKind.FRAME, 0, error.code, str(error))
 
     def error(self) -> ServiceError:
         """The exception that a caller gets for this refusal."""
@@ -386,11 +393,31 @@ class MemberRole(enum.StrEnum):
 
 
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
-    """The answer to Status. `sent`: protocol messages since the replica started, by kind.
-    `members`: the role of each member: voter, learner, or expected. `endpoints` and `peers`: the
-    addresses of members for clients and for replicas. `clock`: seconds since 1970. `disk_free`:
-    bytes for its data, or 0 if it refuses large writes for lack of space. `linked`: the members
-    that it reaches, or None from an earlier version."""
+    """The answer to Status.
+
+    Attributes:
+        node: The name of the replica.
+        cluster: The name of its cluster.
+        role: What it is doing in the protocol.
+        leader: The name of the leader, or "" if it knows none.
+        ballot: Its ballot or view, to be shown.
+        decided: The last slot of the log that it knows to be decided.
+        applied: The last slot that its store has applied.
+        revision: The revision of its store.
+        keys: How many keys its store has.
+        snapshot: The slot of its latest snapshot.
+        endpoints: The address of each member for clients.
+        sent: How many protocol messages of each kind it has sent since it started.
+        members: The role of each member.
+        warning: An urgent warning for operators, if any.
+        peers: The address of each member for other members.
+        version: Its version of Quorate.
+        clock: Its time, in seconds since 1970.
+        disk_free: Free bytes for its data, or 0 if it refuses large writes for lack of space.
+        clients: How many clients are connected.
+        clients_max: How many may be.
+        linked: The members to which it is connected, or None if it does not say.
+    """
 
     node: str
     cluster: str
@@ -420,7 +447,9 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         return self.role in (Role.LEADER, Role.PRIMARY)
 
 
-FromClient = Hello | Write | Query | Watch | Unwatch | Ping | Status | Reconfigure
+Request = Write | Query | Watch | Unwatch | Status | Reconfigure
+"""What a client may ask of the service, over any wire protocol."""
+FromClient = Hello | Ping | Request
 FromServer = Hello | Written | Answer | Changes | Refused | Pong | Done | Report
 
 _encoder = msgspec.msgpack.Encoder()
@@ -452,8 +481,11 @@ class FrameReader:
             self._rest += data
             if len(self._rest) < self._needed:
                 return []
-            data, self._rest = bytes(self._rest), bytearray()
-        at, end, bodies = 0, len(data), []
+            data = bytes(self._rest)
+            self._rest = bytearray()
+        bodies = []
+        at = 0
+        end = len(data)
         while (body := at + LENGTH_BYTES) <= end:
             length = int.from_bytes(data[at:body], "big")
             if length > self._bytes_max:

@@ -1,38 +1,41 @@
 """The interface between the service and the protocol that orders its commands.
 
-A replica consists of a node with the protocol's actor, a state machine and an Ordering. The
-Ordering passes the requests of clients to the protocol, and ordered commands to the state machine.
+A replica consists of a node with the protocol's actor, a state machine and a Backend. The Backend
+passes the requests of clients to the protocol, and ordered commands to the state machine.
 """
 
 from __future__ import annotations
 
 import abc
 import time
-from typing import TYPE_CHECKING, Any, Protocol
+from collections.abc import Callable
+from typing import Any, Protocol
 
 import msgspec
 
 from quorate.kernel import Actor, Message, NodeId, Output
-from quorate.runtime import Authenticator, Cluster, Limits
+from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
-from quorate.service.api.errors import ServiceError, Unsupported
-from quorate.service.api.messages import MemberRole, RequestKind, Role
+from quorate.service.api.errors import Code, ServiceError, Unsupported, error_for
 from quorate.service.config import Config
 from quorate.service.store.state_machine import StateMachine
 
-if TYPE_CHECKING:
-    from quorate.runtime.node import Node
-
-
-GUESTS = 8
+GUESTS_MAX = 8
 """How many members that a replica does not know yet may connect to it."""
 
 
-class Status(msgspec.Struct, frozen=True):
-    """The state of a replica, to be shown: its role, the leader, the ballot or view, the last slot
-    decided here, and the slot of the last snapshot."""
+class ProtocolStatus(msgspec.Struct, frozen=True):
+    """Where a replica stands in its protocol.
 
-    role: Role
+    Attributes:
+        role: What it is doing.
+        leader: The leader's name, or "" if none is known.
+        ballot: The ballot or view, to be shown.
+        decided: The last slot that is decided here.
+        snapshot: The slot of the last snapshot.
+    """
+
+    role: messages.Role
     leader: NodeId
     ballot: str
     decided: int
@@ -48,10 +51,10 @@ class Credentials(msgspec.Struct, frozen=True):
 
 
 class Requester(Protocol):
-    """A client's connection, to which answers are sent."""
+    """The way back to a client. Each wire protocol's connection is one."""
 
-    full: bool
-    """Whether much of what was sent has not been read yet."""
+    congested: bool
+    """Whether the client has fallen behind in reading what was sent."""
 
     @property
     def unsent_bytes(self) -> int:
@@ -61,63 +64,98 @@ class Requester(Protocol):
         """Send a message, unless the client has gone."""
 
 
-class Ordering(abc.ABC):
-    """Orders commands together with other replicas, and applies them to this replica's store."""
+class Backend(abc.ABC):
+    """Orders commands together with other replicas, and applies them to this replica's store.
 
-    node: Node
+    The methods that take a request raise ServiceError if they cannot accept it. Once they have,
+    the answer or a later refusal goes to the requester.
+
+    Args:
+        config: The configuration of this replica.
+        make_node: Creates the node that runs the protocol. It is given this backend, to which the
+            node reports.
+    """
+
     host_messages: tuple[type[Message], ...] = ()
+    """The messages that backends exchange outside of the protocol; see `on_message`."""
 
-    def __init__(self, config: Config) -> None:
-        self.config, self.machine = config, StateMachine()
+    def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
+        self.config = config
+        self.machine = StateMachine()
+        self.node = make_node(self)
+
+    # Life cycle.
 
     @staticmethod
     @abc.abstractmethod
     def initial_state(config: Config) -> Actor:
-        """The initial state of the protocol's replica, with an empty disk."""
+        """The state of the protocol's replica with an empty disk."""
 
     @staticmethod
     def credentials(config: Config) -> Credentials:
         """How the node authenticates itself. By default, by a secret that all replicas share."""
         cluster = Cluster(config.cluster, config.secret.encode())
-        return Credentials(cluster, None, Limits(guests=GUESTS))
+        return Credentials(cluster, None, Limits(guests=GUESTS_MAX))
 
     def load(self) -> None:  # noqa: B027
         """Load the store from disk, unless the protocol stores it. Raises StorageError."""
 
-    def begin(self) -> None:  # noqa: B027
+    def start(self) -> None:  # noqa: B027
         """Start, now that the node is running."""
 
+    async def stop(self) -> None:  # noqa: B027
+        """Stop everything that was started in addition to the node."""
+
+    # Requests of clients.
+
     @abc.abstractmethod
-    def take(
-        self, requester: Requester, message: messages.Write | messages.Query, body: bytes
-    ) -> None:
-        """Handle a client's request, which was received as `body`."""
+    def write(self, requester: Requester, write: messages.Write, encoded: bytes) -> None:
+        """Accept a valid batch of writes. `encoded` is the same batch, as it goes into the log."""
+
+    @abc.abstractmethod
+    def query(self, requester: Requester, query: messages.Query) -> None:
+        """Accept linearizable reads."""
 
     def watch(self, requester: Requester, watch: messages.Watch) -> None:
-        """Handle a client's request to watch keys."""
-        requester.send(refused(watch, Unsupported(f"{self.config.protocol} has no watches")))
+        """Begin a watch."""
+        raise Unsupported(f"{self.config.protocol} has no watches")
 
-    def unwatch(self, requester: Requester, id: int | None = None) -> None:  # noqa: B027
-        """End one watch of a client; or, without `id`, all its requests, because it has gone."""
+    def unwatch(self, requester: Requester, id: int) -> None:  # noqa: B027
+        """End a watch."""
+
+    def forget(self, requester: Requester) -> None:  # noqa: B027
+        """Drop the reads and watches of a client that has gone."""
+
+    async def reconfigure(self, request: messages.Reconfigure) -> None:
+        """Change the members, and return when the change is decided."""
+        raise Unsupported(f"members cannot be changed with {self.config.protocol}")
+
+    # The node.
 
     @abc.abstractmethod
     def on_output(self, role: NodeId, output: Output) -> None:
         """Handle an output of the protocol, which is already safe on disk."""
 
+    def on_message(self, peer: NodeId, message: Message) -> None:  # noqa: B027
+        """Handle one of `host_messages`, from the backend of another replica."""
+
+    def submit(self, message: Message) -> None:
+        """Send a message to the protocol's replica on this node."""
+        self.node.submit(self.config.node, message)
+
+    # Status.
+
     @abc.abstractmethod
-    def status(self) -> Status:
-        """The current state of the replica."""
+    def status(self) -> ProtocolStatus:
+        """Where the replica stands in its protocol."""
 
     @property
-    def warning(self) -> str:
-        """An urgent warning for operators, or ""."""
-        return ""
+    def warning(self) -> str | None:
+        """An urgent warning for operators."""
+        return None
 
-    def on_message(self, peer: NodeId, message: Message) -> None:  # noqa: B027
-        """Handle one of `host_messages`, from the host of another replica."""
-
-    def leader(self) -> str:
-        """The address of the leader for clients; "" if it is this replica, or unknown."""
+    def leader_address(self) -> str:
+        """Where clients should go instead of here; "" if this replica leads or knows no leader."""
         leader = self.status().leader
         return "" if leader == self.config.node else self.endpoints().get(leader, "")
 
@@ -129,35 +167,16 @@ class Ordering(abc.ABC):
         """The address of each member for other members."""
         return {name: replica.peer for name, replica in self.config.replicas.items()}
 
-    def members(self) -> dict[NodeId, MemberRole]:
+    def members(self) -> dict[NodeId, messages.MemberRole]:
         """The role of each member."""
-        return dict.fromkeys(sorted(self.config.replicas), MemberRole.VOTER)
-
-    async def reconfigure(self, request: messages.Reconfigure) -> None:
-        """Change the members. Raises ServiceError."""
-        raise Unsupported(f"members cannot be changed with {self.config.protocol}")
-
-    async def stop(self) -> None:  # noqa: B027
-        """Stop everything that was started in addition to the node."""
-
-    def submit(self, message: Message) -> None:
-        """Send a message to the protocol's replica, as its host."""
-        self.node.submit(self.config.node, message)
+        return dict.fromkeys(sorted(self.config.replicas), messages.MemberRole.VOTER)
 
 
-def refused(
-    request: messages.Write | messages.Query | messages.Watch, error: ServiceError, leader: str = ""
-) -> messages.Refused:
-    """The answer to a request that was refused."""
-    if isinstance(request, messages.Write):
-        count = len(request.commands)
-        return messages.Refused(
-            RequestKind.WRITE, request.first, error.code, str(error), leader, count
-        )
-    kind = RequestKind.WATCH if isinstance(request, messages.Watch) else RequestKind.QUERY
-    return messages.Refused(kind, request.id, error.code, str(error), leader)
+def not_leader() -> ServiceError:
+    """The error that sends a client to another replica."""
+    return error_for(Code.NOT_LEADER, "this replica is not the leader")
 
 
-def now_ms() -> int:
-    """The time by which a replica recognizes expired requests."""
+def clock_ms() -> int:
+    """The clock of this replica, on which clients set the deadlines of their writes."""
     return time.monotonic_ns() // 1_000_000

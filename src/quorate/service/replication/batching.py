@@ -1,30 +1,37 @@
-"""Decides when requests go through the protocol, and when a leader hangs."""
+"""When the next batch of requests goes through the protocol, and when a batch has stalled."""
 
 from __future__ import annotations
 
-HOLD_S = 0.001, 0.002
-HANGS_S = 0.5
-HANGS_TIMES = 4
+DELAY_S_MIN = 0.001
+DELAY_S_MAX = 0.002
+"""The bounds of the time for which a round waits for more requests."""
+STALLED_S_MIN = 0.5
+STALLED_FACTOR = 4
+"""A round has stalled after this many times the usual duration, but not before STALLED_S_MIN."""
 STUCK_S = 3.0
+"""How long a round may take before the leader asks another replica to take over."""
 
 
-class Rounds:
-    """Sends requests in rounds, each with all requests that have arrived.
+class Batcher:
+    """Times rounds of the protocol, each of which carries all requests that have arrived.
 
     Many callers ask again as soon as they are answered, but their requests arrive one by one. A
     round costs every replica more than a few requests do, and later requests would have to wait for
     its end. So a round begins only when as many requests as last time have arrived, or after about
-    as long as the last round took.
+    as long as the last round took. All times are in seconds, on the caller's clock.
 
-    `hangs` is set by `watch` if a round takes so much longer than usual that the other replicas may
-    have a new leader, because the disk is stuck or the links are cut.
+    Attributes:
+        stalled: Whether the round takes so much longer than usual that the other replicas may have
+            a new leader, because the disk is stuck or the links are cut. Set by `check`.
     """
 
     def __init__(self) -> None:
-        self._began: float | None = None
-        self._until = self._usual_s = self._told = 0.0
-        self._expected = 0
-        self.hangs = False
+        self.stalled = False
+        self._began: float | None = None  # None between rounds
+        self._usual_s = 0.0  # a moving average of the duration
+        self._expected = 0  # how many requests the next round waits for
+        self._wait_until = 0.0
+        self._reported_stuck = 0.0
 
     def begin(self, now: float) -> None:
         """Note that a round begins."""
@@ -33,24 +40,24 @@ class Rounds:
     def end(self, now: float, answered: int, waiting: int) -> None:
         """Note that the round ended with `answered` requests, and that `waiting` have arrived."""
         took_s = 0.0 if self._began is None else now - self._began
-        self._began, self.hangs = None, False
+        self._began = None
+        self.stalled = False
         self._usual_s += (took_s - self._usual_s) / 4
         self._expected = answered + waiting
-        least, most = HOLD_S
-        self._until = now + min(max(took_s, least), most)
+        self._wait_until = now + min(max(took_s, DELAY_S_MIN), DELAY_S_MAX)
 
-    def wait_s(self, now: float, waiting: int) -> float:
+    def delay_s(self, now: float, waiting: int) -> float:
         """How long to wait for more requests than `waiting`; 0 to begin the round."""
-        return 0.0 if waiting >= self._expected else max(self._until - now, 0.0)
+        return 0.0 if waiting >= self._expected else max(self._wait_until - now, 0.0)
 
-    def watch(self, now: float) -> None:
-        """Check whether the round hangs, and set `hangs`."""
-        longest_s = max(HANGS_S, HANGS_TIMES * self._usual_s)
-        self.hangs = self._began is not None and now - self._began > longest_s
+    def check(self, now: float) -> None:
+        """Update `stalled`."""
+        longest_s = max(STALLED_S_MIN, STALLED_FACTOR * self._usual_s)
+        self.stalled = self._began is not None and now - self._began > longest_s
 
-    def is_stuck(self, now: float) -> bool:
-        """Whether the round has hung for STUCK_S, or for as long again since the last True."""
-        if self._began is None or now - max(self._began, self._told) < STUCK_S:
+    def report_stuck(self, now: float) -> bool:
+        """Return True once for every STUCK_S that the round has lasted."""
+        if self._began is None or now - max(self._began, self._reported_stuck) < STUCK_S:
             return False
-        self._told = now
+        self._reported_stuck = now
         return True

@@ -1,90 +1,117 @@
-"""Sends answers to reads, as fast as each client accepts them."""
+"""Sends answers as fast as each client reads them, and without hogging the event loop."""
 
 from __future__ import annotations
 
 import asyncio
+import time
 from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Any
 
 from quorate.service.api import messages
 from quorate.service.replication.backend import Requester
-from quorate.service.replication.turns import Turn
 from quorate.service.store.state_machine import StateMachine
 
+TIME_SLICE_S = 0.02
+"""How long answers may take up the event loop; less than the time between two heartbeats."""
+RETRY_S = 0.005
+"""The pause before trying again to send to clients that had stopped reading."""
 FRAME_BYTES = 1 << 20
+"""The size from which the rest of an answer goes into another frame."""
 UNSENT_BYTES_MAX = 1 << 20
 """How much unsent data may wait for one client, which can ask for more than fits in memory. More is
 sent after it has read that. Its requests are handled in between: it may have a lease to renew."""
-Read = messages.Query | messages.Watch
-Reads = dict[Requester, dict[tuple[type, int], Read]]
-"""The reads of each client, by type and number. Removing a client is fast: thousands may leave at
-the same moment."""
 
 
-def each(reads: Reads) -> list[tuple[Requester, Read]]:
-    """All reads, each with its client."""
-    return [(requester, read) for requester, asked in reads.items() for read in asked.values()]
+class TimeSlice:
+    """The time for answers in one turn of the event loop. Further answers wait for the next."""
+
+    def __init__(self) -> None:
+        self._until: float | None = None
+
+    def is_over(self) -> bool:
+        """Whether the time is used up. The first call in a turn begins the slice."""
+        if self._until is None:
+            self._until = time.monotonic() + TIME_SLICE_S
+            asyncio.get_running_loop().call_soon(self._reset)
+            return False
+        return time.monotonic() >= self._until
+
+    def resume_later(self, work: Callable[[], None]) -> asyncio.TimerHandle:
+        """Call `work` in the next turn if this slice is over; otherwise a little later, when
+        clients may have read more."""
+        pause_s = 0 if self.is_over() else RETRY_S
+        return asyncio.get_running_loop().call_later(pause_s, work)
+
+    def _reset(self) -> None:
+        self._until = None
 
 
-class Answers:
-    """The answers that clients are still waiting for. They contain what the store holds when they
-    are sent, which is as valid as what it held at the time of the request."""
+class AnswerQueue:
+    """The answers to queries that clients are still waiting for.
 
-    def __init__(self, machine: Callable[[], StateMachine]) -> None:
-        self._machine, self._turn = machine, Turn()
+    An answer is read from the store only when it is sent. A later state is as valid for a
+    linearizable read as that at the time of the request.
+    """
+
+    def __init__(self, machine: StateMachine) -> None:
+        self._machine = machine
+        self._slice = TimeSlice()
         self._waiting: dict[Requester, deque[Iterator[messages.Answer]]] = {}
-        self._again: asyncio.TimerHandle | None = None
+        self._timer: asyncio.TimerHandle | None = None
 
-    def give(self, requester: Requester, query: messages.Query) -> None:
-        """Answer a query, in several frames if the answer is long."""
+    def add(self, requester: Requester, query: messages.Query) -> None:
+        """Answer a query, at once if possible, and in several frames if the answer is long."""
         frames = self._frames(query)
-        waits = requester in self._waiting or self._turn.is_over
-        if waits or not self._send(requester, frames):
+        must_wait = requester in self._waiting or self._slice.is_over()
+        if must_wait or not self._send(requester, frames):
             self._waiting.setdefault(requester, deque()).append(frames)
-            self._look_again()
+            self._schedule()
 
     def forget(self, requester: Requester) -> None:
         """Drop the answers to a client that has gone: they would delay the others."""
         self._waiting.pop(requester, None)
 
     def _send(self, requester: Requester, frames: Iterator[messages.Answer]) -> bool:
-        """Send frames as long as the client accepts them and the turn lasts. Returns whether all
+        """Send frames as long as the client accepts them and the slice lasts. Returns whether all
         were sent."""
         for frame in frames:
             requester.send(frame)
-            if requester.unsent_bytes > UNSENT_BYTES_MAX or self._turn.is_over:
+            if requester.unsent_bytes > UNSENT_BYTES_MAX or self._slice.is_over():
                 return False
         return True
 
-    def _try_again(self) -> None:
-        self._again = None
-        for requester, waiting in list(self._waiting.items()):
-            if requester.full:
+    def _resume(self) -> None:
+        self._timer = None
+        for requester, answers in list(self._waiting.items()):
+            if requester.congested:
                 continue
-            if self._turn.is_over:
+            if self._slice.is_over():
                 break
             del self._waiting[requester]
-            while waiting and not requester.full and self._send(requester, waiting[0]):
-                waiting.popleft()
-            if waiting:
-                self._waiting[requester] = waiting  # next time, the others come first
-        self._look_again()
+            while answers and not requester.congested and self._send(requester, answers[0]):
+                answers.popleft()
+            if answers:
+                self._waiting[requester] = answers  # next time, the others come first
+        self._schedule()
 
-    def _look_again(self) -> None:
-        if self._waiting and self._again is None:
-            self._again = self._turn.go_on(self._try_again)
+    def _schedule(self) -> None:
+        if self._waiting and self._timer is None:
+            self._timer = self._slice.resume_later(self._resume)
 
     def _frames(self, query: messages.Query) -> Iterator[messages.Answer]:
-        first, size = 0, 0
+        machine = self._machine
         results: list[Any] = []
-        for number, read in enumerate(query.reads):
-            machine = self._machine()
-            result = machine.read(read)
+        first = 0
+        size = 0
+        for count, read in enumerate(query.reads, 1):
+            result: Any = machine.read(read)
             results.append(result)
             if result is not None:
-                value: Any = result[0]
-                size += len(value) if type(read) is messages.Get else FRAME_BYTES
-            if size >= FRAME_BYTES or number == len(query.reads) - 1:
-                yield messages.Answer(query.id, first, machine.revision, results, machine.store)
-                first, results, size = number + 1, [], 0
+                # A page is not measured: it always ends its frame.
+                size += len(result[0]) if type(read) is messages.Get else FRAME_BYTES
+            if size >= FRAME_BYTES or count == len(query.reads):
+                yield messages.Answer(query.id, first, machine.revision, results, machine.store_id)
+                results = []
+                first = count
+                size = 0

@@ -1,24 +1,36 @@
-"""The members of the cluster according to the log, with their addresses."""
+"""The members of the cluster according to the log, their addresses, and changes to them."""
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 import re
 import time
 from collections.abc import Callable
 
 from quorate.kernel import Message, NodeId
-from quorate.protocols import reconfigurable_paxos as protocol
-from quorate.runtime.node import Node
-from quorate.service.api import messages
-from quorate.service.api.errors import Code, InvalidArgument, OutcomeUnknown, error_for
-from quorate.service.api.messages import MemberRole
+from quorate.protocols import reconfigurable_paxos
+from quorate.protocols.reconfigurable_paxos import Member
+from quorate.runtime import Node
+from quorate.service.api.errors import (
+    Code,
+    InvalidArgument,
+    OutcomeUnknown,
+    ServiceError,
+    error_for,
+)
+from quorate.service.api.messages import MemberAction, MemberRole, Reconfigure
 from quorate.service.config import Config, Replica, address
+from quorate.service.replication.backend import not_leader
 
 log = logging.getLogger(__name__)
-CHANGE_S = 20.0
-NAME = re.compile(r"\w([\w.-]*\w)?")
+
+CHANGE_TIMEOUT_S = 20.0
+RESUBMIT_S = 0.2
+"""The interval at which a change is submitted until it is made. The protocol ignores a change while
+an earlier one is under way."""
+VALID_NAME = re.compile(r"\w([\w.-]*\w)?")
 ADDED = " added"
 """Marks the addresses of a member that an operator has added. Configuration files may still have
 those of a former member with the same name."""
@@ -31,102 +43,117 @@ class Membership:
     need its own way to reach the others.
     """
 
-    def __init__(self, config: Config) -> None:
+    def __init__(self, config: Config, node: Node) -> None:
         self._config = config
-        self._members = protocol.Members()
+        self._node = node
+        self._members = reconfigurable_paxos.Members()
         self._changed = asyncio.Event()
 
-    def adopt(self, value: bytes, node: Node) -> None:
+    def adopt(self, value: bytes) -> None:
         """Use the members in a value of the log, if they are newer, and connect to them."""
-        members = protocol.members_in(value)
+        members = reconfigurable_paxos.members_in(value)
         if members is None or members.version <= self._members.version:
             return
-        was, self._members = self._members.get(self._config.node), members
-        node.transport.set_peers({name: address(peer) for name, peer in self.peers().items()})
+        me = self._config.node
+        removed = self._members.get(me) is not None and members.get(me) is None
+        self._members = members
+        self._node.transport.set_peers({name: address(at) for name, at in self.peers().items()})
         self._changed.set()
-        if was is not None and members.get(self._config.node) is None:
-            log.warning("%s has been removed from the cluster", self._config.node)
+        if removed:
+            log.warning("%s has been removed from the cluster", me)
 
-    def _place(self, seat: protocol.Member) -> Replica:
-        known = self._config.replicas.get(seat.name)
-        if known is not None and not seat.address.endswith(ADDED):
-            return known
-        return Replica(*seat.address.removesuffix(ADDED).split())
+    def _addresses(self, member: Member) -> Replica:
+        configured = self._config.replicas.get(member.name)
+        if configured is not None and not member.address.endswith(ADDED):
+            return configured
+        return Replica(*member.address.removesuffix(ADDED).split())
 
     def peers(self) -> dict[NodeId, str]:
         """The address of each member for other members."""
-        return {seat.name: self._place(seat).peer for seat in self._members.all}
+        return {member.name: self._addresses(member).peer for member in self._members.all}
 
     def endpoints(self) -> dict[NodeId, str]:
-        """The address of each member for clients."""
-        seats = self._members.all
-        return {seat.name: self._place(seat).client for seat in seats} or self._config.clients()
+        """The address of each member for clients; the configured ones until the log names any."""
+        known = {member.name: self._addresses(member).client for member in self._members.all}
+        return known or self._config.clients()
 
     def roles(self) -> dict[NodeId, MemberRole]:
-        """The role of each member: voter, learner or expected."""
-        return {
-            seat.name: MemberRole.VOTER
-            if seat.votes
-            else MemberRole.LEARNER
-            if seat.disk
-            else MemberRole.EXPECTED
-            for seat in self._members.all
-        }
+        """The role of each member."""
+        return {member.name: _role_of(member) for member in self._members.all}
 
-    async def change(
-        self,
-        request: messages.Reconfigure,
-        leader: Callable[[], NodeId],
-        submit: Callable[[Message], None],
-    ) -> None:
-        """Make a change, as the leader. Raises ServiceError."""
-        name, me, seat = request.node, self._config.node, self._members.get(request.node)
-        if request.action == "add":
-            place = f"{request.peer} {request.client}"
-            if seat is not None:  # the caller may be repeating a request that succeeded
-                there = seat.address.removesuffix(ADDED)
-                if there == place:
-                    return
-                raise InvalidArgument(f"{name} is a member already, at {there}")
-            if not NAME.fullmatch(name):
-                raise InvalidArgument(
-                    "a name has letters and digits, and between them also . and -"
-                )
-            address(request.peer), address(request.client)  # raises an error if invalid
-            if other := [n for n, at in self.endpoints().items() if at == request.client]:
-                raise InvalidArgument(f"{request.client} is the address of {other[0]}")
-            change: Message = protocol.AddLearner(name, place + ADDED)
-        elif seat is None:
-            raise InvalidArgument(
-                f"there is no member {name!r}; there is: {', '.join(self._members.names)}"
-            )
-        elif request.action == "lead":
-            change = protocol.TransferLeadership(name)
-        elif self._members.voters == (name,):
-            raise InvalidArgument(f"{name} is the only member that votes")
-        else:
-            change = protocol.RemoveMember(name)
+    async def change(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
+        """Make a change as the leader, and wait until it is decided.
 
-        def made() -> bool:
-            if request.action == "lead":
-                return leader() == name
-            return (self._members.get(name) is not None) is (request.action == "add")
+        Args:
+            request: The change.
+            leader: Returns the name of the present leader, or "" if there is none.
 
-        end = time.monotonic() + CHANGE_S
-        while not made():
-            if leader() != me and (leader() or request.action != "lead"):
-                raise error_for(Code.NOT_LEADER, "not leader")
-            if time.monotonic() > end and request.action == "lead":
-                raise error_for(
-                    Code.DEADLINE_EXCEEDED,
-                    f"{name} did not take over in time: check that it is running, and votes",
-                )
-            if time.monotonic() > end:
-                raise OutcomeUnknown(
-                    "most members did not answer in time: the change may still be made"
-                )
-            submit(change)
+        Raises:
+            UsageError: If the change is impossible.
+            ServiceError: If this replica stops leading, or the change takes too long.
+        """
+        message = self._message_for(request)
+        deadline = time.monotonic() + CHANGE_TIMEOUT_S
+        while not self._is_made(request, leader()):
+            # During a transfer of leadership, there is no leader for a moment.
+            transferring = request.action is MemberAction.LEAD and not leader()
+            if leader() != self._config.node and not transferring:
+                raise not_leader()
+            if time.monotonic() > deadline:
+                raise _timeout_error(request)
+            self._node.submit(self._config.node, message)
             self._changed.clear()
-            await asyncio.gather(
-                asyncio.wait_for(self._changed.wait(), 0.2), return_exceptions=True
-            )
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(RESUBMIT_S):
+                    await self._changed.wait()
+
+    def _message_for(self, request: Reconfigure) -> Message:
+        """The protocol's message for a change. Raises UsageError if it is impossible."""
+        name = request.node
+        if request.action is MemberAction.ADD:
+            addresses = f"{request.peer} {request.client}"
+            self._validate_addition(request, addresses)
+            return reconfigurable_paxos.AddLearner(name, addresses + ADDED)
+        if self._members.get(name) is None:
+            names = ", ".join(self._members.names)
+            raise InvalidArgument(f"there is no member {name!r}; there is: {names}")
+        if request.action is MemberAction.LEAD:
+            return reconfigurable_paxos.TransferLeadership(name)
+        if self._members.voters == (name,):
+            raise InvalidArgument(f"{name} is the only member that votes")
+        return reconfigurable_paxos.RemoveMember(name)
+
+    def _validate_addition(self, request: Reconfigure, addresses: str) -> None:
+        if (member := self._members.get(request.node)) is not None:
+            present = member.address.removesuffix(ADDED)
+            if present != addresses:
+                raise InvalidArgument(f"{request.node} is a member already, at {present}")
+            return  # the caller repeats a request that has succeeded
+        if not VALID_NAME.fullmatch(request.node):
+            raise InvalidArgument("a name has letters and digits, and between them also . and -")
+        for text in (request.peer, request.client):
+            address(text)  # raises UsageError
+        for name, endpoint in self.endpoints().items():
+            if endpoint == request.client:
+                raise InvalidArgument(f"{request.client} is the address of {name}")
+
+    def _is_made(self, request: Reconfigure, leader: NodeId) -> bool:
+        if request.action is MemberAction.LEAD:
+            return leader == request.node
+        is_member = self._members.get(request.node) is not None
+        return is_member == (request.action is MemberAction.ADD)
+
+
+def _role_of(member: Member) -> MemberRole:
+    if member.votes:
+        return MemberRole.VOTER
+    return MemberRole.LEARNER if member.disk else MemberRole.EXPECTED
+
+
+def _timeout_error(request: Reconfigure) -> ServiceError:
+    if request.action is MemberAction.LEAD:
+        return error_for(
+            Code.DEADLINE_EXCEEDED,
+            f"{request.node} did not take over in time: check that it is running, and votes",
+        )
+    return OutcomeUnknown("most members did not answer in time: the change may still be made")

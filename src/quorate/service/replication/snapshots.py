@@ -1,9 +1,9 @@
 """Snapshots of the store on disk.
 
-They are written in pieces while writes continue, read at the start, and sent to replicas that have
+They are written in chunks while writes continue, read at the start, and sent to replicas that have
 fallen behind the log. A snapshot is a file `<slot>.state` in the format of a log segment
-(runtime/wal_segment.py): a record for the head, one for each piece, and an empty record at the end,
-without which the file is incomplete.
+(runtime/wal_segment.py): a record for the header, one for each chunk, and an empty record at the
+end, without which the file is incomplete.
 """
 
 from __future__ import annotations
@@ -15,64 +15,72 @@ import mmap
 import os
 import secrets
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import msgspec
 
-from quorate.errors import DataLost, StorageError, UsageError
-from quorate.kernel import Message, NodeId
+from quorate.errors import StorageError, UsageError
+from quorate.kernel import Message
 from quorate.runtime import wal_segment
 from quorate.runtime.disk import Disk, free_bytes, read_all, write_all
-from quorate.service.store.state_machine import StateMachine, decode_head, decode_piece, encode
+from quorate.service.store.state_machine import (
+    Restorer,
+    StateMachine,
+    decode_chunk,
+    decode_header,
+    encode,
+)
 
 log = logging.getLogger(__name__)
 T = TypeVar("T")
 
 SUFFIX = ".state"
-NEW, FETCHED = "new state", "fetched state"
-"""The names of incomplete snapshots."""
+SAVING_FILE = "new state"
+FETCHING_FILE = "fetched state"
+"""The names of snapshots that are still incomplete."""
 ITEM_BYTES = 32
 """The size of an item in a snapshot, without its key and value."""
-FETCHED_S = 60.0
-"""How long an outdated snapshot is kept after another host last asked for a part of it."""
+KEEP_FETCHED_S = 60.0
+"""How long an outdated snapshot is kept after another replica last fetched a part of it."""
 CATCH_UP_S = 10.0
-"""How long the log since a snapshot is kept after another host last asked for a part of that."""
-REST, REST_S_MAX = 7, 1.0
-"""How long to pause after writing each piece of a snapshot, so that it hardly delays requests: as a
-multiple of the time that the piece took, and at most. The limit matters if the process was paused,
-because a piece then seems to have taken hours."""
+"""How long the log since a snapshot is kept after another replica last fetched a part of it."""
+PAUSE_FACTOR = 7
+PAUSE_S_MAX = 1.0
+"""How long to pause after writing each chunk of a snapshot, so that it hardly delays requests: as a
+multiple of the time that the chunk took, and at most. The limit matters if the process was paused,
+because a chunk then seems to have taken hours."""
 
 
-class Fetch(Message, frozen=True):
-    """Host → host: asks for the record at `offset` (0: the first) of the snapshot of `slot`."""
+class FetchRecord(Message, frozen=True):
+    """Backend → backend: asks for the record at `offset` (0: the first) of a snapshot."""
 
     slot: int
     offset: int
 
 
 class Record(Message, frozen=True):
-    """Host → host: the record asked for, and the offset of the next one. If that snapshot is gone,
-    the first record of the latest one; slot 0 if there is none."""
+    """Backend → backend: the record asked for, and the offset of the next one. If that snapshot is
+    gone, the first record of the latest one; slot 0 if there is none."""
 
     slot: int
     offset: int
     body: bytes
     next: int
 
-    def answers(self, ask: Fetch) -> bool:
-        """Whether this answers `ask`, and not an earlier request that was answered twice."""
-        begins = self.offset == 0 and (self.slot > ask.slot or not self.slot)
-        return begins or (self.slot, self.offset) == (ask.slot, ask.offset)
+    def answers(self, request: FetchRecord) -> bool:
+        """Whether this answers `request`, and not an earlier request that was answered twice."""
+        begins = self.offset == 0 and (self.slot > request.slot or not self.slot)
+        return begins or (self.slot, self.offset) == (request.slot, request.offset)
 
 
-def snapshots(directory: Path) -> list[Path]:
+def snapshot_files(directory: Path) -> list[Path]:
     """The snapshots in a directory, the latest last. Ignores other files."""
     return sorted(path for path in directory.glob("*" + SUFFIX) if path.stem.isdecimal())
 
 
-def _read(decode: Callable[[bytes], T], body: bytes) -> T:
+def _decode(decode: Callable[[bytes], T], body: bytes) -> T:
     """Decode a record. Raises UsageError if another version wrote it: nothing is damaged."""
     try:
         return decode(body)
@@ -83,17 +91,12 @@ def _read(decode: Callable[[bytes], T], body: bytes) -> T:
         ) from error
 
 
-def lost_from(slot: int, begins: int, me: NodeId) -> DataLost:
-    """The error if the store is at `slot`, but the log begins later."""
-    problem = f"the store is at slot {slot}, but the log begins at {begins}: a part is lost"
-    return DataLost(problem, me)
-
-
-class Writer:
+class SnapshotWriter:
     """Writes a snapshot, which gets its final name when it is complete."""
 
     def __init__(self, directory: Path, name: str, disk: Disk) -> None:
-        self._path, self._disk = directory / name, disk
+        self._path = directory / name
+        self._disk = disk
         self._salt = secrets.token_bytes(16)
         header = wal_segment.Header(wal_segment.FORMAT, "", "", 0, self._salt)
         self._buffer = bytearray(wal_segment.pack_header(header))
@@ -113,7 +116,8 @@ class Writer:
 
     def flush(self) -> None:
         """Write the buffer to the file."""
-        data, self._buffer = self._buffer, bytearray()
+        data = self._buffer
+        self._buffer = bytearray()
         write_all(self._disk, self._fd, data, self._end)
         self._end += len(data)
 
@@ -126,23 +130,25 @@ class Writer:
         os.rename(self._path, path)
         self._disk.sync_directory(path.parent)
         self.close()
-        for other in snapshots(path.parent):
+        for other in snapshot_files(path.parent):
             if int(other.stem) < slot:
                 other.unlink(missing_ok=True)
 
     def close(self) -> None:
         """Close the file, and remove it if it is incomplete: it may have filled the disk."""
-        fd, self._fd = self._fd, -1
+        fd = self._fd
+        self._fd = -1
         if fd >= 0:
             os.close(fd)
             self._path.unlink(missing_ok=True)
 
 
-class Reader:
+class SnapshotReader:
     """A snapshot on disk."""
 
     def __init__(self, path: Path) -> None:
-        self.slot, self._path = int(path.stem), path
+        self.slot = int(path.stem)
+        self._path = path
         with path.open("rb") as file:
             if not os.fstat(file.fileno()).st_size:
                 raise StorageError(f"{path} is empty: a part of the store is lost here")
@@ -152,13 +158,13 @@ class Reader:
         except StorageError as error:
             raise StorageError(f"{path}, {error}: a part of the store is lost here") from error
         self._salt = header.salt
-        self._asked_s = -FETCHED_S  # when another host fetched a part of it
+        self._fetched_s = -KEEP_FETCHED_S  # when another replica fetched a part of it
         self.is_damaged = False  # set when damage is found
 
     @property
-    def is_fetched(self) -> bool:
-        """Whether another host is still fetching this snapshot."""
-        return time.monotonic() < self._asked_s + FETCHED_S
+    def recently_fetched(self) -> bool:
+        """Whether another replica is still fetching this snapshot."""
+        return time.monotonic() < self._fetched_s + KEEP_FETCHED_S
 
     def records(self, start: int = 0) -> Iterator[tuple[bytes, int]]:
         """Yield each record from an offset on, with the offset of the next one. Raises StorageError
@@ -170,135 +176,144 @@ class Reader:
         raise StorageError(f"{self._path} is damaged: a part of the store is lost here")
 
     def answer(self, offset: int) -> Record:
-        """The record at an offset, for another host. Its slot is 0 if it cannot be read."""
+        """The record at an offset, for another replica. Its slot is 0 if it cannot be read."""
         try:
             body, end = next(self.records(offset))
         except StorageError as error:
             log.error("%s", error)
             self.is_damaged = True
             return Record(0, 0, b"", 0)
-        self._asked_s = time.monotonic() if body else -FETCHED_S
+        self._fetched_s = time.monotonic() if body else -KEEP_FETCHED_S
         return Record(self.slot, offset, body, end)
 
 
-class Checkpoints:
+class SnapshotStore:
     """The snapshots of one replica."""
 
     def __init__(self, directory: Path, disk: Disk | None = None) -> None:
-        self._directory, self._disk = directory, disk or Disk()
-        self._latest: Reader | None = None
-        self._older: Reader | None = None  # others may still be reading it
-        self._asked_s = -CATCH_UP_S  # when another host fetched a part of one
+        self._directory = directory
+        self._disk = disk or Disk()
+        self._latest: SnapshotReader | None = None
+        self._older: SnapshotReader | None = None  # others may still be reading it
+        self._fetched_s = -CATCH_UP_S  # when another replica fetched a part of one
 
     def load(self) -> StateMachine:
         """The store of the latest snapshot, or an empty one if there is none. Raises StorageError,
         or UsageError if another version wrote the snapshot."""
         self._disk.enter(self._directory)
-        for name in (NEW, FETCHED):  # left by a process that was killed
+        for name in (SAVING_FILE, FETCHING_FILE):  # left by a process that was killed
             with contextlib.suppress(OSError):
                 (self._directory / name).unlink()
-        paths = snapshots(self._directory)
+        paths = snapshot_files(self._directory)
         if not paths:
             return StateMachine()
+        # Read it once: in a mapped file, a bad sector would end the process with SIGBUS.
         with paths[-1].open("rb") as file:
             try:
                 read_all(file.fileno())
             except OSError as error:
                 why = f"{error.strerror}: a part of the store is lost here"
                 raise StorageError(f"{paths[-1]}: {why}") from error
-        self._latest = Reader(paths[-1])
+        self._latest = SnapshotReader(paths[-1])
         records = self._latest.records()
-        head = _read(decode_head, next(records)[0])
-        return StateMachine.restored(head, (_read(decode_piece, it) for it, _ in records if it))
+        header = _decode(decode_header, next(records)[0])
+        chunks = (_decode(decode_chunk, body) for body, _ in records if body)
+        return StateMachine.restored(header, chunks)
 
     async def save(
         self, machine: StateMachine, urgent: Callable[[], bool] = lambda: False
     ) -> tuple[int, bytes]:
         """Write a snapshot of `machine` as it is now, while it keeps running. Skips the pauses when
         `urgent()` is true. Returns the slot and the members. Raises OSError."""
-        with machine.snapshot() as (head, pieces):
-            writer = Writer(self._directory, NEW, self._disk)
+        with machine.snapshot() as (header, chunks):
+            writer = SnapshotWriter(self._directory, SAVING_FILE, self._disk)
             try:
-                writer.add(encode(head))
+                writer.add(encode(header))
                 began = time.monotonic()
-                for piece in pieces:
-                    await asyncio.to_thread(writer.write, encode(piece))
+                for chunk in chunks:
+                    await asyncio.to_thread(writer.write, encode(chunk))
                     if not urgent():
-                        await asyncio.sleep(min(REST * (time.monotonic() - began), REST_S_MAX))
+                        await asyncio.sleep(
+                            min(PAUSE_FACTOR * (time.monotonic() - began), PAUSE_S_MAX)
+                        )
                     began = time.monotonic()
-                await asyncio.to_thread(writer.finish, head.slot)
+                await asyncio.to_thread(writer.finish, header.slot)
             finally:
                 writer.close()
-        self._use(head.slot)
-        return head.slot, head.members
+        self._open(header.slot)
+        return header.slot, header.members
 
-    def record(self, ask: Fetch) -> Record:
-        """The answer to another host."""
-        self._asked_s = time.monotonic()
+    def serve(self, request: FetchRecord) -> Record:
+        """The answer to another replica."""
+        self._fetched_s = time.monotonic()
         latest = self._latest
         for reader in (latest, self._older):
-            if reader is not None and reader.slot == ask.slot:
-                return reader.answer(ask.offset)
+            if reader is not None and reader.slot == request.slot:
+                return reader.answer(request.offset)
         return Record(0, 0, b"", 0) if latest is None else latest.answer(0)
 
-    async def fetch(self, ask: Callable[[Fetch], Any], slot: int) -> StateMachine | None:
-        """Copy a snapshot of at least `slot` from another host, record by record. `ask` returns the
-        host's answer, or None if there is none. Returns None if the host has no such snapshot or
-        stops answering. Raises OSError, or UsageError if another version wrote the snapshot."""
-        writer: Writer | None = None
-        machine = StateMachine()
-        at = Fetch(0, 0)
-        try:
-            while True:
-                record: Record | None = await ask(at)
-                if record is None or record.slot < slot:
-                    return None
-                if record.offset == 0:
-                    if writer is not None:
-                        writer.close()
-                    writer = Writer(self._directory, FETCHED, self._disk)
-                    machine = StateMachine.without_items(_read(decode_head, record.body))
-                elif record.body:
-                    machine.add(_read(decode_piece, record.body))
-                assert writer is not None
-                if not record.body:
-                    await asyncio.to_thread(writer.finish, record.slot)
-                    break
-                await asyncio.to_thread(writer.write, record.body)
-                at = Fetch(record.slot, record.next)
-        finally:
-            if writer is not None:
-                writer.close()
-        machine.complete()
-        self._use(machine.slot)
-        return machine
+    async def fetch(
+        self, ask: Callable[[FetchRecord], Awaitable[Record | None]], slot: int
+    ) -> StateMachine | None:
+        """Copy a snapshot of at least `slot` from another replica, record by record.
+
+        Args:
+            ask: Returns that replica's answer to a request, or None if there is none.
+            slot: The oldest slot that is of use.
+
+        Returns:
+            The state, or None if the replica has no such snapshot or stops answering.
+
+        Raises:
+            OSError: If the snapshot cannot be written here.
+            UsageError: If another version of Quorate wrote it.
+        """
+        record = await ask(FetchRecord(0, 0))
+        while record is not None and record.slot >= slot:
+            restorer = Restorer(_decode(decode_header, record.body))
+            writer = SnapshotWriter(self._directory, FETCHING_FILE, self._disk)
+            with contextlib.closing(writer):
+                while True:
+                    await asyncio.to_thread(writer.write, record.body)
+                    record = await ask(FetchRecord(record.slot, record.next))
+                    if record is None or record.offset == 0:
+                        break  # the replica is silent, or begins again with a later snapshot
+                    if not record.body:
+                        await asyncio.to_thread(writer.finish, record.slot)
+                        self._open(record.slot)
+                        return restorer.finish()
+                    restorer.add(_decode(decode_chunk, record.body))
+        return None
 
     @property
-    def are_fetched(self) -> bool:
-        """Whether another host is fetching a snapshot, or has just done so."""
-        return time.monotonic() < self._asked_s + CATCH_UP_S
+    def recently_fetched(self) -> bool:
+        """Whether another replica is fetching a snapshot, or has just done so."""
+        return time.monotonic() < self._fetched_s + CATCH_UP_S
 
     @property
-    def are_damaged(self) -> bool:
+    def latest_is_damaged(self) -> bool:
         """Whether the latest snapshot turned out to be damaged. The store in memory is intact."""
         return self._latest is not None and self._latest.is_damaged
 
-    def _use(self, slot: int) -> None:
-        path, latest = self._directory / f"{slot:012}{SUFFIX}", self._latest
+    def _open(self, slot: int) -> None:
+        """Serve the snapshot of `slot` from now on, unless a later one was completed first."""
+        path = self._directory / f"{slot:012}{SUFFIX}"
+        latest = self._latest
         if path.exists() and (latest is None or slot > latest.slot):
-            self._older, self._latest = latest, Reader(path)
-            self._let_go()
+            self._latest = SnapshotReader(path)
+            self._older = latest
+            self._close_older()
 
-    def _let_go(self) -> None:
-        """Close the older snapshot if no host is fetching it. Its disk space is not free before."""
-        if self._older is not None and not self._older.is_fetched:
+    def _close_older(self) -> None:
+        """Close the older snapshot, which frees its disk space, unless it is being fetched."""
+        if self._older is not None and not self._older.recently_fetched:
             self._older = None
 
-    def room_bytes(self, machine: StateMachine) -> int:
+    def spare_bytes(self, machine: StateMachine) -> int:
         """How much free disk space another snapshot would leave. It replaces one that is being
         written."""
-        self._let_go()
+        self._close_older()
         free = free_bytes(self._directory)
         with contextlib.suppress(FileNotFoundError):
-            free += os.stat(self._directory / NEW).st_size
-        return free - machine.bytes - ITEM_BYTES * len(machine)
+            free += os.stat(self._directory / SAVING_FILE).st_size
+        return free - machine.keyspace.size_bytes - ITEM_BYTES * len(machine.keyspace)

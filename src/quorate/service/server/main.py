@@ -15,13 +15,13 @@ from quorate.errors import DataLost
 from quorate.kernel import Actor
 from quorate.runtime.event_loop import run
 from quorate.service.config import Config, load_config
-from quorate.service.server.replica import Server, as_it_is
+from quorate.service.server.replica import Server
 
 
 def run_replica(
     file: Path,
     record: Path | None = None,
-    wrap_actor: Callable[[Actor], Actor] = as_it_is,
+    wrap_actor: Callable[[Actor], Actor] | None = None,
     with_parent: bool = False,
 ) -> None:
     """Run the replica that a TOML file describes until the process is told to end; see `serve`."""
@@ -44,7 +44,7 @@ async def serve(
     config: Config,
     record: Path | None = None,
     ready: Callable[[], None] | None = None,
-    wrap_actor: Callable[[Actor], Actor] = as_it_is,
+    wrap_actor: Callable[[Actor], Actor] | None = None,
     with_parent: bool = False,
 ) -> None:
     """Run one replica until SIGTERM or SIGINT, and raise its error if it fails.

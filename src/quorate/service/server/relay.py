@@ -9,22 +9,24 @@ from typing import Any
 from quorate._util.net import join
 from quorate.service.config import Address
 
-CONNECT_S = 0.5
+CONNECT_TIMEOUT_S = 0.5
 
 
-class _End(asyncio.Protocol):
+class _Forwarder(asyncio.Protocol):
     """One of two connections. Writes what it receives to the other one, which sets the speed."""
 
     def __init__(
         self,
         other: asyncio.Transport,
-        lost: Callable[[Any], object],
-        heard: Callable[[], object] = lambda: None,
+        on_lost: Callable[[Any], object],
+        on_data: Callable[[], object] = lambda: None,
     ) -> None:
-        self._other, self._lost, self._heard = other, lost, heard
+        self._other = other
+        self._on_lost = on_lost
+        self._on_data = on_data
 
     def data_received(self, data: bytes) -> None:
-        self._heard()
+        self._on_data()
         self._other.write(data)
 
     def pause_writing(self) -> None:
@@ -35,20 +37,22 @@ class _End(asyncio.Protocol):
 
     def connection_lost(self, error: Exception | None) -> None:
         self._other.close()
-        self._lost(error)
+        self._on_lost(error)
 
 
 async def relay(
-    client: asyncio.Transport, where: Address, heard: Callable[[], object] = lambda: None
+    client: asyncio.Transport, leader: Address, on_data: Callable[[], object] = lambda: None
 ) -> None:
-    """Relay a client's connection to the leader at `where`, until either side closes it. Calls
-    `heard` whenever the client sends something."""
+    """Relay a client's connection to the leader, until either side closes it. Calls `on_data`
+    whenever the client sends something."""
     ended = asyncio.Event()
     try:
-        onward = await join(_End(client, lambda _: ended.set()), where, CONNECT_S)
+        upstream = await join(_Forwarder(client, lambda _: ended.set()), leader, CONNECT_TIMEOUT_S)
     except (OSError, UnicodeError, RuntimeError):
-        return client.close()
+        client.close()
+        return
     if client.is_closing():  # `ended` would never be set
-        return onward.close()
-    client.set_protocol(_End(onward, client.get_protocol().connection_lost, heard))
+        upstream.close()
+        return
+    client.set_protocol(_Forwarder(upstream, client.get_protocol().connection_lost, on_data))
     await ended.wait()

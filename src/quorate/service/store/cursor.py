@@ -1,86 +1,86 @@
-"""Copy a sorted store piece by piece while it changes."""
+"""A consistent view of a range of keys, read chunk by chunk while the store changes."""
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterator
 from itertools import islice
 from typing import Any
 
 from sortedcontainers import SortedDict
 
-PIECE_BYTES = 256 << 10
-PIECE_ITEMS = 500
+CHUNK_BYTES = 256 << 10
+CHUNK_ITEMS = 500
 
-Item = tuple[bytes, int, int, int]
-"""Value, revision of creation, revision of the last change, changes since creation."""
-Piece = list[tuple[bytes, Item]]
-Pieces = contextlib.AbstractContextManager[Iterator[Piece]]
+StoredItem = tuple[bytes, int, int, int]
+"""Value, create revision, mod revision and version. A plain tuple takes the least memory."""
+Chunk = list[tuple[bytes, StoredItem]]
+"""Keys with their items, in key order."""
 
 
-class Copy:
-    """A snapshot of the items from `start` up to, but not including, `end` (b"": no end).
+class Cursor:
+    """Reads the items from `start` up to, but not including, `end` (b"": no end), as they were when
+    it was created.
 
-    The items come in pieces while the store keeps changing. The old value of an item that changes
-    before it is copied is kept for the copy.
+    Nothing is copied up front. If a key changes before the cursor has passed it, the cursor keeps
+    the old item: copy on write.
     """
 
     def __init__(self, items: Any, start: bytes = b"", end: bytes = b"") -> None:
-        self._items, self._start, self._end = items, start, end
-        self._at: bytes | None = None  # the last key copied
-        self._before: Any = SortedDict()  # old items; None: the key did not exist
+        self._items = items
+        self._start = start
+        self._end = end
+        self._position: bytes | None = None  # the last key that was read
+        self._preserved: Any = SortedDict()  # old items; None if the key did not exist
 
-    def changes(self, key: bytes, item: Item | None) -> None:
+    def preserve(self, key: bytes, item: StoredItem | None) -> None:
         """Note that `key`, which holds `item`, is about to change."""
         if key < self._start or (self._end and key >= self._end):
             return
-        if (self._at is None or key > self._at) and key not in self._before:
-            self._before[key] = item
+        if (self._position is None or key > self._position) and key not in self._preserved:
+            self._preserved[key] = item
 
-    def pieces(self) -> Iterator[Piece]:
-        """Yield the pieces in order. The store may change between two."""
-        last = False
-        while not last:
-            keys, size = [], 0
-            begins = self._at is None
-            above = self._items.irange(
-                self._start if begins else self._at, self._end or None, (begins, False)
-            )
-            for key in islice(above, PIECE_ITEMS):
-                keys.append(key)
-                size += len(key) + len(self._items[key][0])
-                if size > PIECE_BYTES:
-                    break
-            else:
-                last = len(keys) < PIECE_ITEMS
-            end = None if last else keys[-1]
-            kept, size = [], 0
-            for key, item in self._before.items():
-                if end is not None and key > end:
-                    break
-                kept.append(key)
-                size += len(key) + (len(item[0]) if item else 0)
-                if size > PIECE_BYTES:  # many items were changed or removed
-                    last, end = False, key
-                    break
-            piece = [
+    def chunks(self) -> Iterator[Chunk]:
+        """Yield the chunks in order. The store may change between two."""
+        while True:
+            live_keys, last = self._next_live_keys()
+            preserved_keys, last = self._next_preserved_keys(last)
+            chunk = [
                 (key, self._items[key])
-                for key in keys
-                if key not in self._before and (end is None or key <= end)
+                for key in live_keys
+                if key not in self._preserved and (last is None or key <= last)
             ]
-            piece += [(key, item) for key in kept if (item := self._before.pop(key)) is not None]
-            self._at = end
-            yield sorted(piece)
+            preserved = [(key, self._preserved.pop(key)) for key in preserved_keys]
+            chunk += [(key, item) for key, item in preserved if item is not None]
+            self._position = last
+            yield sorted(chunk)
+            if last is None:
+                return
 
+    def _next_live_keys(self) -> tuple[list[bytes], bytes | None]:
+        """A chunk's worth of the store's present keys, and the last one unless no more follow."""
+        at_start = self._position is None
+        remaining = self._items.irange(
+            self._start if at_start else self._position, self._end or None, (at_start, False)
+        )
+        keys = []
+        size = 0
+        for key in islice(remaining, CHUNK_ITEMS):
+            keys.append(key)
+            size += len(key) + len(self._items[key][0])
+            if size > CHUNK_BYTES:
+                return keys, key
+        return keys, keys[-1] if len(keys) == CHUNK_ITEMS else None
 
-@contextlib.contextmanager
-def copied(
-    items: Any, copies: list[Copy], start: bytes = b"", end: bytes = b""
-) -> Iterator[Iterator[Piece]]:
-    """The pieces of a new copy, which is in `copies`, and so told of changes, until the end."""
-    copy = Copy(items, start, end)
-    copies.append(copy)
-    try:
-        yield copy.pieces()
-    finally:
-        copies.remove(copy)
+    def _next_preserved_keys(self, last: bytes | None) -> tuple[list[bytes], bytes | None]:
+        """The preserved keys up to `last`, and where the chunk ends. That is before `last` if many
+        items were changed or removed."""
+        keys = []
+        size = 0
+        for key, item in self._preserved.items():
+            if last is not None and key > last:
+                break
+            keys.append(key)
+            size += len(key) + (len(item[0]) if item else 0)
+            if size > CHUNK_BYTES:
+                return keys, key
+        return keys, last

@@ -1,65 +1,73 @@
-"""The values of the log: writes of clients, and the store's time."""
+"""The values of the Paxos log: writes of clients, and the store's time."""
 
 from __future__ import annotations
 
+import enum
 import secrets
 import time
+from collections.abc import Sequence
 
 import msgspec
 
 from quorate.errors import StorageError
-from quorate.service.api import messages
+from quorate.service.api.messages import STORE_ID_RANDOM_BITS, Write
 
-COMMAND_BYTES = 100
-"""The time to apply a command, whatever its size, as the number of bytes sent in that time."""
-ANEW, CLOSED = "anew", "closed"
-"""Used instead of a number. ANEW gives the store a new identity, because it was restored from a
-copy; CLOSED drops sessions that their clients closed. Earlier versions cannot read such an entry,
-and stop: otherwise, their state would differ from that of the other replicas."""
-_2020_S = 1_577_836_800
+_EPOCH_S = 1_577_836_800
+"""The start of 2020. Counting from there, 40 bits of milliseconds last until 2054."""
+
+
+class EntryKind(enum.IntEnum):
+    """What an entry does besides advancing the time.
+
+    A replica stops at a kind that it does not know. If it skipped the entry, its state would differ
+    from that of the others.
+    """
+
+    WRITES = 0
+    """Applies batches of writes."""
+    TICK = 1
+    """Nothing else: a lease is due to end."""
+    NEW_STORE_ID = 2
+    """Gives the store a new id, because it was restored from a copy."""
+    PURGE_SESSIONS = 3
+    """Drops the sessions that their clients have closed."""
 
 
 class Entry(msgspec.Struct, frozen=True, array_like=True):
-    """A value of the log: who proposed it, the store's time, and batches of writes as clients sent
-    them."""
+    """A value of the log.
+
+    Attributes:
+        origin: The process that proposed it; see `new_origin`.
+        number: Counts that process's entries of writes, so that it recognizes them when they are
+            decided. 0 in other entries.
+        now_ms: The store's time.
+        batches: The writes, as clients sent them.
+        kind: What the entry does.
+    """
 
     origin: int
-    number: int | str
+    number: int
     now_ms: int
-    batches: list[messages.Write]
-
-
-class _RawEntry(msgspec.Struct, frozen=True, array_like=True):
-    """An Entry whose batches are already encoded."""
-
-    origin: int
-    number: int | str
-    now_ms: int
-    batches: list[msgspec.Raw]
+    batches: list[Write]
+    kind: EntryKind = EntryKind.WRITES
 
 
 def new_origin() -> int:
-    """A number that no other replica has, which begins with the time. The first one in a log also
-    identifies the store."""
-    began_ms = max(int(1000 * (time.time() - _2020_S)), 0) % (1 << 40)
-    return (began_ms << messages.STORE_ID_RANDOM_BITS) + secrets.randbits(
-        messages.STORE_ID_RANDOM_BITS
-    )
+    """A number that no other process has, which begins with the time. The first one in a log
+    becomes the id of the store."""
+    began_ms = max(int(1000 * (time.time() - _EPOCH_S)), 0) % (1 << 40)
+    return (began_ms << STORE_ID_RANDOM_BITS) + secrets.randbits(STORE_ID_RANDOM_BITS)
 
 
-def weight_of(write: messages.Write, body: bytes) -> int:
-    """How much a write adds to the size of an entry. That is limited, because replicas do not
-    answer while they apply an entry."""
-    return len(body) + COMMAND_BYTES * len(write.commands)
-
-
-_encode = msgspec.msgpack.Encoder().encode
+_encoder = msgspec.msgpack.Encoder()
 _decoder = msgspec.msgpack.Decoder(Entry)
 
 
-def encode_entry(origin: int, number: int | str, now_ms: int, batches: list[msgspec.Raw]) -> bytes:
-    """The value of the log for an entry."""
-    return _encode(_RawEntry(origin, number, now_ms, batches))
+def encode_entry(
+    kind: EntryKind, origin: int, now_ms: int, number: int = 0, batches: Sequence[bytes] = ()
+) -> bytes:
+    """The value of the log for an Entry whose batches are already encoded."""
+    return _encoder.encode((origin, number, now_ms, list(map(msgspec.Raw, batches)), kind))
 
 
 def decode_entry(value: bytes) -> Entry:

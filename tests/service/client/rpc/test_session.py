@@ -32,7 +32,8 @@ from quorate.service.client.rpc.session import (
     Call,
     Session,
 )
-from quorate.service.store.state_machine import CLOSED_MS, StateMachine
+from quorate.service.store.sessions import CLOSED_MS
+from quorate.service.store.state_machine import StateMachine
 from service.results import DONE, UNMET, applied, changed
 
 A, B, C = (Put(key, b"") for key in (b"a", b"b", b"c"))

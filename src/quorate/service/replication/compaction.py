@@ -1,0 +1,107 @@
+"""When to write a snapshot and truncate the log.
+
+A replica writes a snapshot when its log has grown by half the size of the store. If the log grows
+by another eighth meanwhile, it writes faster. Replicas take turns, so that a majority can
+acknowledge writes without delay.
+"""
+
+from __future__ import annotations
+
+import logging
+
+from quorate._util.tasks import TaskSet
+from quorate.kernel import NodeId
+from quorate.protocols import multi_paxos
+from quorate.runtime import Node
+from quorate.service.replication.quota import DiskQuota
+from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.store.state_machine import StateMachine
+
+log = logging.getLogger(__name__)
+
+LOG_BYTES_MIN = 4 << 20
+"""How much the log grows between two snapshots, however small the store is."""
+FULL_DISK_LOG_BYTES_MIN = 4 << 10
+"""The same on a full disk, where a snapshot may free space."""
+SLOT_BYTES = 200
+"""The memory for a slot of the log, without its value. It matters for many renewals of leases."""
+FETCH_FACTOR = 4
+"""How many times longer the log may grow while another replica fetches a snapshot. That replica
+also needs the log since the snapshot; otherwise it would have to start again."""
+
+
+class Compactor:
+    """Keeps the log of one replica short."""
+
+    def __init__(
+        self,
+        me: NodeId,
+        node: Node,
+        machine: StateMachine,
+        snapshots: SnapshotStore,
+        quota: DiskQuota,
+    ) -> None:
+        self._me = me
+        self._node = node
+        self._machine = machine
+        self._snapshots = snapshots
+        self._quota = quota
+        self._tasks = TaskSet()
+        self._saving = False
+        self._logged_bytes = 0  # since the latest snapshot began
+
+    def start(self) -> None:
+        """Compact a log that consists mostly of the records written at each start. Nothing else
+        would truncate it if the service is started again and again, but nothing is written."""
+        if not self._saving and self._node.log_bytes > LOG_BYTES_MIN + 2 * self._logged_bytes:
+            self._node.compact()
+
+    async def stop(self) -> None:
+        """Abandon a snapshot that is being written."""
+        await self._tasks.cancel()
+
+    def applied(self, value_bytes: int) -> None:
+        """Note that the store has applied a slot with a value of this size."""
+        size = value_bytes + SLOT_BYTES
+        self._logged_bytes += size
+        self._quota.log_grew(size)
+        if not self._saving and self._is_due():
+            self._saving = True
+            self._logged_bytes = 0
+            self._tasks.spawn(self._save())
+
+    def _is_due(self) -> bool:
+        if self._snapshots.latest_is_damaged:
+            return self._snapshot_fits()
+        logged = self._logged_bytes
+        if logged <= FULL_DISK_LOG_BYTES_MIN:
+            return False
+        store_bytes = self._machine.keyspace.size_bytes
+        scarce = logged > store_bytes // 8 and not self._quota.fits(2 * logged)
+        if self._node.disk_is_full or scarce:  # deleted data takes space until the log is cut
+            return self._snapshot_fits()
+        enough = max(LOG_BYTES_MIN, store_bytes // 2)
+        if self._snapshots.recently_fetched:
+            enough *= FETCH_FACTOR
+        # In the order of their names, each replica waits a quarter longer than the one before it.
+        rank = sum(peer < self._me for peer in self._node.transport.peers)
+        return logged > enough * (1 + rank / 4)
+
+    def _snapshot_fits(self) -> bool:
+        return self._snapshots.spare_bytes(self._machine) > 0
+
+    def _is_urgent(self) -> bool:
+        return self._logged_bytes > max(LOG_BYTES_MIN, self._machine.keyspace.size_bytes // 8)
+
+    async def _save(self) -> None:
+        """Write a snapshot, then truncate the log up to it."""
+        try:
+            slot, members = await self._snapshots.save(self._machine, self._is_urgent)
+        except OSError as error:
+            log.error("%s cannot write a snapshot: %s", self._me, error)
+        else:
+            if members:  # otherwise the log is still needed, because only it has the members
+                self._node.submit(self._me, multi_paxos.Truncate(slot, members))
+                self._node.compact()
+        finally:
+            self._saving = False

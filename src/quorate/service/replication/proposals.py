@@ -1,0 +1,178 @@
+"""The writes of a Paxos leader, from their arrival until they are answered.
+
+Writes that arrive while earlier ones are being decided become one entry of the log. So under load
+there are larger entries, not more of them.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from quorate.kernel import Message
+from quorate.protocols import multi_paxos
+from quorate.service.api.errors import (
+    Code,
+    OutcomeUnknown,
+    Overloaded,
+    RequestFailed,
+    ServiceError,
+    error_for,
+)
+from quorate.service.api.messages import Refused, Result, Write, Written
+from quorate.service.replication.backend import Requester, clock_ms, not_leader
+from quorate.service.replication.batching import Batcher
+from quorate.service.store.log_entry import Entry, EntryKind, encode_entry, new_origin
+
+QUEUED_BYTES_MAX = 64 << 20
+COMMAND_BYTES = 100
+"""The time to apply a command, whatever its size, as the number of bytes sent in that time. It
+counts towards the size of an entry, because replicas do not answer while they apply one."""
+PURGE_INTERVAL_S = 1.0
+"""The least time between two proposals to drop closed sessions."""
+
+
+class _Pending(NamedTuple):
+    requester: Requester
+    write: Write
+    encoded: bytes
+    weight: int  # in bytes
+
+
+class Proposals:
+    """Queues writes, and proposes them one entry at a time.
+
+    Args:
+        submit: Sends a message to the protocol's replica.
+        now_ms: The store's time for a new entry.
+        is_restored_copy: Whether the store was restored from a copy, whose original may be in use.
+            It then gets a new id before anything is written.
+
+    Attributes:
+        batcher: Times the entries of writes.
+    """
+
+    def __init__(
+        self,
+        submit: Callable[[Message], None],
+        now_ms: Callable[[], int],
+        is_restored_copy: Callable[[], bool],
+    ) -> None:
+        self.batcher = Batcher()
+        self._submit = submit
+        self._now_ms = now_ms
+        self._is_restored_copy = is_restored_copy
+        self._changed_store_id = False
+        self._origin = new_origin()
+        self._number = 0  # of the latest entry of writes
+        self._queue: deque[_Pending] = deque()
+        self._queued_bytes = 0
+        self._in_flight: list[_Pending] = []  # the writes in that entry
+        self._purged_s = -PURGE_INTERVAL_S
+
+    @property
+    def in_flight(self) -> bool:
+        """Whether clients wait for an entry to be decided."""
+        return bool(self._in_flight)
+
+    @property
+    def ready(self) -> bool:
+        """Whether there are writes to propose, and no earlier ones in flight."""
+        return bool(self._queue) and not self._in_flight
+
+    def admit(self, write: Write) -> None:
+        """Raise RequestFailed if a write has expired, or too many are queued."""
+        if _has_expired(write):
+            raise _deadline_exceeded()
+        if self._queued_bytes > QUEUED_BYTES_MAX:
+            raise Overloaded("too many writes are waiting")
+
+    def add(self, requester: Requester, write: Write, encoded: bytes) -> None:
+        """Queue a write."""
+        weight = len(encoded) + COMMAND_BYTES * len(write.commands)
+        self._queue.append(_Pending(requester, write, encoded, weight))
+        self._queued_bytes += weight
+
+    def delay_s(self, now: float) -> float:
+        """How long to wait for more writes before `propose_writes`."""
+        return self.batcher.delay_s(now, len(self._queue))
+
+    def propose_writes(self, entry_bytes_max: int) -> None:
+        """Propose an entry with the oldest writes, which exceeds this size by at most one."""
+        taken = []
+        size = 0
+        while self._queue and (not size or size < entry_bytes_max):
+            pending = self._queue.popleft()
+            size += pending.weight
+            if _has_expired(pending.write):
+                pending.requester.send(Refused.of(pending.write, _deadline_exceeded()))
+            else:
+                taken.append(pending)
+        self._queued_bytes -= size
+        if not taken:
+            return
+        self.batcher.begin(time.monotonic())
+        self._number += 1
+        self._in_flight = taken
+        self.propose_store_id()  # the news that this replica leads may not have come yet
+        self._propose(EntryKind.WRITES, self._number, [pending.encoded for pending in taken])
+
+    def propose_tick(self) -> None:
+        """Propose an entry that only advances the store's time."""
+        self._propose(EntryKind.TICK)
+
+    def propose_store_id(self) -> None:
+        """Propose a new id for the store if it needs one."""
+        if not self._changed_store_id and self._is_restored_copy():
+            self._propose(EntryKind.NEW_STORE_ID)
+
+    def _propose(self, kind: EntryKind, number: int = 0, batches: Sequence[bytes] = ()) -> None:
+        value = encode_entry(kind, self._origin, self._now_ms(), number, batches)
+        self._submit(multi_paxos.Propose(value))
+
+    def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
+        """Answer the clients that wait for an entry, which had these outcomes."""
+        if entry.origin != self._origin:
+            return  # even its NEW_STORE_ID does not count: it may be older than the copy
+        if entry.kind is EntryKind.NEW_STORE_ID:
+            self._changed_store_id = True
+        if entry.kind is not EntryKind.WRITES or entry.number != self._number:
+            return
+        answered = self._in_flight  # empty after `abort`
+        self._in_flight = []
+        for (requester, write, _, _), outcome in zip(answered, outcomes, strict=False):
+            if isinstance(outcome, RequestFailed):
+                if outcome.code is Code.OVERLOADED:
+                    self._purge_sessions()
+                requester.send(Refused.of(write, outcome))
+            else:
+                requester.send(Written(write.session, write.first, outcome))
+        self.batcher.end(time.monotonic(), len(answered), len(self._queue))
+
+    def _purge_sessions(self) -> None:
+        now = time.monotonic()
+        if now > self._purged_s + PURGE_INTERVAL_S:
+            self._purged_s = now
+            self._propose(EntryKind.PURGE_SESSIONS)
+
+    def abort(self, leader: str) -> None:
+        """Refuse all writes, and refer their clients to the address `leader`."""
+        # Another leader may still decide what this one has proposed.
+        unknown = OutcomeUnknown("the leader stepped down")
+        for pending in self._in_flight:
+            pending.requester.send(Refused.of(pending.write, unknown, leader))
+        for pending in self._queue:
+            pending.requester.send(Refused.of(pending.write, not_leader(), leader))
+        self._in_flight = []
+        self._queue.clear()
+        self._queued_bytes = 0
+
+
+def _has_expired(write: Write) -> bool:
+    return 0 < write.expires_ms < clock_ms()
+
+
+def _deadline_exceeded() -> ServiceError:
+    return error_for(Code.DEADLINE_EXCEEDED, "the write arrived too late")

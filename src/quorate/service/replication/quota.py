@@ -1,0 +1,61 @@
+"""Stops the store from growing when the disk would have no room for its next snapshot.
+
+Without a snapshot the log cannot be truncated, so not even deleting keys would free any space.
+"""
+
+from __future__ import annotations
+
+from quorate.runtime.node import FULL_DISK_SHARE, Node
+from quorate.service.api.messages import Write, may_grow_store
+from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.store.state_machine import StateMachine
+
+ENTRY_BYTES_MAX = 1 << 20
+RESERVED_BYTES = 256 << 10
+RESERVED_BYTES_PER_KEY = 100
+"""Space reserved in the log for deletions on a full disk: a fixed part, and one for each key."""
+RECHECK_BYTES = 16 << 20
+"""How much the store and log may grow before the free space is measured again, because other
+programs also use the disk."""
+
+
+class DiskQuota:
+    """Estimates the free disk space, without asking the system for each write."""
+
+    def __init__(self, node: Node, machine: StateMachine, snapshots: SnapshotStore) -> None:
+        self._node = node
+        self._machine = machine
+        self._snapshots = snapshots
+        self._spare_bytes = 0  # beyond the next snapshot, when it was last measured
+        self._used_bytes = 0  # at most, since then
+
+    @property
+    def entry_bytes_max(self) -> int:
+        """The most to propose at once. On a full disk it is little, so that other replicas that are
+        as full accept it, too."""
+        if self._node.disk_is_full:
+            return self._node.room_bytes // FULL_DISK_SHARE // 4
+        return ENTRY_BYTES_MAX
+
+    def admits(self, write: Write, size: int) -> bool:
+        """Whether there is room for a write of `size` bytes. Writes that let the store grow are
+        refused, large ones first, before the next snapshot would no longer fit. Others are accepted
+        as long as the log has room."""
+        if self._node.disk_is_full and size > self.entry_bytes_max:
+            return False
+        reserved = RESERVED_BYTES + RESERVED_BYTES_PER_KEY * len(self._machine.keyspace)
+        needed = size * FULL_DISK_SHARE + reserved - self._node.room_bytes
+        return self.fits(needed) or not any(map(may_grow_store, write.commands))
+
+    def fits(self, size: int) -> bool:
+        """Whether the disk has room for `size` bytes in addition to the next snapshot."""
+        estimate = self._spare_bytes - self._used_bytes
+        if size > estimate or self._used_bytes > RECHECK_BYTES or self._node.disk_is_full:
+            self._spare_bytes = self._snapshots.spare_bytes(self._machine)
+            self._used_bytes = 0
+            return size <= self._spare_bytes
+        return True
+
+    def log_grew(self, size: int) -> None:
+        """Note that the log has grown by `size` bytes."""
+        self._used_bytes += 2 * size  # the store may have grown as much

@@ -1,0 +1,79 @@
+"""A replica fetches a snapshot from another one, in virtual time."""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+from collections.abc import Callable
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate.service.replication.snapshots import (
+    FetchRecord,
+)
+from quorate.service.replication.state_transfer import StateTransfer
+from quorate.service.store import cursor
+from quorate.service.store.state_machine import StateMachine
+from quorate.testing import World, run_seed
+from service.replication.stores import saved, store_at
+
+
+def on_a_host(program: Callable[[], Any]) -> Any:
+    async def scenario(world: World) -> Any:
+        return await world.host("n1").run(program)
+
+    run = run_seed(scenario, 0)
+    if run.error is not None:
+        raise run.error
+    return run.result
+
+
+def test_a_state_is_fetched_through_a_bad_link(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """All answers arrive late and twice, and for a while none arrives. Only lost answers are
+    requested again."""
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", 3)
+    source = saved(tmp_path / "a", 3)
+    here = saved(tmp_path / "b")
+    store = StateMachine()
+    asked: list[tuple[int, bool]] = []
+
+    async def fetch() -> None:
+        loop = asyncio.get_running_loop()
+        began = loop.time()
+        restored = asyncio.Event()
+
+        def tell(peer: str, request: FetchRecord) -> None:
+            lost = 15 < loop.time() - began < 28
+            asked.append((request.offset, lost))
+            for late_s in () if lost else (1.9, 2.1):
+                loop.call_later(late_s, transfer.on_message, peer, source.serve(request))
+
+        node: Any = SimpleNamespace(tell=tell, submit=lambda *_: restored.set())
+        transfer = StateTransfer("n1", node, store, here, store.install)
+        transfer.fetch("n2", 3)
+        await restored.wait()
+
+    on_a_host(fetch)
+    assert store.to_bytes() == store_at(3).to_bytes()
+    answered = [offset for offset, lost in asked if not lost]
+    assert len(asked) > len(answered) == len(set(answered)) > 10
+
+
+def test_a_state_that_does_not_fit_on_disk_is_not_fetched_again_at_once() -> None:
+    async def fetch() -> float:
+        loop = asyncio.get_running_loop()
+        began = loop.time()
+        restored = asyncio.Event()
+        node: Any = SimpleNamespace(submit=lambda *_: restored.set())
+        snapshots = mock.Mock(fetch=mock.AsyncMock(side_effect=OSError(errno.ENOSPC, "no room")))
+        StateTransfer("n1", node, StateMachine(), snapshots, mock.Mock()).fetch("n2", 5)
+        await restored.wait()
+        return loop.time() - began
+
+    assert on_a_host(fetch) >= 1

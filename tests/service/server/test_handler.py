@@ -1,0 +1,102 @@
+"""The handler, without sockets: each request is authorized, admitted and submitted."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import Code, Unsupported
+from quorate.properties.log import Decided
+from quorate.service.api import messages
+from quorate.service.api.messages import MemberAction, RequestKind
+from quorate.service.server.handler import ANONYMOUS, Handler, Principal
+from service.fakes import (
+    FakeClient,
+    config_of,
+    first_write,
+    paxos_backend,
+    paxos_leader,
+)
+from service.results import applied
+
+PUT = first_write(messages.Put(b"k", b"v"))
+REQUESTS: list[messages.Request] = [
+    PUT,
+    messages.Query(1, [messages.Get(b"k")]),
+    messages.Watch(1, b"", b"", 0),
+    messages.Reconfigure(MemberAction.LEAD, "n1"),
+]
+
+
+def answer(handler: Handler, request: messages.Request, principal: Principal = ANONYMOUS) -> Any:
+    """The first message that a client gets for a request which needs no round of the protocol."""
+
+    async def ask() -> Any:
+        client = FakeClient()
+        handler.handle(principal, request, client)
+        while not client.received:
+            await asyncio.sleep(0)
+        return client.received[0]
+
+    return asyncio.run(ask())
+
+
+def test_a_write_is_proposed_and_answered_once_it_is_decided(tmp_path: Path) -> None:
+    async def body() -> None:
+        backend, node = paxos_leader(tmp_path)
+        client = FakeClient()
+        Handler(backend, mock.Mock()).handle(ANONYMOUS, PUT, client)
+        await asyncio.sleep(0)
+        assert client.received == []
+        backend.on_output("n1", Decided(1, *node.proposed()))
+        assert client.received == [messages.Written(1, 1, applied(0, 1))]
+
+    asyncio.run(body())
+
+
+def test_an_invalid_write_never_reaches_the_log(tmp_path: Path) -> None:
+    backend, node = paxos_leader(tmp_path)
+    refusal = answer(Handler(backend, mock.Mock()), first_write(messages.Put(b"", b"")))
+    assert (refusal.kind, refusal.id, refusal.count) == (RequestKind.WRITE, 1, 2)
+    assert refusal.code is Code.INVALID_ARGUMENT
+    assert node.submitted == []
+
+
+@pytest.mark.parametrize("asked", REQUESTS, ids=lambda request: type(request).__name__)
+def test_a_follower_refers_clients_to_the_leader(asked: messages.Request) -> None:
+    backend, _ = paxos_backend(config_of("n2"), leader="n2")
+    refusal = answer(Handler(backend, mock.Mock()), asked)
+    assert (refusal.code, refusal.leader) == (Code.NOT_LEADER, "n2:2")
+
+
+def test_any_replica_reports_its_status() -> None:
+    backend, _ = paxos_backend(config_of("n2"), leader="n2")
+    report = mock.Mock()
+    assert answer(Handler(backend, report), messages.Status()) is report.return_value
+
+
+def test_an_address_that_cannot_be_parsed_is_an_invalid_argument(tmp_path: Path) -> None:
+    backend, _ = paxos_leader(tmp_path)
+    request = messages.Reconfigure(MemberAction.ADD, "n2", "n2:no", "n2:port")
+    assert answer(Handler(backend, mock.Mock()), request).code is Code.INVALID_ARGUMENT
+
+
+@pytest.mark.parametrize(
+    "asked",
+    [*REQUESTS, messages.Status(), messages.Unwatch(1)],
+    ids=lambda request: type(request).__name__,
+)
+def test_no_request_gets_past_the_policy(asked: messages.Request) -> None:
+    def authorize(principal: Principal, _: messages.Request) -> None:
+        raise Unsupported(f"not for {principal.name}")
+
+    backend = mock.Mock()
+    report = mock.Mock()
+    refusal = answer(Handler(backend, report, authorize), asked, Principal("mallory"))
+    assert refusal.message == "not for mallory"
+    assert backend.method_calls == [mock.call.leader_address()]
+    assert not report.called

@@ -1,0 +1,87 @@
+"""Ranges, pages, the history of changes, and digests."""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import Any
+
+import pytest
+
+from quorate.service.api.messages import (
+    PAGE_BYTES,
+    PAGE_MAX,
+    Delete,
+    Put,
+)
+from quorate.service.store import history
+from quorate.service.store.state_machine import StateMachine
+from service.store.machines import keys, opened, page, paged, store_of, write
+
+
+def test_a_range_is_in_key_order_and_excludes_its_end() -> None:
+    store = opened()
+    write(store, 2, *(Put(key, key) for key in (b"b", b"d", b"a", b"c")))
+    assert keys(page(store)) == [b"a", b"b", b"c", b"d"]
+    assert keys(page(store, b"b", b"d")) == [b"b", b"c"]
+    assert keys(page(store, b"b", limit=2)) == [b"b", b"c"]
+    assert page(store, b"d", b"b") == []
+
+
+@pytest.mark.parametrize(("value", "most"), [(b"", PAGE_MAX), (bytes(PAGE_BYTES // 4), 4)])
+def test_a_long_range_comes_in_pages(value: bytes, most: int) -> None:
+    store = opened()
+    every = [b"%05d" % number for number in range(most + 1)]
+    write(store, 2, *(Put(key, value) for key in every))
+    first, more = paged(store, b"", b"", 0)
+    assert (keys(first), more) == (every[:most], True)
+    rest, more = paged(store, every[most], b"", 0)
+    assert (keys(rest), more) == (every[most:], False)
+    assert paged(store, b"", every[most], 0) == (first, False)
+
+
+def test_changes_are_reported_in_order_from_any_remembered_revision(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(history, "HISTORY_MAX", 3)
+    store = opened()
+    write(store, 2, Put(b"a", b"1"), Put(b"b", b"2"), Delete(b"a"))
+    assert store.keyspace.changes(b"", b"", 0) == [
+        (b"a", (b"1", 1, 1, 1), 1),
+        (b"b", (b"2", 2, 2, 1), 2),
+        (b"a", None, 3),
+    ]
+    assert store.keyspace.changes(b"a", b"b", 1) == [(b"a", None, 3)]
+    write(store, 5, Put(b"c", b""))
+    assert store.keyspace.changes(b"c", b"", 0) is None
+    assert store.keyspace.changes(b"c", b"", 1) == [(b"c", (b"", 4, 4, 1), 4)]
+    assert StateMachine.from_bytes(store.to_bytes()).keyspace.changes(b"", b"", 3) is None
+
+
+def test_changes_are_forgotten_when_they_take_too_much_memory(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(history, "HISTORY_BYTES_MAX", 10)
+    store = opened()
+    write(store, 2, Put(b"a", bytes(8)), Put(b"b", bytes(8)), Delete(b"b"))
+    assert store.keyspace.changes(b"", b"", 0) is None
+    assert store.keyspace.changes(b"", b"", 1) == [(b"b", (bytes(8), 2, 2, 1), 2), (b"b", None, 3)]
+
+
+def test_stores_that_differ_in_a_value_or_a_key_have_different_digests() -> None:
+    digests = set()
+    for command in (Put(b"a", b"1"), Put(b"a", b"2"), Put(b"b", b"1"), Put(b"a1", b"")):
+        store = opened()
+        write(store, 2, command)
+        digests.add(store.keyspace.digest)
+    assert len(digests) == 4
+
+
+def test_resuming_a_watch_costs_no_more_than_the_new_changes() -> None:
+    """Thousands may be resumed at once after an election, which must not block the leader."""
+    machine = store_of(9)
+    unread: Any = [None] * 7
+    machine.keyspace.history._changes = deque(
+        [*unread, *list(machine.keyspace.history._changes)[7:]]
+    )
+    (change,) = machine.keyspace.changes(b"", b"", machine.revision - 1) or ()
+    assert change[0] == b"8"
