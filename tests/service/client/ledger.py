@@ -74,7 +74,8 @@ async def work(me: str, endpoints: list[str], ledger: sqlite3.Connection, fenced
 
 def run_live(minutes: float, fenced: bool) -> dict[str, Any]:
     """Run the workers as processes, and return what is in the ledger afterwards."""
-    end, pauses = time.monotonic() + 60 * minutes, 0
+    end = time.monotonic() + 60 * minutes
+    pauses = 0
     with tempfile.TemporaryDirectory() as directory:
         path = f"{directory}/ledger"
         ledger = new_ledger(path)
@@ -84,7 +85,8 @@ def run_live(minutes: float, fenced: bool) -> dict[str, Any]:
             try:
                 while time.monotonic() < end:
                     time.sleep(random.uniform(0.5, 2 * TTL_S))
-                    paused, pauses = workers[last_worker(ledger)], pauses + 1
+                    paused = workers[last_worker(ledger)]
+                    pauses = pauses + 1
                     paused.send_signal(signal.SIGSTOP)
                     time.sleep(PAUSE_S)
                     paused.send_signal(signal.SIGCONT)

@@ -26,7 +26,8 @@ SEEDS = 24
 
 async def keep_books(world: World, fenced: bool) -> int:
     """The number of duplicate rows, out of about a hundred."""
-    endpoints, ledger = start_service(world, ("n1",)), new_ledger(":memory:")
+    endpoints = start_service(world, ("n1",))
+    ledger = new_ledger(":memory:")
     for name in WORKERS:
         world.host(name).run(work, name, endpoints, ledger, fenced)
     for _ in range(PAUSES):

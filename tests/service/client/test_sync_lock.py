@@ -60,7 +60,8 @@ def test_a_coroutine_does_not_wait_for_a_lock_that_only_its_thread_can_release(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def handle_requests() -> None:
-        lock, gate = client.lock("invoices"), client.semaphore("export", 2)
+        lock = client.lock("invoices")
+        gate = client.semaphore("export", 2)
         with lock, gate, gate:  # and awaits something
             for taken in (client.lock("invoices"), gate):
                 with pytest.raises(UsageError, match="cannot release it while it waits"):

@@ -34,8 +34,10 @@ from quorate import AsyncClient, Client, Lock
 
 TTL_S = 1.0
 PAUSE_S = 3 * TTL_S
-WORKERS, CLIENTS = 4, 3
-HANG_S, MORE = 60.0, 15
+WORKERS = 4
+CLIENTS = 3
+HANG_S = 60.0
+MORE = 15
 ORDERS = "orders/"
 LOG = "log"
 
@@ -78,7 +80,8 @@ class Website:
     """The application in its processes, and clients that write constantly."""
 
     def __init__(self, home: Path, port: int) -> None:
-        self._home, self._port = home, port
+        self._home = home
+        self._port = port
         self.acknowledged: dict[str, int] = {}
         """The revision of each order."""
 
@@ -108,7 +111,8 @@ class Website:
         for number in itertools.count():
             if closing.wait(0.01):
                 return
-            to, path = HTTPConnection("127.0.0.1", self._port, timeout=1), f"{client}-{number}"
+            to = HTTPConnection("127.0.0.1", self._port, timeout=1)
+            path = f"{client}-{number}"
             with contextlib.closing(to), contextlib.suppress(OSError, HTTPException):
                 to.request("PUT", f"/{path}")
                 answer = to.getresponse()
@@ -132,7 +136,8 @@ class Website:
 
     def wait_for_more(self, after: int = 0) -> None:
         """Wait until a process with a later token is at work, and more orders are accepted."""
-        before, end = len(self.acknowledged), time.monotonic() + HANG_S
+        before = len(self.acknowledged)
+        end = time.monotonic() + HANG_S
         while (
             len(self.acknowledged) < before + MORE
             or sum(beat.token > after for beat in self.beats()) < MORE

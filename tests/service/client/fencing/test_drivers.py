@@ -72,7 +72,8 @@ def by_django(place: Path, begin: bool, engine: str, name: str) -> Iterator[Any]
             yield connection
 
 
-SQLITE, POSTGRES = "sqlite:///{}/sqlite", "postgresql+psycopg://postgres@/postgres?host={}"
+SQLITE = "sqlite:///{}/sqlite"
+POSTGRES = "postgresql+psycopg://postgres@/postgres?host={}"
 WAYS: dict[str, Way] = {
     "sqlite3": by_sqlite3,
     "psycopg": by_psycopg,
@@ -94,7 +95,9 @@ def place() -> Iterator[Path]:
 @pytest.mark.slow
 @pytest.mark.parametrize("way", WAYS)
 def test_a_former_holder_is_refused_and_writes_nothing(place: Path, way: str) -> None:
-    connect, new, former = WAYS[way], Held(7, way), Held(5, way)
+    connect = WAYS[way]
+    new = Held(7, way)
+    former = Held(5, way)
     with connect(place, True) as connection:
         create_fence(connection)
     for lock in (former, new, new):

@@ -54,7 +54,9 @@ def test_an_event_loop_does_not_wait_long_for_a_thread_that_may_need_it(
     path = tmp_path / "report"
 
     async def write() -> None:
-        loop, inside, refused = asyncio.get_running_loop(), threading.Event(), asyncio.Event()
+        loop = asyncio.get_running_loop()
+        inside = threading.Event()
+        refused = asyncio.Event()
 
         def call_back() -> None:
             with fence_file(path, Held(5)):
@@ -74,7 +76,9 @@ def test_an_event_loop_does_not_wait_long_for_a_thread_that_may_need_it(
 def test_a_fork_does_not_keep_a_file_locked_that_its_parent_has_released(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    path, copies, opened = tmp_path / "report", list[int](), os.open
+    path = tmp_path / "report"
+    copies = list[int]()
+    opened = os.open
 
     def opened_twice(*args: Any) -> int:
         file = opened(*args)

@@ -78,7 +78,9 @@ def test_a_holder_that_hangs_while_sending_does_not_block_its_successor(tmp_path
 
 
 async def successor_is_served(directory: Path) -> None:
-    sent, hangs, wakes = [b"a" * 300_000, b"b" * 300_000], asyncio.Event(), asyncio.Event()
+    sent = [b"a" * 300_000, b"b" * 300_000]
+    hangs = asyncio.Event()
+    wakes = asyncio.Event()
 
     def request(pause: bool) -> Any:
         parts = sent.copy()
@@ -92,7 +94,8 @@ async def successor_is_served(directory: Path) -> None:
         return receive
 
     async def echo(_: Any, receive: Any, send: Any) -> None:
-        body, message = b"", {"more_body": True}
+        body = b""
+        message = {"more_body": True}
         while message.get("more_body"):
             message = await receive()
             body += message["body"]

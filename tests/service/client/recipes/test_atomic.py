@@ -331,7 +331,8 @@ async def test_atomic_functions_that_another_runs_concurrently_see_each_others_c
 
         @client.atomic
         async def transfer(t: Transaction, giver: str, taker: str) -> None:
-            left, got = await t.get(giver, 3), await t.get(taker, 0)
+            left = await t.get(giver, 3)
+            got = await t.get(taker, 0)
             t.put(giver, left - 1)
             t.put(taker, got + 1)
 
@@ -382,7 +383,8 @@ async def test_tasks_that_change_one_key_at_once_take_turns(world: World) -> Non
 @simulate(seeds=2)
 async def test_no_update_is_lost(world: World) -> None:
     start_replicas(world)
-    sure, unsure = 0, 0
+    sure = 0
+    unsure = 0
 
     async def count() -> None:
         nonlocal sure, unsure

@@ -17,8 +17,10 @@ from quorate.service.client.recipes.cron import FIELDS, Field, Schedule
 
 def times(text: str, start: str, count: int, tz: str = "UTC") -> list[str]:
     """The first times of a schedule after `start`, in local time."""
-    schedule, zone = Schedule(text, tz), ZoneInfo(tz)
-    at, found = datetime.fromisoformat(start).replace(tzinfo=zone).timestamp(), []
+    schedule = Schedule(text, tz)
+    zone = ZoneInfo(tz)
+    at = datetime.fromisoformat(start).replace(tzinfo=zone).timestamp()
+    found = []
     for _ in range(count):
         at = schedule.after(at)
         found.append(f"{datetime.fromtimestamp(at, zone):%a %d %b %H:%M}")
@@ -128,7 +130,8 @@ def test_what_is_due_every_hour_is_due_whenever_the_clock_says_so(
     if of_month in ("30-31", "31"):
         return
     schedule = Schedule(text, tz)
-    first, last = start.timestamp() - 1, minutes[-1].timestamp()
+    first = start.timestamp() - 1
+    last = minutes[-1].timestamp()
     assert schedule.latest(10_000, first, last) == expected
     if expected:
         assert schedule.after(first) == expected[0]
@@ -144,7 +147,8 @@ def test_a_schedule_in_utc_needs_no_time_zone_database() -> None:
 def test_hundreds_of_jobs_can_start_a_new_day_at_once() -> None:
     """Computing all times of a day takes 5 ms for a job that is due each minute. The program would
     hang at midnight."""
-    client, midnight = AsyncClient("host1"), datetime(2026, 5, 1, tzinfo=ZoneInfo("UTC"))
+    client = AsyncClient("host1")
+    midnight = datetime(2026, 5, 1, tzinfo=ZoneInfo("UTC"))
     slots_of = Schedule._slots_of
     with (
         mock.patch.object(Schedule, "_slots_of", autospec=True, side_effect=slots_of) as days,

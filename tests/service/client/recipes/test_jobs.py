@@ -42,7 +42,8 @@ class Often(Schedule):
         return (moment // PERIOD_S + 1) * PERIOD_S
 
     def latest(self, count: int, after: float, until: float) -> list[float]:
-        first, last = int(after // PERIOD_S) + 1, int(until // PERIOD_S)
+        first = int(after // PERIOD_S) + 1
+        last = int(until // PERIOD_S)
         return [number * PERIOD_S for number in range(first, last + 1)][-count:]
 
 
@@ -353,7 +354,8 @@ async def test_no_run_is_repeated_after_all_clocks_were_wrong_for_a_while(
 @simulate(seeds=1)
 async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
     start_replicas(world)
-    client, runs = AsyncClient(ENDPOINTS, timeout=TTL_S), list[JobRun]()
+    client = AsyncClient(ENDPOINTS, timeout=TTL_S)
+    runs = list[JobRun]()
 
     @client.cron("*/1 * * * *", tz="Europe/Berlin")
     async def report(run: JobRun) -> None:

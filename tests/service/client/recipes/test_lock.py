@@ -27,7 +27,9 @@ TTL_S = 1.0
 @simulate(seeds=2)
 async def test_a_semaphore_limits_the_number_of_holders(world: World) -> None:
     start_replicas(world)
-    inside, most, entered = 0, 0, 0
+    inside = 0
+    most = 0
+    entered = 0
 
     async def export() -> None:
         nonlocal inside, most, entered
@@ -113,7 +115,9 @@ async def test_a_single_attempt_to_acquire_a_lock_fails_when_answers_stop(world:
 def test_tasks_share_a_lock_as_in_asyncio(permits: int) -> None:
     async def scenario(world: World) -> None:
         start_replicas(world)
-        inside, most, tokens = 0, 0, set()
+        inside = 0
+        most = 0
+        tokens = set()
         async with AsyncClient(ENDPOINTS) as client:
             gate = client.semaphore("export", permits)
 

@@ -23,7 +23,8 @@ TTL_S = 2.0
 @simulate(seeds=1)
 async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: World) -> None:
     start_replicas(world)
-    client, starts = AsyncClient(ENDPOINTS, timeout=TTL_S), list[int]()
+    client = AsyncClient(ENDPOINTS, timeout=TTL_S)
+    starts = list[int]()
 
     @client.singleton("mailer", ttl=TTL_S)
     async def mailer(lock: Lock) -> None:
@@ -104,7 +105,8 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
 def test_a_job_without_a_name_is_refused() -> None:
     async def send(where: str, run: JobRun) -> None: ...
 
-    client, nightly = AsyncClient(ENDPOINTS), partial(send, "there")
+    client = AsyncClient(ENDPOINTS)
+    nightly = partial(send, "there")
     with pytest.raises(TypeError, match="has no name: give it one"):
         client.cron("0 3 * * *")(nightly)
     client.cron("0 3 * * *", name="nightly")(nightly)

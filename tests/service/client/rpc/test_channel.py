@@ -121,7 +121,8 @@ def test_a_client_reads_the_environment_when_it_is_first_used(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """A module may create a client when it is imported, before the program loads its settings."""
-    client, sent = AsyncClient(timeout=0.1), AsyncClient()
+    client = AsyncClient(timeout=0.1)
+    sent = AsyncClient()
     monkeypatch.setenv("QUORATE", "127.0.0.1:1")
     assert b"127.0.0.1:1" in pickle.dumps(sent)
     with pytest.raises(Unavailable):

@@ -81,7 +81,8 @@ async def test_one_of_the_addresses_of_a_name_may_be_silent(world: World) -> Non
 async def test_the_address_of_a_host_that_has_moved_is_looked_up_again(world: World) -> None:
     """This holds even if the former address was never used, because it was found too late."""
     world.host("silent").isolate()
-    look_up, asked = Loop.getaddrinfo, list[str]()
+    look_up = Loop.getaddrinfo
+    asked = list[str]()
 
     async def moved(loop: Loop, host: Any, port: Any, **kind: Any) -> Any:
         if host != "n1":

@@ -170,7 +170,8 @@ def test_a_permanent_refusal_fails_only_the_refused_call() -> None:
             replica = await client.next_replica()
             while not small.done():
                 write = await replica.asked.get()
-                first, count = write.first, len(write.commands)
+                first = write.first
+                count = len(write.commands)
                 if any(type(command) is Put for command in write.commands):
                     replica.answer(
                         Refused(RequestKind.WRITE, first, Code.STORE_FULL, "no room", "", count)
@@ -222,7 +223,9 @@ def test_refusals_for_a_lost_session_do_not_affect_the_next_one() -> None:
             async def serve_next() -> None:
                 await serve(await client.next_replica())
 
-            replica, calls, writes = None, [], []
+            replica = None
+            calls = []
+            writes = []
             for key in "abc":  # each in its own frame
                 calls.append(asyncio.ensure_future(client.put(key, "")))
                 replica = replica or await client.next_replica()

@@ -97,7 +97,8 @@ async def test_a_frame_that_arrives_a_minute_late_is_refused() -> None:
 @on_a_loop
 async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
     """Otherwise, a client that writes much data under a lock would lose it."""
-    session, loop = Session(0.0), asyncio.get_running_loop()
+    session = Session(0.0)
+    loop = asyncio.get_running_loop()
     large = Put(b"a", bytes(500_000))
     results = [session.submit(large, loop.create_future(), 5.0) for _ in range(20)]
     frames = list(session.new_frames(0.0, 0))
@@ -200,7 +201,8 @@ async def test_a_call_that_was_never_sent_certainly_did_not_happen() -> None:
 async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen() -> None:
     """Its program had blocked the event loop."""
     session = Session(0.0)
-    (late,), _ = ask(session, A, deadline=1.0), ask(session, B)
+    (late,) = ask(session, A, deadline=1.0)
+    ask(session, B)
     assert numbered(session.new_frames(2.0, 0)) == [(1, [OpenSession(), B])]
     with pytest.raises(Unavailable):
         late.future.result()
@@ -265,7 +267,8 @@ async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() 
 @on_a_loop
 async def test_resending_one_call_does_not_scan_all_others() -> None:
     """Otherwise, a program with thousands of writes would be blocked when a disk is full."""
-    session, looks = Session(0.0), 0
+    session = Session(0.0)
+    looks = 0
 
     class Looked(dict[int, Call]):
         def __iter__(self) -> Iterator[int]:
@@ -347,7 +350,8 @@ async def test_closing_a_client_ends_every_call_and_every_wait_for_an_outcome() 
 @on_a_loop
 async def test_closing_a_client_still_releases_its_locks() -> None:
     """A task that AnyIO cancels cannot wait for the release before it closes the client."""
-    session, link = Session(0.0), mock.Mock()
+    session = Session(0.0)
+    link = mock.Mock()
     link.lost.is_set.return_value = False
     put, _ = ask(session, A, messages.Revoke(7))
     session.leave(link)
@@ -361,7 +365,8 @@ async def test_closing_a_client_still_releases_its_locks() -> None:
 
 @on_a_loop
 async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -> None:
-    session, link = Session(0.0), mock.Mock()
+    session = Session(0.0)
+    link = mock.Mock()
     link.lost.is_set.return_value = False
     ask(session, *[Put(b"a", bytes(500_000))] * 6, messages.Revoke(7))
     assert messages.Revoke(7) not in [
@@ -379,7 +384,8 @@ async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
         b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
     )
     ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)
-    first, again = list(session.new_frames(0.0, 0)), list(session.repeated_frames(0.0, 0))
+    first = list(session.new_frames(0.0, 0))
+    again = list(session.repeated_frames(0.0, 0))
     for frames in (first, again):
         assert sum(len(frame.commands) for frame in frames) == COMMANDS_PER_FRAME_MAX * 2 + 3
         for frame in frames:
@@ -395,7 +401,8 @@ class Meeting:
     left on an earlier link arrive at any time, and their answers are lost."""
 
     def __init__(self) -> None:
-        self.session, self.store = Session(0.0), StateMachine()
+        self.session = Session(0.0)
+        self.store = StateMachine()
         self.calls: list[Call] = []
         self.link: list[Write] = []
         self.earlier: list[Write] = []

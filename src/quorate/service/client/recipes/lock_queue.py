@@ -190,7 +190,8 @@ class Contender:
 
     async def _wait_for_turn(self, key: bytes, revision: int) -> bool:
         spec = self.spec
-        start, end = spec.prefix, prefix_end(spec.prefix)
+        start = spec.prefix
+        end = prefix_end(spec.prefix)
         while True:
             # Unlike a range, the first event of a watch is one snapshot and names its store.
             with self._watching(start, end) as watch:
@@ -209,7 +210,8 @@ class Contender:
             # Watch only the nearest ones, so that a release does not wake every waiter.
             await self._wait_for_vacancy(set(ahead[1 - 2 * spec.permits :]))
             # Nobody else can get ahead of this contender, so the next look can be narrower.
-            start, end = min(key, *ahead), max(key, *ahead) + b"\0"
+            start = min(key, *ahead)
+            end = max(key, *ahead) + b"\0"
 
     async def _wait_for_vacancy(self, keys: set[bytes]) -> None:
         """Wait until fewer of `keys` exist than there are permits."""
