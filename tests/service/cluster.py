@@ -16,7 +16,7 @@ from quorate.cli.service.serve import as_traitor
 from quorate.kernel import NodeId
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.messages import Report
-from quorate.service.client.rpc.admin import reports_of
+from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.config import CLUSTER_FILE, Members, load_config, load_members
 from quorate.service.server.replica import Server
 from service.counting import HANG_S
@@ -86,7 +86,7 @@ def wait_for_report(endpoint: str, wanted: Callable[[Report], bool] = lambda _: 
     """The status of a replica, once it answers and `wanted` accepts it."""
     deadline = time.monotonic() + HANG_S
     while time.monotonic() < deadline:
-        for report in asyncio.run(reports_of([endpoint], HANG_S)):
+        for report in asyncio.run(collect_reports([endpoint], HANG_S)):
             if wanted(report):
                 return report
         time.sleep(0.05)

@@ -28,7 +28,7 @@ from quorate.service.api.messages import (
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.atomic import Transaction
 from quorate.service.client.rpc import leader as search
-from quorate.service.client.rpc.admin import ask, status
+from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.client.rpc.connection import Connection, connect
 from quorate.service.config import Members, Replica
 from quorate.service.replication import compaction, flow_control
@@ -453,7 +453,7 @@ def test_a_member_with_an_invalid_address_is_refused() -> None:
             await client.put("key", "1")
             leader = (await status(ENDPOINTS[0])).leader
             request = Reconfigure(MemberAction.ADD, "n4", "host 4:7101", "host:7001")
-            answer = await ask(f"{leader}:7001", request, 10)
+            answer = await send_request(f"{leader}:7001", request, 10)
             assert isinstance(answer, Refused)
             assert "is not an address" in answer.message
             return await client.put("key", "2")
@@ -482,7 +482,7 @@ async def change(action: str, node: str) -> None:
     request = Reconfigure(action, node, PLACES[node].peer, PLACES[node].client)
     for at in itertools.cycle(PLACES.values()):
         with contextlib.suppress(OSError, Unavailable):
-            if isinstance(await ask(at.client, request, 10), Done):
+            if isinstance(await send_request(at.client, request, 10), Done):
                 return
 
 

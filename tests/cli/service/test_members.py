@@ -90,7 +90,7 @@ def test_members_of_another_cluster_at_the_same_ports_are_not_changed(
     )
     leader = Report("n1", "another", "leader", "", "", 1, 1, 1, 1, 0, place)
     monkeypatch.setattr(admin, "status", AsyncMock(return_value=leader))
-    monkeypatch.setattr(reconfigure, "ask", AsyncMock(side_effect=AssertionError))
+    monkeypatch.setattr(reconfigure, "send_request", AsyncMock(side_effect=AssertionError))
     where = str(tmp_path / "c.toml")
     for words in (["remove", "n1"], ["list"]):
         assert run(["member", *words, "--endpoints", where]) == BAD_ARGUMENTS
@@ -221,10 +221,10 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
     leads, asked = ["n1"], []
     voters = dict.fromkeys(NAMES, "voter")
 
-    async def ask_all(_: object) -> list[admin.Answer]:
+    async def survey_cluster(_: object) -> list[admin.ReplicaStatus]:
         (node,) = leads
         report = Report(node, "c", "leader", node, "", 1, 1, 1, 1, 0, {}, members=voters)
-        return [admin.Answer(node, report)]
+        return [admin.ReplicaStatus(node, report)]
 
     async def ask(way: str, *_: object, **__: object) -> Done:
         asked.append(way)
@@ -233,8 +233,8 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
             await asyncio.Event().wait()
         return Done()
 
-    monkeypatch.setattr(reconfigure, "ask_all", ask_all)
-    monkeypatch.setattr(reconfigure, "ask", ask)
+    monkeypatch.setattr(reconfigure, "survey_cluster", survey_cluster)
+    monkeypatch.setattr(reconfigure, "send_request", ask)
     monkeypatch.setattr(reconfigure, "LEADER_TIMEOUT_S", 0.0)
     monkeypatch.setattr(reconfigure, "POLL_INTERVAL_S", 0.01)
     assert run(["member", "remove", "n3", "--endpoints", "host1,host2"]) == 0

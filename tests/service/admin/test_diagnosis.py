@@ -12,7 +12,7 @@ import pytest
 from quorate.service.admin.diagnosis import Finding, diagnose
 from quorate.service.api.errors import IncompatibleVersion, Unavailable
 from quorate.service.api.messages import Report
-from quorate.service.client.rpc.admin import Answer, ask_all, status
+from quorate.service.client.rpc.admin import ReplicaStatus, status, survey_cluster
 
 ENDPOINTS = {"n1": "a:1", "n2": "b:1", "n3": "c:1"}
 HEALTHY = Report(
@@ -21,13 +21,13 @@ HEALTHY = Report(
 )  # fmt: skip
 
 
-def replicas(**wrong: Any) -> list[Answer]:
+def replicas(**wrong: Any) -> list[ReplicaStatus]:
     """Three replicas, of which the last one, n3, differs."""
     ahead_s, changed = wrong.pop("ahead_s", 0.0), msgspec.structs.replace
     return [
-        Answer("a:1", HEALTHY),
-        Answer("b:1", changed(HEALTHY, node="n2", role="leader")),
-        Answer("c:1", changed(HEALTHY, node="n3", **wrong), ahead_s=ahead_s),
+        ReplicaStatus("a:1", HEALTHY),
+        ReplicaStatus("b:1", changed(HEALTHY, node="n2", role="leader")),
+        ReplicaStatus("c:1", changed(HEALTHY, node="n3", **wrong), ahead_s=ahead_s),
     ]
 
 
@@ -59,12 +59,12 @@ def test_each_problem_is_reported_alone(wrong: dict[str, Any], problem: str) -> 
 def test_removed_members_and_unused_addresses_are_named() -> None:
     well = msgspec.structs.replace(HEALTHY, members={"n1": "voter", "n2": "voter"})
     now = [
-        Answer("a:1", well),
-        Answer("b:1", msgspec.structs.replace(well, node="n2", role="leader")),
+        ReplicaStatus("a:1", well),
+        ReplicaStatus("b:1", msgspec.structs.replace(well, node="n2", role="leader")),
     ]
     (finding,) = diagnose([*now, replicas()[2]])
     assert "n3 is running, but is no longer a member" in finding.problem
-    (finding,) = diagnose([*now, Answer("c:1", why=Unavailable("refused"))])
+    (finding,) = diagnose([*now, ReplicaStatus("c:1", error=Unavailable("refused"))])
     assert "there is no member at c:1" in finding.problem
 
 
@@ -81,12 +81,12 @@ def test_a_replica_that_answers_at_another_address_is_not_missing(
         return msgspec.structs.replace(HEALTHY, node=there[endpoint], role=role, clock=time.time())
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", status)
-    assert list(diagnose(asyncio.run(ask_all([*there])))) == []
+    assert list(diagnose(asyncio.run(survey_cluster([*there])))) == []
 
 
 def test_a_majority_without_a_leader_is_reported() -> None:
     reports = [msgspec.structs.replace(HEALTHY, node=node) for node in ENDPOINTS]
-    (finding,) = diagnose([Answer(report.node, report) for report in reports])
+    (finding,) = diagnose([ReplicaStatus(report.node, report) for report in reports])
     assert "no leader, although 3 of 3 voters answer" in finding.problem
 
 
@@ -96,7 +96,7 @@ def test_if_most_disks_were_lost_the_network_is_not_blamed() -> None:
         for node in ("n1", "n2")
     ]
     last = msgspec.structs.replace(HEALTHY, node="n3", role="joining")
-    (finding,) = diagnose([Answer(report.node, report) for report in (*lost, last)])
+    (finding,) = diagnose([ReplicaStatus(report.node, report) for report in (*lost, last)])
     assert "n1, n2 lost their disks" in finding.problem
     assert "--survivor" in finding.advice
 
@@ -104,7 +104,9 @@ def test_if_most_disks_were_lost_the_network_is_not_blamed() -> None:
 def test_a_byzantine_cluster_needs_more_than_a_majority() -> None:
     members = {f"n{number}": "voter" for number in range(1, 8)}
     there = msgspec.structs.replace(HEALTHY, role="backup", members=members)
-    answers = [Answer(node, msgspec.structs.replace(there, node=node)) for node in [*members][:4]]
+    answers = [
+        ReplicaStatus(node, msgspec.structs.replace(there, node=node)) for node in [*members][:4]
+    ]
     assert "4 of 7 voters answer, but 5 are needed" in next(diagnose(answers)).problem
 
 
@@ -117,14 +119,18 @@ def test_in_an_idle_byzantine_cluster_only_the_stopped_primary_is_missing() -> N
         endpoints=places,
         members=dict.fromkeys(places, "voter"),
     )
-    up = [Answer(places[n], msgspec.structs.replace(there, node=n)) for n in ("n2", "n3", "n4")]
-    (finding,) = diagnose([Answer("n1:1", why="refused"), *up])
+    up = [
+        ReplicaStatus(places[n], msgspec.structs.replace(there, node=n)) for n in ("n2", "n3", "n4")
+    ]
+    (finding,) = diagnose([ReplicaStatus("n1:1", error="refused"), *up])
     assert finding.problem == "n1 is missing: refused"
 
 
 def test_copies_that_wait_for_a_member_name_it() -> None:
     reports = [msgspec.structs.replace(HEALTHY, node=node, role="joining") for node in ("n1", "n3")]
-    first, _ = diagnose([Answer("a:1", reports[0]), Answer("c:1", reports[1]), Answer("b:1")])
+    first, _ = diagnose(
+        [ReplicaStatus("a:1", reports[0]), ReplicaStatus("c:1", reports[1]), ReplicaStatus("b:1")]
+    )
     assert "n1, n3 seem to run on copies" in first.problem
     assert "wait for n2" in first.problem
 
@@ -132,32 +138,36 @@ def test_copies_that_wait_for_a_member_name_it() -> None:
 def test_a_copy_of_a_newly_grown_cluster_waits_for_the_others() -> None:
     members = {"n1": "voter", "n2": "expected", "n3": "expected"}
     alone = msgspec.structs.replace(HEALTHY, node="n1", role="joining", members=members)
-    assert "wait for n2, n3" in next(diagnose([Answer("a:1", alone)])).problem
+    assert "wait for n2, n3" in next(diagnose([ReplicaStatus("a:1", alone)])).problem
 
 
 def test_if_most_replicas_run_on_copies_the_network_is_not_blamed() -> None:
     answers = replicas(role="joining")[::2]
     moved = msgspec.structs.replace(HEALTHY, node="n2", role="joining")
-    finding = next(diagnose([*answers, Answer("b:1", moved)]))
+    finding = next(diagnose([*answers, ReplicaStatus("b:1", moved)]))
     assert "n2, n3 seem to run on copies of their data" in finding.problem
 
 
 def test_a_restored_disk_waits_for_a_replica_that_knows_more() -> None:
     old = msgspec.structs.replace(HEALTHY, node="n2", role="joining")
-    first, _ = diagnose([Answer("a:1", HEALTHY), Answer("b:1", old), Answer("c:1")])
+    first, _ = diagnose(
+        [ReplicaStatus("a:1", HEALTHY), ReplicaStatus("b:1", old), ReplicaStatus("c:1")]
+    )
     assert "n2 may not vote yet" in first.problem
     assert "start n3" in first.advice
 
 
 def test_a_new_cluster_waits_for_all_replicas() -> None:
     new = msgspec.structs.replace(HEALTHY, role="joining", leader="", members={})
-    first, _ = diagnose([Answer("a:1", new), Answer("b:1")])
+    first, _ = diagnose([ReplicaStatus("a:1", new), ReplicaStatus("b:1")])
     assert "has not begun: so far, there is only n1" in first.problem
     assert "n1 in that folder, where the data is" in first.advice
 
 
 def test_a_replica_with_two_addresses_counts_once() -> None:
-    first, *_ = diagnose([Answer("a:1", HEALTHY), Answer("127.0.0.1:1", HEALTHY), Answer("b:1")])
+    first, *_ = diagnose(
+        [ReplicaStatus("a:1", HEALTHY), ReplicaStatus("127.0.0.1:1", HEALTHY), ReplicaStatus("b:1")]
+    )
     assert "1 of 3 voters answer, but 2 are needed" in first.problem
 
 
@@ -168,7 +178,7 @@ def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
         raise IncompatibleVersion("b:1 has a newer version", "upgrade this one")
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", refuse)
-    (answer,) = asyncio.run(ask_all(["b:1"]))
+    (answer,) = asyncio.run(survey_cluster(["b:1"]))
     expected = Finding("b:1 has a newer version", "upgrade this one")
     assert list(diagnose([answer])) == [expected]
     assert list(diagnose([*replicas(), answer])) == [expected]

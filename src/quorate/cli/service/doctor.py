@@ -8,7 +8,7 @@ import time
 from quorate._util import terminal
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.service.admin.diagnosis import BrokenLinks, diagnose
-from quorate.service.client.rpc.admin import Answer, ask_all
+from quorate.service.client.rpc.admin import ReplicaStatus, survey_cluster
 from quorate.service.config import DEFAULT_FOLDER, locate
 
 RECONNECT_S = 1.5
@@ -42,5 +42,5 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     return 1 if findings else 0
 
 
-def _ask_replicas(endpoints: str) -> list[Answer]:
-    return asyncio.run(ask_all(replica_endpoints(endpoints), locate(endpoints)))
+def _ask_replicas(endpoints: str) -> list[ReplicaStatus]:
+    return asyncio.run(survey_cluster(replica_endpoints(endpoints), locate(endpoints)))

@@ -12,7 +12,7 @@ from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.messages import Report
-from quorate.service.client.rpc.admin import ask_all
+from quorate.service.client.rpc.admin import survey_cluster
 from quorate.service.config import DEFAULT_FOLDER, locate
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
@@ -20,9 +20,11 @@ HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
-    answers = asyncio.run(ask_all(replica_endpoints(endpoints), locate(endpoints)))
+    answers = asyncio.run(survey_cluster(replica_endpoints(endpoints), locate(endpoints)))
     # These replicas do answer, so "no answer" alone would mislead.
-    errors = {str(it.why) for it in answers if isinstance(it.why, UsageError | IncompatibleVersion)}
+    errors = {
+        str(it.error) for it in answers if isinstance(it.error, UsageError | IncompatibleVersion)
+    }
     for error in sorted(errors):
         terminal.warn(f"quorate: {error}")
     by_endpoint = {answer.endpoint: answer.report for answer in answers}

@@ -9,7 +9,7 @@ import msgspec
 
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.messages import MemberRole, Report, Role
-from quorate.service.client.rpc.admin import Answer
+from quorate.service.client.rpc.admin import ReplicaStatus
 
 CLOCK_SKEW_MAX_S = 1.0
 """The greatest harmless difference between clocks: schedules and logs compare times of hosts."""
@@ -31,18 +31,20 @@ class BrokenLinks(Finding, frozen=True):
     """Members do not reach each other, which is normal for a moment after they start."""
 
 
-def diagnose(answers: Sequence[Answer]) -> Iterator[Finding]:
+def diagnose(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
     """All problems, the worst first."""
-    mismatches = [answer.why for answer in answers if isinstance(answer.why, IncompatibleVersion)]
+    mismatches = [
+        answer.error for answer in answers if isinstance(answer.error, IncompatibleVersion)
+    ]
     yield from (Finding(other.problem, other.advice) for other in mismatches)
-    answers = [answer for answer in answers if answer.why not in mismatches]
+    answers = [answer for answer in answers if answer.error not in mismatches]
     if mismatches and not answers:
         return
     found = [answer.report for answer in answers if answer.report]
     # A replica may answer at two addresses, such as localhost and 127.0.0.1.
     reports = [*{(report.cluster, report.node): report for report in found}.values()]
     if not reports:
-        reasons = dict.fromkeys(str(answer.why) for answer in answers)
+        reasons = dict.fromkeys(str(answer.error) for answer in answers)
         yield Finding(
             f"no replica answers: {'; '.join(reasons)}",
             "start the cluster (quorate up, or quorate serve on each host), or name the right one "
@@ -61,7 +63,7 @@ def diagnose(answers: Sequence[Answer]) -> Iterator[Finding]:
             )
         elif answer.report is None:
             yield Finding(
-                f"{names.get(answer.endpoint, 'a replica')} is missing: {answer.why}",
+                f"{names.get(answer.endpoint, 'a replica')} is missing: {answer.error}",
                 "start it (quorate serve); if it is running, read its log, and look for a firewall "
                 "in between; if its data is lost: quorate member replace",
             )
@@ -202,11 +204,12 @@ def _differences(reports: Sequence[Report]) -> Iterator[Finding]:
         )
 
 
-def _clocks(answers: Sequence[Answer]) -> Iterator[Finding]:
+def _clocks(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
     slow = min(answers, key=lambda answer: answer.ahead_s)
     fast = max(answers, key=lambda answer: answer.ahead_s)
     apart_s = fast.ahead_s - slow.ahead_s
-    if apart_s - fast.error_s - slow.error_s > CLOCK_SKEW_MAX_S and fast.report and slow.report:
+    uncertainty_s = fast.uncertainty_s + slow.uncertainty_s
+    if apart_s - uncertainty_s > CLOCK_SKEW_MAX_S and fast.report and slow.report:
         yield Finding(
             f"the clock of {fast.report.node} is {apart_s:.1f} s ahead of that of "
             f"{slow.report.node}",

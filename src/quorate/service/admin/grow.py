@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from quorate.errors import UsageError
 from quorate.service.api.messages import MemberAction, Reconfigure, Refused
 from quorate.service.api.paths import LOCK_FILE
-from quorate.service.client.rpc.admin import ask, status
+from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import (
     CLUSTER_FILE,
     KEY_BYTES,
@@ -45,7 +45,7 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
     while not (report := await status(str(folder), TIMEOUT_S)).members:  # it has just started
         await asyncio.sleep(0.05)
     for change in _changes(report.endpoints, replicas):
-        answer = await ask(str(folder), change, TIMEOUT_S)
+        answer = await send_request(str(folder), change, TIMEOUT_S)
         if isinstance(answer, Refused):
             raise UsageError(f"{change.action} {change.node}: {answer.message}")
     members = Members(cluster=folder_config(folder).cluster, replicas=replicas)

@@ -9,7 +9,7 @@ import time
 from quorate.errors import UsageError
 from quorate.service.api.errors import Code, RequestFailed, ServiceError, Unavailable
 from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
-from quorate.service.client.rpc.admin import Answer, ask, ask_all
+from quorate.service.client.rpc.admin import ReplicaStatus, send_request, survey_cluster
 from quorate.service.config import check_same_cluster, locate, resolve_endpoints
 
 CHANGE_TIMEOUT_S = 30.0
@@ -21,7 +21,7 @@ POLL_INTERVAL_S = 1.0
 
 async def reports_by_node(endpoints: list[str]) -> dict[str, Report]:
     """Return the status of each replica that answers. Of two with one name, the leader counts."""
-    reports = [answer.report for answer in await ask_all(endpoints) if answer.report]
+    reports = [answer.report for answer in await survey_cluster(endpoints) if answer.report]
     return {report.node: report for report in sorted(reports, key=lambda it: it.leads)}
 
 
@@ -35,7 +35,7 @@ async def reconfigure(endpoints: str, request: Reconfigure) -> None:
     """
     was_sent = False
     deadline = time.monotonic() + LEADER_TIMEOUT_S
-    while answers := [it for it in await ask_all(resolve_endpoints(endpoints)) if it.report]:
+    while answers := [it for it in await survey_cluster(resolve_endpoints(endpoints)) if it.report]:
         if found := _find_leader(answers):
             route, leader = found
             check_same_cluster(locate(endpoints), leader.cluster)
@@ -60,19 +60,19 @@ async def reconfigure(endpoints: str, request: Reconfigure) -> None:
     raise Unavailable(f"{no_leader}; nothing was changed")
 
 
-def _find_leader(answers: list[Answer]) -> tuple[Answer, Report] | None:
+def _find_leader(answers: list[ReplicaStatus]) -> tuple[ReplicaStatus, Report] | None:
     return next(((it, it.report) for it in answers if it.report and it.report.leads), None)
 
 
 async def _ask_until_replaced(
-    route: Answer, leader: Report, request: Reconfigure, endpoints: str
+    route: ReplicaStatus, leader: Report, request: Reconfigure, endpoints: str
 ) -> Report | Done | Refused | None:
     """Return the leader's reply, or None if it hangs and another replica has taken over."""
     asking = asyncio.ensure_future(
-        ask(route.via or route.endpoint, request, CHANGE_TIMEOUT_S, onward=bool(route.via))
+        send_request(route.via or route.endpoint, request, CHANGE_TIMEOUT_S, relay=bool(route.via))
     )
     while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
-        match _find_leader(await ask_all(resolve_endpoints(endpoints))):
+        match _find_leader(await survey_cluster(resolve_endpoints(endpoints))):
             case (_, current) if current.node != leader.node:
                 asking.cancel()
                 return None

@@ -24,7 +24,7 @@ from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.service.api.messages import Report
 from quorate.service.api.paths import DirectoryLock, lock_directory
-from quorate.service.client.rpc.admin import reports_of
+from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.config import Config, address, load_config
 
 log = logging.getLogger(__name__)
@@ -276,7 +276,7 @@ class Supervisor:
             exited = self.exited()
             if 2 * len(exited) >= len(self.configs):  # the others are no majority
                 raise UsageError("; ".join(map(self.exit_reason, exited)))
-            reports = await reports_of(addresses(), 1.0)
+            reports = await collect_reports(addresses(), 1.0)
             if leaders := [report for report in reports if report.leads]:
                 # A former leader that is cut off may not know yet that it was replaced.
                 return max(leaders, key=_ballot_round).node
@@ -311,7 +311,7 @@ def _is_running(config: Config) -> bool:
                 raise UsageError(
                     f"{config.node} cannot listen on {endpoint} here: {error.strerror}"
                 ) from error
-            reports = _run_in_thread(reports_of([replica.client], 1.0))
+            reports = _run_in_thread(collect_reports([replica.client], 1.0))
             if any((it.cluster, it.node) == (config.cluster, config.node) for it in reports):
                 return True
             raise UsageError(

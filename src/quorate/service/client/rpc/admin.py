@@ -17,97 +17,110 @@ from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
 from quorate.service.config import Address, Where, check_same_cluster, client_address
 
+STATUS_TIMEOUT_S = 2.0
 
-class Answer(msgspec.Struct, frozen=True):
-    """The status of the replica at `endpoint`, or why there is none.
 
-    `via` is the replica that relayed the request, if this one was not reached directly. `ahead_s`
-    is how far its clock is ahead of the one here, give or take `error_s`.
+class ReplicaStatus(msgspec.Struct, frozen=True):
+    """The status of one replica, or why there is none.
+
+    Attributes:
+        endpoint: Its address.
+        report: Its status, if it has answered.
+        error: Otherwise, the reason.
+        via: The replica that relayed the request, if this one was not reached directly.
+        ahead_s: How far its clock is ahead of the one here.
+        uncertainty_s: The uncertainty of `ahead_s`.
     """
 
     endpoint: str
     report: messages.Report | None = None
-    why: QuorateError | None = None
+    error: QuorateError | None = None
     via: str = ""
     ahead_s: float = 0.0
-    error_s: float = 0.0
+    uncertainty_s: float = 0.0
 
 
-async def status(endpoint: str, timeout_s: float = 2.0) -> messages.Report:
+async def status(endpoint: str, timeout_s: float = STATUS_TIMEOUT_S) -> messages.Report:
     """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
-    report = await ask(endpoint, messages.Status(), timeout_s)
+    report = await send_request(endpoint, messages.Status(), timeout_s)
     assert isinstance(report, messages.Report)
     return report
 
 
-async def reports_of(endpoints: Iterable[str], timeout_s: float) -> list[messages.Report]:
+async def collect_reports(endpoints: Iterable[str], timeout_s: float) -> list[messages.Report]:
     """The status of each of these replicas that answers."""
     asked = (status(endpoint, timeout_s) for endpoint in endpoints)
     answers = await asyncio.gather(*asked, return_exceptions=True)
     return [answer for answer in answers if isinstance(answer, messages.Report)]
 
 
-async def ask_all(endpoints: Iterable[str], named: Where = None) -> list[Answer]:
-    """The answers of these replicas, and of all others that they know.
+async def survey_cluster(endpoints: Iterable[str], location: Where = None) -> list[ReplicaStatus]:
+    """The status of these replicas, and of all others that they know.
 
-    `named` is the file or folder of the cluster, if there is one: then replicas of other clusters
+    `location` is the file or folder of the cluster, if any: then replicas of other clusters
     count as not answering. Raises UsageError if an endpoint is not an address.
     """
-    found: dict[Address, Answer] = {}
+    found: dict[Address, ReplicaStatus] = {}
     reports: list[messages.Report] = []
-    todo = list(endpoints)
-    while todo:
-        answers = await asyncio.gather(*(_answer(endpoint, named) for endpoint in todo))
+    unasked = list(endpoints)
+    while unasked:
+        answers = await asyncio.gather(*(_probe(endpoint, location) for endpoint in unasked))
         found |= {client_address(answer.endpoint): answer for answer in answers}
         reports = [answer.report for answer in found.values() if answer.report]
         # Do not ask a replica again under another address: containers have their own.
         answered = {(report.cluster, report.node) for report in reports}
         known = {
-            at
+            endpoint
             for report in reports
-            for node, at in report.endpoints.items()
+            for node, endpoint in report.endpoints.items()
             if (report.cluster, node) not in answered
         }
-        todo = sorted(at for at in known if client_address(at) not in found)
+        unasked = sorted(endpoint for endpoint in known if client_address(endpoint) not in found)
     if not any(report.leads for report in reports):
-        leader = await _leader_through([it.endpoint for it in found.values() if it.report])
+        leader = await _leader_through([each.endpoint for each in found.values() if each.report])
         if leader is not None:
             former = found.get(client_address(leader.endpoint), leader)
             found[client_address(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
     return list(found.values())
 
 
-async def _answer(endpoint: str, named: Where) -> Answer:
+async def _probe(endpoint: str, location: Where) -> ReplicaStatus:
     wall_time = time.time()
     began = time.monotonic()
     try:
         report = await status(endpoint)
-        check_same_cluster(named, report.cluster)
+        check_same_cluster(location, report.cluster)
     except (RequestFailed, UsageError) as error:
-        return Answer(endpoint, why=error)
+        return ReplicaStatus(endpoint, error=error)
     half_s = (time.monotonic() - began) / 2
-    return Answer(endpoint, report, ahead_s=report.clock - wall_time - half_s, error_s=half_s)
+    return ReplicaStatus(
+        endpoint, report, ahead_s=report.clock - wall_time - half_s, uncertainty_s=half_s
+    )
 
 
-async def _leader_through(others: Sequence[str]) -> Answer | None:
+async def _leader_through(others: Sequence[str]) -> ReplicaStatus | None:
     """The answer of a leader that can be reached only through other replicas."""
-    asked = (ask(via, messages.Status(), 2.0, onward=True) for via in others)
+    asked = (send_request(via, messages.Status(), STATUS_TIMEOUT_S, relay=True) for via in others)
     answers = await asyncio.gather(*asked, return_exceptions=True)
     for via, report in zip(others, answers, strict=True):
         if isinstance(report, messages.Report) and report.leads:
-            at = report.endpoints.get(report.node, report.node)  # it may have just been removed
-            return Answer(at, report, via=via, error_s=math.inf)
+            # A leader that has just been removed has no address any more.
+            endpoint = report.endpoints.get(report.node, report.node)
+            return ReplicaStatus(endpoint, report, via=via, uncertainty_s=math.inf)
     return None
 
 
-async def ask(
+async def send_request(
     endpoint: str,
     message: messages.Status | messages.Reconfigure,
     timeout_s: float,
-    onward: bool = False,
+    relay: bool = False,
 ) -> messages.Report | messages.Done | messages.Refused:
-    """The answer of one replica to a request outside of sessions. With `onward`, the replica relays
-    the connection to the leader, which answers. Raises Unavailable or IncompatibleVersion."""
+    """Send one request to one replica, and return its answer.
+
+    With `relay`, the replica passes the connection on to the leader, which answers. Raises
+    Unavailable or IncompatibleVersion.
+    """
     loop = asyncio.get_running_loop()
     answer: asyncio.Future[Any] = loop.create_future()
 
@@ -120,7 +133,7 @@ async def ask(
     except CONNECT_ERRORS as error:
         raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
     try:
-        if onward and not await link.request_relay(timeout_s):
+        if relay and not await link.request_relay(timeout_s):
             raise Unavailable(f"{endpoint} cannot reach the leader")
         if (mismatch := version_mismatch(link.hello, client_address(endpoint))) is not None:
             raise mismatch

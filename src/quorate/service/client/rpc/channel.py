@@ -20,8 +20,8 @@ from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.messages import WriteResult
 from quorate.service.api.values import seconds
-from quorate.service.client.rpc.admin import reports_of
-from quorate.service.client.rpc.dispatcher import LATE, Dispatcher
+from quorate.service.client.rpc.admin import collect_reports
+from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.watch import NO_REVISION, Watch
 from quorate.service.config import (
@@ -98,7 +98,7 @@ class Channel:
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
-        return LATE if self._dispatcher is None else self._dispatcher.timeout_message
+        return TIMED_OUT if self._dispatcher is None else self._dispatcher.timeout_message
 
     # Opening and closing.
 
@@ -245,4 +245,4 @@ class Channel:
 
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970."""
-        return [report.clock for report in await reports_of(self._endpoints, timeout)]
+        return [report.clock for report in await collect_reports(self._endpoints, timeout)]

@@ -34,7 +34,7 @@ CLOCK_READING_MAX_S = 1.0
 """The greatest age of a reading of the replica's clock. Clocks drift apart: with an old reading,
 all writes would eventually seem late to the replica."""
 READS_PER_FRAME_MAX = messages.FRAME_BYTES_MAX // (2 * messages.KEY_BYTES_MAX + 32)
-LATE = "no answer in time"
+TIMED_OUT = "no answer in time"
 
 
 class _Read(msgspec.Struct, eq=False):
@@ -142,7 +142,7 @@ class Dispatcher:
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
         problem = self._connector.problem
-        return LATE if problem is None else f"{LATE}: {problem}"
+        return TIMED_OUT if problem is None else f"{TIMED_OUT}: {problem}"
 
     def stop(self, why: str) -> None:
         """End the session and the connection, and fail everything that is pending."""
