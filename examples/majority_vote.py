@@ -8,8 +8,8 @@ cannot solve consensus (Fischer, Lynch and Paterson 1985), and `quorate flp` sho
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Message, Network, NodeId, World
 from quorate.properties.consensus import Decided, Proposed, agreement, termination
+from quorate.workbench import Actor, Context, Message, Network, NodeId, World
 
 
 class Vote(Message, frozen=True):

@@ -17,18 +17,6 @@ from itertools import combinations, product
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import (
-    Actor,
-    Context,
-    Effect,
-    Event,
-    Map,
-    Message,
-    NodeId,
-    Signed,
-    World,
-    sometimes,
-)
 from quorate.properties.replication import (
     Committed,
     Proof,
@@ -52,6 +40,18 @@ from quorate.protocols.pbft.messages import (
 )
 from quorate.protocols.pbft.new_view import choose
 from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest, digest
+from quorate.workbench import (
+    Actor,
+    Context,
+    Effect,
+    Event,
+    Map,
+    Message,
+    NodeId,
+    Signed,
+    World,
+    sometimes,
+)
 
 GENESIS = (0, digest(Snapshot()))
 BATCHES = tuple((Signed("c1", Operation("c1", 1, op)),) for op in (b"a", b"b"))

@@ -152,7 +152,7 @@ def test_a_traceback_shows_the_lines_of_a_generated_step() -> None:
 
     with pytest.raises(ValueError, match="on purpose") as caught:
         Faulty("n").step(Start())
-    assert "_happen(new, ctx, event)" in "".join(traceback.format_exception(caught.value))
+    assert "_handle_other(new, ctx, event)" in "".join(traceback.format_exception(caught.value))
 
 
 def test_the_same_step_taken_twice_gives_the_same_actor_and_effects() -> None:

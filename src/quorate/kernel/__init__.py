@@ -1,12 +1,5 @@
 """The kernel: actors, their events and effects, and the properties that they must satisfy."""
 
-from quorate.errors import (
-    BadMessage,
-    ProtocolBug,
-    QuorateError,
-    StorageError,
-    UsageError,
-)
 from quorate.kernel.actor import Actor, Context, Timed, hints_of, plan_of
 from quorate.kernel.effects import (
     By,
@@ -36,7 +29,7 @@ from quorate.kernel.events import (
 from quorate.kernel.formatting import brief
 from quorate.kernel.handler_coverage import Noted, forget, noted
 from quorate.kernel.maps import Delta, Map
-from quorate.kernel.node import LEAVING, NodeState, by_role, forces, until_send
+from quorate.kernel.node_state import LEAVING, NodeState, by_role, forces, until_send
 from quorate.kernel.process import (
     Process,
     address,
@@ -92,16 +85,14 @@ from quorate.kernel.values import (
 from quorate.kernel.world import Clocks, Network, World, WorldMaker
 
 __all__ = [
-    "LEAVING", "Actor", "At", "Authenticated", "BadMessage", "Ballot", "By", "Byzantine",
-    "CancelTimer", "Change", "Choice", "Choose", "Clocks", "Context", "Crash", "Delta",
-    "Effect", "Emit", "Event", "Flexible", "For", "Grid", "Header", "Ignore", "InstanceOutput",
-    "Kind", "Lazy", "Majority", "Map", "Message", "Network", "NodeId", "NodeState", "Note",
-    "Noted", "Observer", "Output", "Persist", "Process", "Property", "ProtocolBug",
-    "QuorateError", "QuorumSystem", "Receive", "Record", "Request", "Send", "SetTimer",
-    "Signed", "Stable", "Start", "StorageError", "Threshold", "Timed", "Timeout", "Timer",
-    "Trace", "TraceEvent", "UsageError", "View", "VoteStatus", "Weighted", "World",
-    "WorldMaker", "address", "always", "at_rest", "brief", "by_role", "core", "decode_hook",
-    "digest", "encode_hook", "eventually", "forces", "forget", "grouped", "hints_of", "instance",
-    "messages_of", "noted", "placed", "plan_of", "roles_of", "runner_of",
-    "sometimes", "truth", "until_send", "unwrapped",
+    "LEAVING", "Actor", "At", "Authenticated", "Ballot", "By", "Byzantine", "CancelTimer", "Change",
+    "Choice", "Choose", "Clocks", "Context", "Crash", "Delta", "Effect", "Emit", "Event",
+    "Flexible", "For", "Grid", "Header", "Ignore", "InstanceOutput", "Kind", "Lazy", "Majority",
+    "Map", "Message", "Network", "NodeId", "NodeState", "Note", "Noted", "Observer", "Output",
+    "Persist", "Process", "Property", "QuorumSystem", "Receive", "Record", "Request", "Send",
+    "SetTimer", "Signed", "Stable", "Start", "Threshold", "Timed", "Timeout", "Timer", "Trace",
+    "TraceEvent", "View", "VoteStatus", "Weighted", "World", "WorldMaker", "address", "always",
+    "at_rest", "brief", "by_role", "core", "decode_hook", "digest", "encode_hook", "eventually",
+    "forces", "forget", "grouped", "hints_of", "instance", "messages_of", "noted", "placed",
+    "plan_of", "roles_of", "runner_of", "sometimes", "truth", "until_send", "unwrapped",
 ]  # fmt: skip

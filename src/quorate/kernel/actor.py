@@ -27,21 +27,29 @@ from quorate.kernel.effects import (
     SetTimer,
 )
 from quorate.kernel.events import At, Choice, Event, InstanceOutput, Receive, Start, Timeout
-from quorate.kernel.handler_coverage import Arrived, noted
+from quorate.kernel.handler_coverage import HandlerTable, noted
+from quorate.kernel.maps import delta_between, track
 from quorate.kernel.signatures import Authenticated, C, Signed
 from quorate.kernel.values import Map, Message, NodeId, Output, Timer, refuse_mutable
 
 
-class _Sealed(list[Effect]):
+class _EndedEffects(list[Effect]):
     def append(self, _: Effect) -> None:
         raise UsageError("a context was used after its step had ended: do not keep `ctx`")
 
 
-_SEALED = _Sealed()
+_ENDED = _EndedEffects()
 
 
 class Context(msgspec.Struct, eq=False, gc=False):
-    """Records what a handler does; it cannot be used after the step."""
+    """What a handler can do: send messages, set timers, and emit outputs.
+
+    Each handler gets one as `ctx`. It only records these effects, which happen after the step, and
+    cannot be used later.
+
+    Attributes:
+        me: The name of the actor.
+    """
 
     me: NodeId
     _at_ms: int | None = None
@@ -58,35 +66,64 @@ class Context(msgspec.Struct, eq=False, gc=False):
         return self._at_ms
 
     def send(self, to: NodeId, msg: Message) -> None:
-        """Send `msg` to `to`, which may be this node itself."""
+        """Send a message. The network may lose, delay, reorder or duplicate it.
+
+        Args:
+            to: The receiver, which may be this actor itself.
+            msg: The message.
+        """
         self._effects.append(Send(to, msg))
 
     def broadcast(self, nodes: Iterable[NodeId], msg: Message) -> None:
-        """Send `msg` to each of `nodes`: a tuple in its own order, anything else sorted."""
+        """Send the same message to several actors.
+
+        Args:
+            nodes: The receivers. A tuple is used in its own order, and anything else is sorted.
+            msg: The message.
+        """
         append = self._effects.append
         for node in nodes if type(nodes) is tuple else sorted(nodes):
             append(Send(node, msg))
 
     def set_timer(self, timer: Timer, after_ms: int | tuple[int, int]) -> None:
-        """Arm, or re-arm, a timer that expires after `after_ms`, or after a time from that range.
+        """Start a timer, or restart the one with the same name. It expires once.
 
-        Name a timer about a node, or about anything else with a name, by both names:
-        ("silence", node). `on_timer` gets the name exactly as it is given here.
+        Args:
+            timer: The name that `on_timer` will get: a str, or a tuple such as `("silence", node)`.
+            after_ms: Milliseconds until it expires, or a range from which they are drawn.
+
+        Raises:
+            UsageError: If the name or the time is not of such a type, or the range is empty.
         """
         span: Any = (after_ms, after_ms) if type(after_ms) is int else after_ms
-        given = type(span) is tuple and len(span) == 2 and type(span[0]) is type(span[1]) is int
-        if not given or not 0 <= span[0] <= span[1]:
+        is_range = type(span) is tuple and len(span) == 2 and type(span[0]) is type(span[1]) is int
+        if not is_range or not 0 <= span[0] <= span[1]:
             raise UsageError(f"timer {timer!r}: give ms, as 100 or (100, 200), not {after_ms!r}")
         if type(timer) is not str and not (type(timer) is tuple and {*map(type, timer)} == {str}):
             raise UsageError(f"{timer!r} is no timer name: use a str or a tuple of str")
         self._effects.append(SetTimer(timer, span))
 
     def cancel_timer(self, timer: Timer) -> None:
-        """Disarm a named timer."""
+        """Stop a timer, if it is running.
+
+        Args:
+            timer: Its name.
+        """
         self._effects.append(CancelTimer(timer))
 
     def choose(self, key: str, options: Collection[int | str]) -> None:
-        """Ask for one of `options`; `on_choice` gets the answer. A set is sorted first."""
+        """Ask for a random choice. The answer comes in a later step, to `on_choice`.
+
+        The checker tries every option, and the other executors draw one.
+
+        Args:
+            key: Names the choice for `on_choice`.
+            options: The values to choose from. A set is sorted first.
+
+        Raises:
+            UsageError: If there are no options, one is not an int or str, or the key is used twice
+                in one step.
+        """
         if not options or not all(isinstance(option, int | str) for option in options):
             raise UsageError(f"{self.me} cannot choose {key!r} from {options}: use int or str")
         if any(type(each) is Choose and each.key == key for each in self._effects):
@@ -95,45 +132,127 @@ class Context(msgspec.Struct, eq=False, gc=False):
         self._effects.append(Choose(key, tuple(given)))
 
     def output(self, output: Output) -> None:
-        """Emit an output to the outside world."""
+        """Tell the outside world something, such as a decision. Properties read outputs.
+
+        Args:
+            output: The output.
+
+        Raises:
+            UsageError: If it is a class and not an instance.
+        """
         if isinstance(output, type):
             raise UsageError(f"{output.__name__} is a class: pass {output.__name__}(…)")
         noted.add(("output", type(output).__name__, type(output).__module__))
         self._effects.append(Emit(output))
 
     def ignore(self, reason: str) -> None:
-        """Drop the event, and record why in the trace."""
+        """Record in the trace that the event was dropped. This has no other effect.
+
+        Args:
+            reason: Why, such as "an earlier ballot".
+        """
         self._effects.append(Ignore(reason))
 
     def sign(self, content: C) -> Signed[C]:
-        """A proof that this node said `content`; anyone may check it and relay it."""
+        """Sign a message, so that anyone can verify and relay it.
+
+        Args:
+            content: What this actor says.
+
+        Returns:
+            The signed content, to be sent as a field of another message.
+        """
         return Signed(self.me, content)
 
     def authenticate(self, content: C, receivers: tuple[NodeId, ...]) -> Authenticated[C]:
-        """`content` with a MAC for each of `receivers`, which convinces only them."""
+        """Add a MAC for each receiver to a message. Unlike a signature, it convinces only them.
+
+        Args:
+            content: What this actor says.
+            receivers: The nodes that can verify it.
+
+        Returns:
+            The authenticated content, to be sent as a field of another message.
+        """
         return Authenticated(self.me, content, receivers)
 
 
 class Actor(msgspec.Struct, gc=False):
-    """A role of a protocol: its fields are the state, its methods handle messages.
+    """A role of a protocol: a state machine whose fields are its state.
 
-    Each kind of message has a handler: `on_<message>(self, ctx, src, m: <Message>)`. Handlers may
-    rebind fields and call `ctx`; the field values themselves are immutable.
+    Subclass it, declare fields as in a dataclass, and write a method
+    `on_<anything>(self, ctx, src, m: <Message>)` for each type of message; the annotation of `m`
+    selects the handler. Handlers assign new values to fields and call `ctx`. The values themselves
+    must be immutable: use tuple, frozenset and `Map`. A crash resets every field that is not
+    declared `Stable` or `Lazy`.
+
+    Handlers must not use clocks, randomness or I/O. In return the same class can be model-checked,
+    simulated and run on real machines.
+
+    Attributes:
+        me: The name of the actor, which others send messages to.
+
+    Example:
+        `step` runs one handler, which is all that a unit test needs:
+
+        >>> from quorate.workbench import Actor, Context, Message, NodeId, Receive
+        >>> class Ping(Message, frozen=True):
+        ...     pass
+        >>> class Pong(Message, frozen=True):
+        ...     count: int
+        >>> class Server(Actor):
+        ...     count: int = 0
+        ...
+        ...     def on_ping(self, ctx: Context, src: NodeId, m: Ping) -> None:
+        ...         self.count += 1
+        ...         ctx.send(src, Pong(self.count))
+        >>> after, effects = Server("s").step(Receive("client", Ping()))
+        >>> after
+        Server(me='s', count=1)
+        >>> effects
+        (Send(to='client', msg=Pong(count=1)),)
     """
 
     me: NodeId
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        """The node has started; `recovered` if it kept durable fields from before a crash."""
+        """Called when the node starts, and again after each crash.
+
+        Args:
+            ctx: Records the effects of this step.
+            recovered: Whether this is a restart, with the durable fields from before the crash.
+        """
 
     def on_timer(self, ctx: Context, timer: Any) -> None:
-        """A timer expired. Annotate `timer` with the type of the names in use: str or Timer."""
+        """Called when a timer expires.
+
+        Args:
+            ctx: Records the effects of this step.
+            timer: The name given to `ctx.set_timer`. Annotate it as `str` or `Timer`.
+        """
 
     def on_choice(self, ctx: Context, key: str, value: int | str) -> None:
-        """A choice that this actor asked for was made."""
+        """Called with the answer to `ctx.choose`.
+
+        Args:
+            ctx: Records the effects of this step.
+            key: The name of the choice.
+            value: The option that was chosen.
+        """
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
-        """An instance run by this actor emitted an output."""
+        """Called when an instance of another protocol, run by this actor, emits an output.
+
+        See `Process` and `instance`.
+
+        Args:
+            ctx: Records the effects of this step.
+            role: The name of the instance.
+            output: Its output, which the outside world does not see.
+
+        Raises:
+            UsageError: Unless a subclass overrides it.
+        """
         raise UsageError(f"{role!r} is named as an instance of {self.me!r}, which runs none")
 
     def __hash__(self) -> int:
@@ -143,20 +262,44 @@ class Actor(msgspec.Struct, gc=False):
             raise UsageError(f"{self!r}: {error}; use tuple, frozenset or Map") from error
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
-        """The actor after `event`, and its effects. Pure: `self` does not change."""
+        """Handle one event, without changing this object.
+
+        Args:
+            event: A `Start`, `Receive`, `Timeout` or `Choice`.
+
+        Returns:
+            The actor after the event, and its effects in order. If durable fields have changed, the
+            first is a `Persist`.
+        """
         done: tuple[Self, tuple[Effect, ...]] = plan_of(type(self)).step(self, event)
         return done
 
     def stable(self) -> tuple[Any, ...]:
-        """The values that survive every crash."""
+        """Collect the state that survives every crash.
+
+        Returns:
+            The values of the `Stable` fields, in the order of their declaration.
+        """
         return tuple(getattr(self, field) for field in plan_of(type(self)).stable)
 
     def lazy(self) -> tuple[Any, ...]:
-        """The values that a crash may lose."""
+        """Collect the state that is written without waiting for the disk.
+
+        Returns:
+            The values of the `Lazy` fields, in the order of their declaration.
+        """
         return tuple(getattr(self, field) for field in plan_of(type(self)).lazy)
 
     def restart(self, initial: Self, lazy: tuple[Any, ...] | None = None) -> Self:
-        """What a crash leaves: `initial` with the stable fields and `lazy` (None: unchanged)."""
+        """Simulate a crash.
+
+        Args:
+            initial: The actor as configured, which provides the fields that are not durable.
+            lazy: An earlier result of `lazy`, if the crash loses the latest writes.
+
+        Returns:
+            The actor as recovery finds it, before `on_start`.
+        """
         plan = plan_of(type(self))
         new: Self = initial.__copy__()  # type: ignore[attr-defined]
         for field, value in zip(plan.stable, self.stable(), strict=True):
@@ -197,10 +340,10 @@ def step(self, event):
     ctx = Context(self.me)
     {timed}
     if type(event) is Receive:
-        arrived[type(event.msg)](new, ctx, event.src, event.msg)
+        handlers[type(event.msg)](new, ctx, event.src, event.msg)
     else:
-        _happen(new, ctx, event)
-    effects, ctx._effects = ctx._effects, _SEALED
+        _handle_other(new, ctx, event)
+    effects, ctx._effects = ctx._effects, _ENDED
 """
 _TIMED = "if type(event) is At: ctx._at_ms, event = event.at_ms, event.event"
 _LOG = """
@@ -215,12 +358,12 @@ _FIELD = "if new.{0} is not self.{0}: _compare(changes, '{0}', self.{0}, new.{0}
 _RETURN = "    return new, tuple(effects)"
 
 
-def _write_step(cls: type[Actor], handlers: Any, stable: Fields, lazy: Fields) -> Any:
+def _compile_step(cls: type[Actor], handlers: Any, stable: Fields, lazy: Fields) -> Any:
     fields = ["\n    ".join(map(_FIELD.format, kind)) for kind in (stable, lazy)]
     log = _LOG.format(stable=fields[0], lazy=fields[1]) if stable or lazy else ""
     kinds = {"At": At, "Receive": Receive, "Persist": Persist}
-    arrived = Arrived(cls.__name__, handlers, _unhandled)
-    names = {**globals(), **kinds, "cls": cls, "arrived": arrived}
+    table = HandlerTable(cls.__name__, handlers, _unhandled)
+    names = {**globals(), **kinds, "cls": cls, "handlers": table}
     begin = _STEP.format(timed=_TIMED if issubclass(cls, Timed) else "")
     code = begin + log + _RETURN
     file = f"<{'logged' if log else 'plain'} step of {cls.__module__}.{cls.__qualname__}>"
@@ -233,7 +376,7 @@ def _unhandled(actor: Actor, ctx: Context, src: NodeId, msg: Message) -> None:
     ctx.ignore(f"no handler for {type(msg).__name__}")
 
 
-def _happen(new: Actor, ctx: Context, event: Event) -> None:
+def _handle_other(new: Actor, ctx: Context, event: Event) -> None:
     """Handle an event that is not a message."""
     if type(event) is Timeout:
         name = event.timer if type(event.timer) is str else event.timer[0]
@@ -251,10 +394,10 @@ def _happen(new: Actor, ctx: Context, event: Event) -> None:
 
 def _compare(changes: list[Change], field: str, old: Any, new: Any) -> None:
     if type(new) is Map and isinstance(old, Map):
-        delta = new.delta_since(old)
+        delta = delta_between(old, new)
         if delta.updated or delta.removed:
             changes.append(Change(field, delta))
-        new.track()
+        track(new)
     elif new != old:
         changes.append(Change(field, new))
 
@@ -266,7 +409,7 @@ def plan_of(cls: type[Actor]) -> Plan:
     """The plan of an actor class; it is checked and built on first use."""
     plan = _PLANS.get(cls)
     if plan is None:
-        plan = _build(cls)
+        plan = _make_plan(cls)
         if cls.step is Actor.step or any(cls.step is other.step for other in _PLANS.values()):
             cls.step = plan.step  # type: ignore[method-assign]  # but keep one written by hand
         _PLANS[cls] = plan
@@ -277,21 +420,48 @@ def hints_of(kind: Any) -> dict[str, Any]:
     """The types of a class's fields, with type variables replaced by their arguments."""
     cls = typing.get_origin(kind) or kind
     variables = getattr(cls, "__parameters__", ())
-    given = _given(cls) | dict(zip(variables, typing.get_args(kind), strict=False))
+    given = _type_arguments(cls) | dict(zip(variables, typing.get_args(kind), strict=False))
     return {
-        name: _filled(hint, given)
+        name: _substituted(hint, given)
         for name, hint in typing.get_type_hints(cls, include_extras=True).items()
     }
 
 
-def _filled(hint: Any, given: dict[Any, Any]) -> Any:
+def _substituted(hint: Any, given: dict[Any, Any]) -> Any:
     if isinstance(hint, typing.TypeVar):
         return given.get(hint, hint)
     parameters = getattr(hint, "__parameters__", ())
     return hint[tuple(given.get(p, p) for p in parameters)] if parameters else hint
 
 
-def _build(cls: type[Actor]) -> Plan:
+def _make_plan(cls: type[Actor]) -> Plan:
+    stable, lazy = _durable_fields(cls)
+    arguments = _type_arguments(cls)
+    handlers: dict[type[Message], Callable[[Any, Context, NodeId, Any], None]] = {}
+    messages: list[Any] = []
+    for name, function in inspect.getmembers(cls, inspect.isfunction):
+        if not _is_handler(cls, name, function):
+            continue
+        annotation = typing.get_type_hints(function).get("m")
+        is_union = typing.get_origin(annotation) in (typing.Union, types.UnionType)
+        for hint in typing.get_args(annotation) if is_union else (annotation,):
+            kind = typing.get_origin(hint) or hint
+            if not (isinstance(kind, type) and issubclass(kind, Message)):
+                raise UsageError(
+                    f"{cls.__name__}.{name}: annotate `m` with its message, not with {annotation}"
+                )
+            if kind in handlers:
+                raise UsageError(f"{cls.__name__} has two handlers for {kind.__name__}")
+            _check_message(kind)
+            handlers[kind] = function
+            messages.append(_substituted(hint, arguments))
+    logged = _compile_step(cls, handlers, stable, lazy)
+    unlogged = _compile_step(cls, handlers, (), ())
+    return Plan(handlers, tuple(messages), stable, lazy, logged, unlogged)
+
+
+def _durable_fields(cls: type[Actor]) -> tuple[Fields, Fields]:
+    """Check all fields of an actor class, and return the stable and the lazy ones."""
     hints = hints_of(cls)
     durable: dict[str, list[str]] = {"stable": [], "lazy": []}
     for field in cls.__struct_fields__:
@@ -304,42 +474,27 @@ def _build(cls: type[Actor]) -> Plan:
         for note in getattr(hints[field], "__metadata__", ()):
             if kind := (getattr(note, "extra", None) or {}).get("durable"):
                 durable[kind].append(field)
-    handlers: dict[type[Message], Callable[[Any, Context, NodeId, Any], None]] = {}
-    messages: list[Any] = []
-    given = _given(cls)
-    for name, function in inspect.getmembers(cls, inspect.isfunction):
-        if not name.startswith("on_"):
-            # An override on purpose, such as of `step`, has the parameter names that Actor has.
-            ours = None if name[0] == "_" else getattr(Actor, name, None)
-            if ours and function.__code__.co_varnames[:2] != ours.__code__.co_varnames[:2]:
-                raise UsageError(f"{cls.__name__}.{name} hides a method of Actor: rename it")
-            continue
-        if inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
-            raise UsageError(f"{cls.__name__}.{name} would never run: remove async or yield")
-        if hasattr(Actor, name) and "m" not in inspect.signature(function).parameters:
-            continue
-        if name == "on_start":  # called at every start; the others only if asked for
-            raise UsageError(f"{cls.__name__}.on_start runs at each start: rename the handler")
-        bound = typing.get_type_hints(function).get("m")
-        is_union = typing.get_origin(bound) in (typing.Union, types.UnionType)
-        for hint in typing.get_args(bound) if is_union else (bound,):
-            kind = typing.get_origin(hint) or hint
-            if not (isinstance(kind, type) and issubclass(kind, Message)):
-                raise UsageError(
-                    f"{cls.__name__}.{name}: annotate `m` with its message, not with {bound}"
-                )
-            if kind in handlers:
-                raise UsageError(f"{cls.__name__} has two handlers for {kind.__name__}")
-            _check_message(kind)
-            handlers[kind] = function
-            messages.append(_filled(hint, given))
-    stable = tuple(durable["stable"])
-    lazy = tuple(durable["lazy"])
-    logged, unlogged = (_write_step(cls, handlers, *of) for of in ((stable, lazy), ((), ())))
-    return Plan(handlers, tuple(messages), stable, lazy, logged, unlogged)
+    return tuple(durable["stable"]), tuple(durable["lazy"])
 
 
-def _given(cls: type) -> dict[Any, Any]:
+def _is_handler(cls: type[Actor], name: str, function: Any) -> bool:
+    """Return whether a method handles messages. Raises UsageError for common mistakes."""
+    if not name.startswith("on_"):
+        # An override on purpose, such as of `step`, has the parameter names that Actor has.
+        ours = None if name[0] == "_" else getattr(Actor, name, None)
+        if ours and function.__code__.co_varnames[:2] != ours.__code__.co_varnames[:2]:
+            raise UsageError(f"{cls.__name__}.{name} hides a method of Actor: rename it")
+        return False
+    if inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
+        raise UsageError(f"{cls.__name__}.{name} would never run: remove async or yield")
+    if hasattr(Actor, name) and "m" not in inspect.signature(function).parameters:
+        return False  # on_timer, for example
+    if name == "on_start":  # called at every start; the others only if asked for
+        raise UsageError(f"{cls.__name__}.on_start runs at each start: rename the handler")
+    return True
+
+
+def _type_arguments(cls: type) -> dict[Any, Any]:
     """What a class and its bases give for type variables; one without an argument stays itself."""
     given: dict[Any, Any] = {}
     for each in cls.__mro__:

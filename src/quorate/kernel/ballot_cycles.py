@@ -12,7 +12,8 @@ from typing import Any
 
 import msgspec
 
-from quorate.kernel import Ballot, Map
+from quorate.kernel.maps import Map
+from quorate.kernel.values import Ballot
 
 
 def with_rounds(value: Any, fields: frozenset[str], change: Callable[[int], int]) -> Any:

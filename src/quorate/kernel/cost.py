@@ -26,7 +26,7 @@ from collections.abc import Callable, Mapping
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.kernel import Message
+from quorate.kernel.values import Message
 
 QUANTITIES = {
     "messages": "messages",

@@ -17,9 +17,11 @@ class Change(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
 
 
 class Persist(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """Write changed fields to disk; forced if a Stable field changed.
+    """The effect of assigning to durable fields. It comes before the step's other effects.
 
-    The kernel adds this ahead of the step's other effects.
+    Attributes:
+        changes: The fields that changed, with their new values.
+        forced: Whether a `Stable` field changed, so that messages and outputs wait for an fsync.
     """
 
     changes: tuple[Change, ...]
@@ -27,47 +29,67 @@ class Persist(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
 
 
 class Send(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """Send `msg` to one node; the executor stamps the sender."""
+    """The effect of `ctx.send`, and of `ctx.broadcast` for each receiver.
+
+    Attributes:
+        to: The receiver.
+        msg: The message.
+    """
 
     to: NodeId
     msg: Message
 
 
 class SetTimer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """Arm, or re-arm, the named timer; the time is drawn from `after_ms`, an inclusive range."""
+    """The effect of `ctx.set_timer`.
+
+    Attributes:
+        timer: The name of the timer.
+        after_ms: The inclusive range of milliseconds from which its time is drawn.
+    """
 
     timer: Timer
     after_ms: tuple[int, int]
 
 
 class CancelTimer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """Disarm the named timer, if it is armed."""
+    """The effect of `ctx.cancel_timer`.
+
+    Attributes:
+        timer: The name of the timer.
+    """
 
     timer: Timer
 
 
 class Choose(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """Ask for one of `options`: the checker tries each, other executors draw one."""
+    """The effect of `ctx.choose`.
+
+    Attributes:
+        key: The name of the choice.
+        options: The values to choose from.
+    """
 
     key: str
     options: tuple[int | str, ...]
 
 
-class Emit(
-    msgspec.Struct,
-    frozen=True,
-    tag="Output",
-    rename={"output": "fact"},
-    cache_hash=True,
-    gc=False,
-):
-    """Tell the outside world something that cannot be taken back."""
+class Emit(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
+    """The effect of `ctx.output`.
+
+    Attributes:
+        output: The output.
+    """
 
     output: Output
 
 
 class Ignore(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """The event was dropped, for `reason`. This only appears in the trace."""
+    """The effect of `ctx.ignore`, and of a message that has no handler.
+
+    Attributes:
+        reason: Why the event was dropped.
+    """
 
     reason: str
 

@@ -10,39 +10,50 @@ from quorate.kernel.values import Message, NodeId, Output, Timer
 
 
 class Start(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """The node started; `recovered` if it kept durable state from before a crash."""
+    """The event that a node has started.
+
+    Attributes:
+        recovered: Whether it kept durable state from before a crash.
+    """
 
     recovered: bool = False
 
 
 class Receive(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """`msg` arrived; the executor vouches for `src`."""
+    """The event that a message has arrived.
+
+    Attributes:
+        src: The sender, which cannot be forged.
+        msg: The message.
+    """
 
     src: NodeId
     msg: Message
 
 
 class Timeout(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """The named timer expired; it is no longer armed."""
+    """The event that a timer has expired.
+
+    Attributes:
+        timer: The name of the timer.
+    """
 
     timer: Timer
 
 
 class Choice(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """The answer to `Choose`: one of the options offered under `key`."""
+    """The event that answers `ctx.choose`.
+
+    Attributes:
+        key: The name of the choice.
+        value: The option that was chosen.
+    """
 
     key: str
     value: bool | int | str  # a trace distinguishes True from 1
 
 
-class InstanceOutput(
-    msgspec.Struct,
-    frozen=True,
-    tag="Stated",
-    rename={"output": "fact"},
-    cache_hash=True,
-    gc=False,
-):
+class InstanceOutput(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
     """`role`, an instance that the actor runs within its process, emitted `output`."""
 
     role: NodeId

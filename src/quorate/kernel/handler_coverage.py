@@ -19,28 +19,31 @@ class)."""
 noted: set[Noted] = set()
 
 
-class Arrived(dict[type, Callable[..., None]]):
-    """An actor class's handlers for the messages that have arrived; `other` handles the rest."""
+class HandlerTable(dict[type, Callable[..., None]]):
+    """An actor class's handlers for the messages that have arrived; `fallback` handles the rest.
 
-    everyone: ClassVar[list[Arrived]] = []
+    It is filled on first use, so that noting a kind of message costs nothing after that.
+    """
 
-    def __init__(self, owner: str, handlers: Mapping[type, Any], other: Any) -> None:
+    instances: ClassVar[list[HandlerTable]] = []
+
+    def __init__(self, owner: str, handlers: Mapping[type, Any], fallback: Any) -> None:
         super().__init__()
         self._owner = owner
         self._handlers = handlers
-        self._other = other
-        self.everyone.append(self)
+        self._fallback = fallback
+        self.instances.append(self)
 
     def __missing__(self, kind: type) -> Callable[..., None]:
         if issubclass(kind, type):
             raise UsageError(f"{self._owner} was sent a class, no message: send Ping(), not Ping")
         noted.add(("took" if kind in self._handlers else "refused", self._owner, kind.__name__))
-        self[kind] = self._handlers.get(kind, self._other)
+        self[kind] = self._handlers.get(kind, self._fallback)
         return self[kind]
 
 
 def forget() -> None:
     """Forget everything that was noted."""
     noted.clear()
-    for each in Arrived.everyone:
+    for each in HandlerTable.instances:
         each.clear()

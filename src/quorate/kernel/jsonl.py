@@ -1,4 +1,4 @@
-"""Lines of JSON with infinite numbers, which JSON has no word for: {"$float": "inf"}."""
+"""Lines of JSON. Infinity and NaN, which JSON lacks, are written as objects: {"$float": "inf"}."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def _line(encoder: msgspec.json.Encoder, value: object) -> bytes:
     # Encoders write null for what JSON lacks. Most records have one, for a cause that is not known.
     if text.count(b"null") > text.endswith(b'"cause":null}'):
         plain = msgspec.to_builtins(value, enc_hook=encoder.enc_hook, order="deterministic")
-        text = msgspec.json.encode(_worded(plain))
+        text = msgspec.json.encode(_with_float_objects(plain))
     return text + b"\n"
 
 
@@ -29,13 +29,13 @@ def value_of(text: bytes) -> Any:
     return json.loads(text, object_hook=_number) if b'{"$float":' in text else value
 
 
-def _worded(value: Any) -> Any:
+def _with_float_objects(value: Any) -> Any:
     if isinstance(value, dict):
-        return {name: _worded(each) for name, each in value.items()}
+        return {name: _with_float_objects(each) for name, each in value.items()}
     if isinstance(value, list | tuple):
-        return [*map(_worded, value)]
-    endless = isinstance(value, float) and not math.isfinite(value)
-    return {"$float": str(value)} if endless else value
+        return [*map(_with_float_objects, value)]
+    is_special = isinstance(value, float) and not math.isfinite(value)
+    return {"$float": str(value)} if is_special else value
 
 
 def _number(found: dict[str, Any]) -> Any:

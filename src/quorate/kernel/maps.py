@@ -21,34 +21,47 @@ V = TypeVar("V")
 
 
 class Delta(msgspec.Struct, frozen=True, gc=False):
-    """What changed in a Map: new or replaced entries, and keys that went."""
+    """What changed in a Map: new or replaced entries, and the keys that were removed."""
 
     updated: tuple[tuple[Any, Any], ...] = ()
     removed: tuple[Any, ...] = ()
 
 
-TOUCHED_MAX = 256
+TOUCHED_MAX = 256  # beyond so many touched keys, a delta compares the whole maps
 COPIED_MAX = 64  # a dict of so many entries is copied faster than its changes are noted
 
 
 class Map(Generic[K, V]):
-    """A persistent map: `put` and `drop` give a new map and leave this one as it was.
+    """An immutable mapping for the fields of actors and messages.
 
-    A small map is a dict, copied for each change. A large one hands its dict on to the map made of
-    it, and keeps what was changed: read again, it takes a copy of its own (ADR 0003). Hence a map
-    belongs to one thread.
+    `put`, `update` and `drop` return a new map and leave this one as it was. They take constant
+    time even for large maps, and only the changed entries of a `Stable` map are written to disk.
+    Reading works as with a dict. A map must be used by one thread only.
 
-    A map that the kernel has persisted once remembers, through the next step, which keys were
-    touched, so that a step writes what it changed and never compares whole maps.
+    Args:
+        entries: A mapping, or pairs of keys and values.
+
+    Example:
+        >>> from quorate.workbench import Map
+        >>> empty = Map()
+        >>> votes = empty.put("n2", False).put("n1", True)
+        >>> votes
+        {'n1': True, 'n2': False}
+        >>> votes.drop(["n2"]), empty
+        ({'n1': True}, {})
     """
 
-    # _since: where this map came from: () when it is on record, (map on record, *keys touched
-    # since) when made of one, None when that is not known, or when it would be more keys than is
-    # worth. _heir: in place of _entries, the map that has them now, and what it changed.
-    __slots__ = ("_entries", "_hash", "_heir", "_since")
+    # A small map is a dict, copied for each change. A large one hands its dict on to the map made
+    # from it, and keeps only an undo record; if it is read again, it rebuilds a copy (ADR 3).
+    #
+    # _successor  In place of _entries: the map that has them now, and the undo record.
+    # _since      Lets a step write what it changed without comparing whole maps. It is () if this
+    #             map is on disk, (map on disk, *keys touched since) if it was made from such a map,
+    #             and None if that is not known or the keys are too many.
+    __slots__ = ("_entries", "_hash", "_since", "_successor")
 
     _entries: dict[K, V]
-    _heir: tuple[Map[K, V], dict[K, V]]
+    _successor: tuple[Map[K, V], dict[K, V]]
     _since: tuple[Any, ...] | None
 
     def __init__(self, entries: Mapping[K, V] | Iterable[tuple[K, V]] = ()) -> None:
@@ -57,69 +70,109 @@ class Map(Generic[K, V]):
 
     @classmethod
     def fromkeys(cls, keys: Iterable[K], value: V) -> Map[K, V]:
-        """A map that binds all of `keys` to one value."""
+        """Make a map in which all keys have the same value.
+
+        Args:
+            keys: The keys.
+            value: The value of each.
+
+        Returns:
+            The new map.
+        """
         return cls(dict.fromkeys(keys, value))
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Map, (dict(self._entries),)
 
     def put(self, key: K, value: V) -> Map[K, V]:
-        """The map with `key` bound to `value`."""
+        """Set one entry.
+
+        Args:
+            key: The key, which may be present already.
+            value: Its new value.
+
+        Returns:
+            A new map with that entry.
+        """
         entries = self._entries
         if len(entries) > COPIED_MAX:
-            later = self._made((key,))
+            later = self._derive((key,))
             later._entries[key] = value
             return later
         new: Map[K, V] = _new(Map)
-        new._entries = entries = entries.copy()
+        entries = entries.copy()
+        new._entries = entries
         entries[key] = value
         if self._since is None:
             new._since = None
         else:
-            new._since = self._touching((key,)) if self._since else (self, key)
+            new._since = self._since_touching((key,)) if self._since else (self, key)
         return new
 
-    def _touching(self, keys: tuple[K, ...]) -> tuple[Any, ...] | None:
+    def _since_touching(self, keys: tuple[K, ...]) -> tuple[Any, ...] | None:
         if self._since is None or len(self._since) > TOUCHED_MAX:
             return None
         return (self._since or (self,)) + keys
 
-    def _made(self, touched: Collection[K]) -> Map[K, V]:
+    def _derive(self, touched: Collection[K]) -> Map[K, V]:
         """A map like this one, in which the entries at `touched` are about to change."""
         new: Map[K, V] = _new(Map)
-        new._since = self._touching(tuple(touched))
+        new._since = self._since_touching(tuple(touched))
         entries = self._entries
         if len(entries) <= COPIED_MAX:
             new._entries = entries.copy()
         else:
             new._entries = entries
-            self._heir = new, {key: entries.get(key, _ABSENT) for key in touched}
+            self._successor = new, {key: entries.get(key, _ABSENT) for key in touched}
             del self._entries
-            self.__class__ = _Former
-            self._since = None if self._since else self._since  # or they would hold each other
+            self.__class__ = _Superseded
+            if self._since:
+                self._since = None  # otherwise the maps would refer to each other in a cycle
         return new
 
     def update(self, entries: Mapping[K, V]) -> Map[K, V]:
-        """The map with all of `entries` bound."""
+        """Set several entries.
+
+        Args:
+            entries: The keys and their new values.
+
+        Returns:
+            A map with those entries.
+        """
         if not entries:
             return self
-        new = self._made(entries)
+        new = self._derive(entries)
         new._entries.update(entries)
         return new
 
     def drop(self, keys: Iterable[K]) -> Map[K, V]:
-        """The map without `keys`; absent keys are passed over."""
+        """Remove entries.
+
+        Args:
+            keys: The keys to remove. Absent ones are ignored.
+
+        Returns:
+            A map without those keys.
+        """
         entries = self._entries
         gone = dict.fromkeys([key for key in keys if key in entries])
         if not gone:
             return self
-        new = self._made(gone)
+        new = self._derive(gone)
         for key in gone:
             del new._entries[key]
         return new
 
     def get(self, key: K, default: V | None = None) -> V | None:
-        """The value at `key`, or `default`."""
+        """Look up a key.
+
+        Args:
+            key: The key.
+            default: The result if the key is absent.
+
+        Returns:
+            The value, or `default`.
+        """
         return self._entries.get(key, default)
 
     def __getitem__(self, key: K) -> V:
@@ -129,30 +182,47 @@ class Map(Generic[K, V]):
         return key in self._entries
 
     def __iter__(self) -> Iterator[K]:
-        return iter(self._kept())
+        return iter(self._readable())
 
     def __len__(self) -> int:
         return len(self._entries)
 
-    def _kept(self) -> dict[K, V]:
-        """The entries, for a reader who may change the map meanwhile."""
+    def _readable(self) -> dict[K, V]:
+        """The entries, safe to iterate over while later maps are made from this one."""
         entries = self._entries
         return entries if len(entries) <= COPIED_MAX else entries.copy()
 
     def keys(self) -> KeysView[K]:
-        """Keys in no particular order, as from iterating: sort them wherever it can be seen."""
-        return self._kept().keys()
+        """List the keys.
+
+        Returns:
+            The keys in no particular order. Use `sorted` wherever the order has an effect.
+        """
+        return self._readable().keys()
 
     def items(self) -> ItemsView[K, V]:
-        """Entries in no particular order; sort them wherever the order can be seen."""
-        return self._kept().items()
+        """List the entries.
+
+        Returns:
+            Pairs of keys and values in no particular order. Use `sorted` wherever the order has an
+            effect.
+        """
+        return self._readable().items()
 
     def values(self) -> ValuesView[V]:
-        """Values in no particular order."""
-        return self._kept().values()
+        """List the values.
+
+        Returns:
+            The values in no particular order.
+        """
+        return self._readable().values()
 
     def sorted(self) -> Iterator[tuple[K, V]]:
-        """Entries in the order of their keys."""
+        """List the entries in an order that depends only on the keys.
+
+        Returns:
+            Pairs of keys and values, by ascending key.
+        """
         entries = self._entries
         return iter([(key, entries[key]) for key in _in_order(entries)])
 
@@ -164,57 +234,30 @@ class Map(Generic[K, V]):
     def __hash__(self) -> int:
         try:
             return self._hash
-        except AttributeError:  # not asked for before, which is the rule
+        except AttributeError:  # computed on first use, since most maps are never hashed
             self._hash: int = hash(frozenset(self._entries.items()))
             return self._hash
 
     def __repr__(self) -> str:
         return "{" + ", ".join(f"{key!r}: {value!r}" for key, value in self.sorted()) + "}"
 
-    def _was(self, key: K) -> Any:
+    def _lookup(self, key: K) -> Any:
         """The value at `key`, or _ABSENT."""
         return self._entries.get(key, _ABSENT)
 
-    def delta_since(self, before: Map[K, V]) -> Delta:
-        """What differs from `before`: by the keys touched if it is known which, else by all."""
-        since = self._since
-        new = self._entries
-        if not since or since[0] is not before:
-            touched = _in_order({*before._entries, *new})
-        elif len(since) > 2:
-            touched = _in_order(set(since[1:]))
-        else:  # one key, and as a rule it was bound: all that follows would take longer than a step
-            key = since[1]
-            now = new.get(key, _ABSENT)
-            if now is not _ABSENT and before._was(key) != now:
-                return Delta(((key, now),))
-            touched = [key]
-        old = {key: before._was(key) for key in touched}
-        updated = [key for key in touched if key in new and old[key] != new[key]]
-        removed = [key for key in touched if key not in new and old[key] is not _ABSENT]
-        return Delta(tuple([(key, new[key]) for key in updated]), tuple(removed))
 
-    def track(self) -> None:
-        """Kernel and recovery only: this value is on record, remember what changes from here."""
-        self._since = ()
-
-    def apply(self, delta: Delta) -> Map[K, V]:
-        """The map with `delta` applied."""
-        return self.update(dict(delta.updated)).drop(delta.removed)
-
-
-class _Former(Map[K, V]):
+class _Superseded(Map[K, V]):
     """A large map that has handed its entries on."""
 
     __slots__ = ()
 
     @property
     def _entries(self) -> dict[K, V]:  # type: ignore[override]
-        """Entries of its own, with which it is a Map again."""
+        """Rebuild the entries by undoing later changes, and become a plain Map again."""
         changes: list[dict[K, V]] = []
         owner: Map[K, V] = self
-        while type(owner) is _Former:
-            owner, replaced = owner._heir
+        while type(owner) is _Superseded:
+            owner, replaced = owner._successor
             changes.append(replaced)
         entries = owner._entries.copy()
         for replaced in reversed(changes):
@@ -223,23 +266,49 @@ class _Former(Map[K, V]):
                     del entries[key]
                 else:
                     entries[key] = value
-        del self._heir
+        del self._successor
         again: Any = self
         again.__class__ = Map
         again._entries = entries
         return entries
 
-    def _was(self, key: K) -> Any:
+    def _lookup(self, key: K) -> Any:
         owner: Map[K, V] = self
-        while type(owner) is _Former:
-            owner, replaced = owner._heir
+        while type(owner) is _Superseded:
+            owner, replaced = owner._successor
             if key in replaced:
                 return replaced[key]
-        return owner._was(key)
+        return owner._lookup(key)
+
+
+def track(value: Map[K, V]) -> None:
+    """Note that a map is on disk, so that maps made from it remember which keys they touch."""
+    value._since = ()
+
+
+def delta_between(before: Map[K, V], after: Map[K, V]) -> Delta:
+    """What differs between two maps. Compares only the touched keys if they are known."""
+    since = after._since
+    new = after._entries
+    if not since or since[0] is not before:
+        touched = _in_order({*before._entries, *new})
+    elif len(since) > 2:
+        touched = _in_order(set(since[1:]))
+    else:
+        # The usual case is that one key was set. The general code would take longer than the step.
+        key = since[1]
+        now = new.get(key, _ABSENT)
+        if now is not _ABSENT and before._lookup(key) != now:
+            return Delta(((key, now),))
+        touched = [key]
+    old = {key: before._lookup(key) for key in touched}
+    updated = [key for key in touched if key in new and old[key] != new[key]]
+    removed = [key for key in touched if key not in new and old[key] is not _ABSENT]
+    return Delta(tuple([(key, new[key]) for key in updated]), tuple(removed))
 
 
 def _in_order(keys: Collection[Any]) -> list[Any]:
-    """Keys in an order that is always the same, also of kinds that have none, such as Enums."""
+    """Keys in a fixed order, even if their type has none, such as an Enum."""
     try:
         return sorted(keys)
     except TypeError:

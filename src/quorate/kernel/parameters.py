@@ -26,8 +26,8 @@ def typed(name: str, value: object, hint: Any) -> Any:
             return msgspec.convert(each, hint, strict=False)
         except msgspec.ValidationError:
             continue
-    own = "; give each setting its own --set" if "=" in str(value) else ""
-    raise UsageError(f"setting {name}: {value!r} is not {_named(hint)}{own}")
+    advice = "; give each setting its own --set" if "=" in str(value) else ""
+    raise UsageError(f"setting {name}: {value!r} is not {_describe(hint)}{advice}")
 
 
 def _readings(value: object) -> Iterator[object]:
@@ -41,7 +41,7 @@ def _readings(value: object) -> Iterator[object]:
         yield [unquoted(each) for each in inner.split(",")] if inner else []
 
 
-def _named(hint: Any) -> str:
+def _describe(hint: Any) -> str:
     if hint is bool:
         return "true or false"
     if isinstance(hint, type) and issubclass(hint, enum.Enum):

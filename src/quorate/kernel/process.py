@@ -17,20 +17,34 @@ LOCAL_DELIVERIES_MAX = 10_000
 
 
 class Process(Actor, gc=False):
-    """Several roles on one node, which crash together and need no network among themselves.
+    """Several actors on one node, which crash together and need no network among themselves.
 
-    Messages between these roles are delivered within the same step, in order. Every Persist of the
-    step comes before everything that leaves the node.
+    Messages between these roles arrive within the same step, in order. All writes of the step
+    are durable before anything leaves the node.
 
     A role named `instance(role, …)` is run by `role`, which gets its outputs in place of the
-    outside world. This is how a protocol uses instances of others. They find each other across
-    nodes by the names of their roles.
+    outside world. This is how one protocol uses another.
+
+    Attributes:
+        actors: The roles on the node.
     """
 
     actors: tuple[Actor, ...]
 
     def step(self, event: Event) -> tuple[Self, tuple[Effect, ...]]:
-        """A step of the role that `event` is for, and of every role that this reaches locally."""
+        """Handle one event, and all messages between the roles that follow from it.
+
+        Args:
+            event: A `Start` for all roles, or another event wrapped in `quorate.kernel.For`.
+
+        Returns:
+            The process after the event, and the effects of its roles, each wrapped in
+            `quorate.kernel.By`.
+
+        Raises:
+            UsageError: If the event names no role.
+            ProtocolBug: If the roles send messages to each other endlessly.
+        """
         roles = {actor.me: actor for actor in self.actors}
         queue: list[tuple[NodeId, Event]] = []
         at_ms: int | None = None
@@ -45,7 +59,7 @@ class Process(Actor, gc=False):
             raise UsageError(f"process {self.me} has roles: wrap {event!r} in For(role, …)")
         persists: list[Effect] = []
         others: list[Effect] = []
-        for count, (role, item) in enumerate(queue):
+        for count, (role, item) in enumerate(queue):  # grows while roles send to each other
             if count > LOCAL_DELIVERIES_MAX:
                 raise ProtocolBug(f"process {self.me}: its roles send to each other endlessly")
             timed = at_ms is not None and isinstance(roles[role], Timed)
@@ -55,8 +69,10 @@ class Process(Actor, gc=False):
                     queue.append((effect.to, Receive(role, effect.msg)))
                 elif type(effect) is Emit and runner_of(role) in roles:
                     queue.append((runner_of(role), InstanceOutput(role, effect.output)))
+                elif type(effect) is Persist:
+                    persists.append(By(role, effect))
                 else:
-                    (persists if type(effect) is Persist else others).append(By(role, effect))
+                    others.append(By(role, effect))
         new = msgspec.structs.replace(self, actors=tuple(roles.values()))
         return new, (*persists, *others)
 
@@ -76,7 +92,18 @@ class Process(Actor, gc=False):
 
 
 def instance(role: NodeId, name: str) -> NodeId:
-    """The name of the role that plays `role`'s part in the protocol instance `name`."""
+    """Name the actor that plays a role's part in an instance of another protocol.
+
+    Args:
+        role: The actor that runs the instance, in the same `Process`.
+        name: The name of the instance, which is the same on all nodes.
+
+    Returns:
+        The name to give the instance's actor, such as "n1.consensus".
+
+    Raises:
+        UsageError: If `name` contains a dot.
+    """
     if "." in name:
         raise UsageError(f"an instance cannot be called {name!r}: leave out the dot")
     return f"{role}.{name}"

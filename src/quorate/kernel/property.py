@@ -30,47 +30,80 @@ class Kind(enum.Enum):
 
 
 class Observer(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """An automaton that sees the outputs of all nodes, in the order in which they are emitted.
+    """A state machine that sees the outputs of all nodes, in the order in which they are emitted.
 
-    Otherwise, outputs are ordered only within each node. A property that depends on the order
-    between nodes, such as linearizability, needs an observer. Nodes do not know of it. It is
-    immutable, like a message.
+    In a `View`, outputs are ordered only within each node. A property that depends on the order
+    between nodes, such as linearizability, reads an observer instead. Observers are immutable, like
+    messages, and the nodes do not know of them.
+
+    Attributes:
+        me: The name of the observer in `View.actors`.
     """
 
     me: NodeId
 
     def see(self, node: NodeId, output: Output) -> Self:
-        """The observer after `node` emitted `output`, for the first time or again. Pure."""
+        """Take note of an output. Subclasses define this, without side effects.
+
+        Args:
+            node: The role that emitted it.
+            output: The output, which the role may have emitted before.
+
+        Returns:
+            The observer's next state.
+        """
         raise NotImplementedError
 
 
 class View(msgspec.Struct, frozen=True, gc=False):
-    """What a property sees: roles and observers by name, and the outputs so far.
+    """The state of a run as a property sees it.
 
-    Outputs are in order for each node. A node that is down appears as it was before, because others
-    cannot tell it from a slow one. The roles of a node that has stopped for good are left out.
+    A node that is down appears as it was before, because others cannot tell it from a slow one. The
+    roles of a node that has stopped for good are left out.
+
+    Attributes:
+        actors: The roles and observers, by name.
+        emitted: All outputs so far, with their roles. They are in order for each node.
     """
 
     actors: Mapping[NodeId, Actor | Observer]
     emitted: tuple[tuple[NodeId, Output], ...]
 
     def outputs(self, kind: type[A]) -> list[tuple[NodeId, A]]:
-        """The outputs of one kind, with the nodes that emitted them."""
+        """Select the outputs of one type.
+
+        Args:
+            kind: A subclass of `Output`.
+
+        Returns:
+            Pairs of a role and an output that it has emitted.
+        """
         return [emitted for emitted in self.emitted if isinstance(emitted[1], kind)]  # type: ignore[misc]
 
     def roles(self, kind: type[A]) -> Iterator[A]:
-        """The roles, or observers, of one kind."""
+        """Select the actors of one type.
+
+        Args:
+            kind: A subclass of `Actor` or `Observer`.
+
+        Returns:
+            Their current states.
+        """
         return (actor for actor in self.actors.values() if isinstance(actor, kind))
 
 
 class Property(msgspec.Struct, frozen=True):
     """A named predicate, and when it must hold.
 
-    - `per`: splits the outputs into groups that are judged separately, so that agreement on each
-      slot costs no more as the log grows. Outputs for which it returns None are left out.
-    - `nodes`: whether it matters which node emitted an output.
-    - `reads_actors`: whether the predicate reads actors or observers, not just outputs. Engines
-      find this out by themselves, and start again if they have to.
+    Make one with `always`, `sometimes`, `at_rest` or `eventually`.
+
+    Attributes:
+        name: The name in verdicts.
+        kind: When it must hold.
+        holds: The predicate.
+        per: Splits the outputs into groups that are judged separately.
+        reads_actors: Whether the predicate reads actors or observers, not just outputs.
+        nodes: Whether it matters which node emitted an output.
     """
 
     name: str
@@ -81,9 +114,16 @@ class Property(msgspec.Struct, frozen=True):
     nodes: bool = True
 
     def holds_in(self, view: View) -> bool:
-        """Whether the property holds in a view, that is, in each group of its outputs.
+        """Evaluate the predicate, for each group of outputs.
 
-        Raises UsageError if the predicate does not return a usable answer.
+        Args:
+            view: The state of a run.
+
+        Returns:
+            Whether it is true for all groups.
+
+        Raises:
+            UsageError: If the predicate returns something that is always true, such as a generator.
         """
         views = [view] if self.per is None else grouped(self.per, view)
         return all(truth(self.name, self.holds(each)) for each in views)
@@ -118,23 +158,77 @@ def always(
     reads_actors: bool = False,
     nodes: bool = True,
 ) -> Property:
-    """Holds in every state of every run."""
+    """Declare an invariant, which holds in every state of every run.
+
+    Args:
+        name: The name of the property in verdicts, unique in its world.
+        holds: The predicate, which gets a `View`.
+        per: Gives each output a key, or None to leave it out. Outputs with the same key are judged
+            together, so that agreement on each slot costs no more as a log grows.
+        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
+            the checker from finding out and starting again.
+        nodes: False if it does not matter which node emitted an output.
+
+    Returns:
+        A property for `World.properties`.
+
+    Example:
+        >>> from quorate.workbench import Output, View, always
+        >>> class Decided(Output, frozen=True):
+        ...     value: str
+        >>> agreement = always(
+        ...     "agreement", lambda view: len({out.value for _, out in view.outputs(Decided)}) <= 1
+        ... )
+        >>> agreement.holds_in(View({}, (("n1", Decided("a")), ("n2", Decided("b")))))
+        False
+    """
     return Property(name, Kind.ALWAYS, holds, per, reads_actors, nodes)
 
 
 def sometimes(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
-    """Holds in some state of some run: a check that the world does anything at all."""
+    """Declare that some state of some run satisfies a predicate.
+
+    This shows that the world does anything at all: invariants also hold if nothing happens.
+
+    Args:
+        name: The name of the property in verdicts, unique in its world.
+        holds: The predicate, which gets a `View`.
+        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
+            the checker from finding out and starting again.
+
+    Returns:
+        A property for `World.properties`.
+    """
     return Property(name, Kind.SOMETIMES, holds, None, reads_actors)
 
 
 def at_rest(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
-    """Holds in every state in which nothing more can happen."""
+    """Declare that a predicate holds in every state in which nothing more can happen.
+
+    Args:
+        name: The name of the property in verdicts, unique in its world.
+        holds: The predicate, which gets a `View`.
+        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
+            the checker from finding out and starting again.
+
+    Returns:
+        A property for `World.properties`.
+    """
     return Property(name, Kind.AT_REST, holds, None, reads_actors)
 
 
 def eventually(name: str, holds: Callable[[View], bool], reads_actors: bool = False) -> Property:
-    """Holds from some point on in every fair run.
+    """Declare that a predicate holds from some point on in every fair run.
 
     Simulated runs end, so there it must hold for a good while after the last fault.
+
+    Args:
+        name: The name of the property in verdicts, unique in its world.
+        holds: The predicate, which gets a `View`.
+        reads_actors: Whether `holds` reads the state of actors or observers. Saying so only saves
+            the checker from finding out and starting again.
+
+    Returns:
+        A property for `World.properties`.
     """
     return Property(name, Kind.EVENTUALLY, holds, None, reads_actors)

@@ -25,30 +25,61 @@ class VoteStatus(enum.Enum):
 
 
 class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
-    """Says which sets of nodes contain a quorum; subclasses define `holds`."""
+    """Says which sets of nodes contain a quorum. Subclasses define `holds`.
+
+    Attributes:
+        nodes: The members.
+    """
 
     nodes: tuple[NodeId, ...]
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
-        """Whether `voters`, all of them members, contain a quorum. Adding voters never ends it."""
+        """Define the quorums. Protocols call `won`, which ignores votes of strangers.
+
+        Args:
+            voters: Some of the members.
+
+        Returns:
+            Whether they contain a quorum. If so, every superset must, too.
+        """
         raise NotImplementedError
 
     def verdict(self, yes: frozenset[NodeId], no: frozenset[NodeId] = frozenset()) -> VoteStatus:
-        """WON if `yes` holds a quorum, LOST if even all missing votes would not give it one."""
+        """Tell how a vote stands.
+
+        Args:
+            yes: The nodes that voted for it.
+            no: The nodes that voted against it.
+
+        Returns:
+            `WON` if `yes` contains a quorum, `LOST` if even the missing votes cannot give it one,
+            and otherwise `PENDING`.
+        """
         members = frozenset(self.nodes)
         if self.holds(yes & members):
             return VoteStatus.WON
         return VoteStatus.PENDING if self.holds(members - no) else VoteStatus.LOST
 
     def won(self, yes: frozenset[NodeId]) -> bool:
-        """Whether `yes` holds a quorum."""
+        """Count votes.
+
+        Args:
+            yes: The nodes that voted for something. Those that are not members do not count.
+
+        Returns:
+            Whether they contain a quorum.
+        """
         # Most votes are settled by the first test: too few voters, whether or not all are members.
         return self.holds(yes) and self.holds(yes.intersection(self.nodes))
 
     def intersects(self, other: QuorumSystem) -> bool:
-        """Whether every quorum here shares a node with every quorum of `other`.
+        """Compare two quorum systems. This takes exponential time, so use it for small ones only.
 
-        Takes exponential time, so use it for small systems only.
+        Args:
+            other: Another quorum system, or this one.
+
+        Returns:
+            Whether every quorum here shares a node with every quorum of `other`.
         """
         members = frozenset(self.nodes) | frozenset(other.nodes)
         for size in range(len(self.nodes) + 1):
@@ -60,7 +91,11 @@ class QuorumSystem(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
 
 
 class Threshold(QuorumSystem, frozen=True, tag=True):
-    """Any `count` of the nodes."""
+    """Quorums of a fixed size.
+
+    Attributes:
+        count: How many of the nodes form a quorum.
+    """
 
     count: int
 
@@ -75,14 +110,25 @@ class Threshold(QuorumSystem, frozen=True, tag=True):
 
 
 class Majority(QuorumSystem, frozen=True, tag=True):
-    """More than half of the nodes."""
+    """Quorums of more than half of the nodes.
+
+    Example:
+        >>> from quorate.workbench import Majority
+        >>> quorum = Majority(("n1", "n2", "n3"))
+        >>> quorum.won(frozenset({"n1", "n3"})), quorum.won(frozenset({"n1", "stranger"}))
+        (True, False)
+    """
 
     def holds(self, voters: frozenset[NodeId]) -> bool:
         return 2 * len(voters) > len(self.nodes)
 
 
 class Byzantine(QuorumSystem, frozen=True, tag=True):
-    """Any ⌈(n+f+1)/2⌉ nodes: two quorums share a correct node even if f nodes lie."""
+    """Quorums of ⌈(n + f + 1)/2⌉ nodes, so that any two share a correct node even if f nodes lie.
+
+    Attributes:
+        faults: The number f, which must be less than a third of the nodes.
+    """
 
     faults: int
 
@@ -95,7 +141,12 @@ class Byzantine(QuorumSystem, frozen=True, tag=True):
 
 
 class Weighted(QuorumSystem, frozen=True, tag=True):
-    """Any nodes whose weights add up to `threshold` or more; one weight per node, in order."""
+    """Quorums of nodes whose weights add up to a threshold.
+
+    Attributes:
+        weights: The weight of each node, in the order of `nodes`.
+        threshold: The least total weight of a quorum.
+    """
 
     weights: tuple[int, ...]
     threshold: int
@@ -112,7 +163,12 @@ class Weighted(QuorumSystem, frozen=True, tag=True):
 
 
 class Grid(QuorumSystem, frozen=True, tag=True):
-    """Nodes in rows of `width`; a quorum is a whole row, or a whole column if not `rows`."""
+    """Nodes arranged in a grid, in which a quorum is a whole row, or a whole column.
+
+    Attributes:
+        width: The number of nodes in each row.
+        rows: True if quorums are rows, False if they are columns.
+    """
 
     width: int
     rows: bool = True
@@ -132,6 +188,10 @@ class Flexible(msgspec.Struct, frozen=True, tag=True, cache_hash=True):
     """Different quorums for the two phases of Paxos.
 
     Only quorums of different phases need to intersect.
+
+    Attributes:
+        phase1: The quorums of promises.
+        phase2: The quorums of acceptances.
     """
 
     phase1: QuorumSystem

@@ -23,7 +23,13 @@ C = TypeVar("C", bound=Message)
 
 
 class Signed(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True, gc=False):
-    """A proof that `signer` said `content`; `proof` is empty while it is symbolic."""
+    """A proof that a node said something, which anyone can verify and relay. Made by `ctx.sign`.
+
+    Attributes:
+        signer: The node that signed.
+        content: What it said.
+        proof: The real signature, which the runtime adds when the message leaves the node.
+    """
 
     signer: NodeId
     content: C
@@ -43,12 +49,26 @@ class Signed(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True,
         return self.signer
 
     def convinces(self, node: NodeId) -> bool:
-        """Whether `node` can verify this: anyone can."""
+        """Tell whether a node can verify the signature.
+
+        Args:
+            node: The name of the node.
+
+        Returns:
+            True, because anyone can.
+        """
         return True
 
 
 class Authenticated(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_hash=True, gc=False):
-    """`content` from `sender`, with a MAC for each of `receivers`."""
+    """A message with a MAC for each receiver, convincing no others. Made by `ctx.authenticate`.
+
+    Attributes:
+        sender: The node that made the MACs.
+        content: What it said.
+        receivers: The nodes that can verify it.
+        tags: The real MACs, which the runtime adds when the message leaves the node.
+    """
 
     sender: NodeId
     content: C
@@ -71,5 +91,12 @@ class Authenticated(msgspec.Struct, Generic[C], frozen=True, tag=True, cache_has
         return self.sender
 
     def convinces(self, node: NodeId) -> bool:
-        """Whether `node` can verify this: only receivers can."""
+        """Tell whether a node can verify the sender.
+
+        Args:
+            node: The name of the node.
+
+        Returns:
+            Whether it is one of the receivers.
+        """
         return node in self.receivers

@@ -70,21 +70,35 @@ class Note(msgspec.Struct, frozen=True, gc=False, omit_defaults=True):
 
 
 class Trace(msgspec.Struct, frozen=True):
-    """A run."""
+    """The record of a run, from the checker, the simulator or a live node. It can be replayed.
+
+    Attributes:
+        header: The protocol, world and settings, from which the world can be built again.
+        records: The steps, in order.
+        notes: What happened to the network or to nodes between steps, in words.
+    """
 
     header: Header
     records: tuple[Record, ...]
     notes: tuple[Note, ...] = ()
 
     def hash(self) -> str:
-        """A digest of everything that happened: the same for equal runs, in any process."""
+        """Digest everything that happened.
+
+        Returns:
+            32 hex digits, which are the same for equal runs, in any process.
+        """
         total = hashlib.blake2b(digest_size=16)
         for record in self.records:
             total.update(_encoded((record.at_us, record.node, record.event, record.digest)))
         return total.hexdigest()
 
     def write(self, path: Path) -> None:
-        """Write the trace to a file."""
+        """Save the trace as lines of JSON, which `quorate replay` reads.
+
+        Args:
+            path: The file. An existing one is replaced.
+        """
         path.write_bytes(lines(_TEXT, self.header, *self.records, *self.notes))
 
 

@@ -23,25 +23,45 @@ Timer = str | tuple[str, ...]
 T = TypeVar("T")
 
 Stable = Annotated[T, msgspec.Meta(extra={"durable": "stable"})]
-"""Survives a crash; forced to disk before the sends and outputs of the step that changed it."""
+"""Survives a crash; synced to disk before the sends and outputs of the step that changed it."""
 Lazy = Annotated[T, msgspec.Meta(extra={"durable": "lazy"})]
-"""Written without forcing: a crash may lose the latest writes, but never an earlier one alone."""
+"""Written without an fsync: a crash may lose the latest writes, but never an earlier one alone."""
 
 
 class Message(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """What nodes send: immutable, hashable, encodable. One class per kind of message."""
+    """The base class of what actors send to each other.
+
+    Define one subclass for each kind of message, with `frozen=True` and fields of immutable types.
+    The name of the class is its tag on the wire and in traces.
+
+    Example:
+        >>> from quorate.workbench import Ballot, Message
+        >>> class Prepare(Message, frozen=True):
+        ...     ballot: Ballot
+        >>> Prepare(Ballot(1, "p1"))
+        Prepare(ballot=1p1)
+    """
 
 
 class Output(msgspec.Struct, frozen=True, tag=True, cache_hash=True, gc=False):
-    """What a node tells the outside world (decided, committed …); properties read outputs."""
+    """The base class of what actors tell the outside world, such as a decision.
+
+    Define subclasses like those of `Message`. An output cannot be taken back, even by a crash,
+    which is why properties are best stated about outputs.
+    """
 
 
 class Request(Output, frozen=True):
-    """What a client asks for; its next output that is not a Request is the answer."""
+    """An output by which a client asks for something. Its next other output is the answer."""
 
 
 class Ballot(msgspec.Struct, frozen=True, order=True, cache_hash=True, gc=False):
-    """A number that no two proposers share: ordered by round, then by proposer."""
+    """A number that no two proposers share: ordered by round, then by proposer.
+
+    Attributes:
+        round: Counts up from 1. `Ballot()`, with round 0, is lower than every ballot in use.
+        proposer: The node that owns the ballot.
+    """
 
     round: int = 0
     proposer: NodeId = ""
@@ -96,6 +116,6 @@ def refuse_mutable(owner: type, field: str, hint: Any, extra: tuple[type, ...] =
             return
     raise UsageError(
         f"{owner.__name__}.{field} has type {hint!r}, which may hold a mutable value; use numbers, "
-        "text, bytes, enums, frozen msgspec.Structs, and tuple, frozenset or quorate.kernel.Map of "
+        "text, bytes, enums, frozen msgspec.Structs, and tuple, frozenset or Map of "
         "such, as tuple[int, ...] or frozenset[str]"
     )

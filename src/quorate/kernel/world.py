@@ -31,9 +31,12 @@ class Network(enum.Enum):
 
 
 class Clocks(msgspec.Struct, frozen=True, kw_only=True):
-    """How time passes in the checker: for all nodes at once, in at most `ticks` steps of `tick_ms`.
+    """How time passes in the checker: for all nodes at once, in a bounded number of ticks.
 
-    Each clock is always too fast, or always too slow, by `drift_ppm`.
+    Attributes:
+        tick_ms: The length of a tick, in milliseconds.
+        ticks: The most ticks in a run.
+        drift_ppm: Each clock is always too fast, or always too slow, by so many parts per million.
     """
 
     tick_ms: int
@@ -54,24 +57,59 @@ class Clocks(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class World(msgspec.Struct, frozen=True, kw_only=True):
-    """Processes, the network between them, what may fail, and the properties that must hold.
+    """A system to check or simulate: its nodes, what may fail, and the properties that must hold.
 
-    - `processes`, `observers`: their initial states.
-    - `crashes`: the most crashes in a run; they happen only to `crashable` nodes (None: to all).
-    - `bounds`: what the actors' own limits cut off, in words, for the verdict to mention.
-    - `bounded`: says whether, in a given state, such a limit keeps a role from going on.
-    - `rounds`: integer fields, besides those of ballots, that hold round numbers. Give them if
-      nothing depends on how high rounds are; a run can then repeat itself while its ballots grow.
-    - `symmetry`: groups of interchangeable blocks. A block holds names of nodes or values that
-      belong together: ((("a1",), ("a2",)), (("p1", "v1"), ("p2", "v2"))).
-    - `byzantine`: nodes that may send any of these messages at any time, in place of what their
-      processes would send. Each message comes with the node that it may be sent to.
-    - `synchronous`: the properties assume the synchronous model. No message is lost or takes more
-      than 100 ms, forced writes included, and a crashed node stays down unless the world is
-      `returning`. Campaigns then draw no other faults.
-    - `clocks`: the checker needs them for Timed actors.
-    - `delivers`: judge `Eventually` for links on which every message arrives in the end. Otherwise,
-      a message that is sent once may be lost for good wherever `network` loses messages.
+    Attributes:
+        processes: The initial state of each node.
+        properties: What must hold.
+        observers: The initial states of the observers that properties read.
+        network: What the checker's network may do to messages.
+        crashes: The most crashes in a run of the checker.
+        crashable: The nodes that may crash. None means all.
+        bounds: What the actors' own limits cut off, in words, for the verdict to mention.
+        synchronous: Whether the properties assume synchrony: no message is lost or takes
+            more than 100 ms, forced writes included. Campaigns then draw no other faults.
+        returning: Whether crashed nodes restart in a synchronous world. Otherwise they stay down.
+        symmetry: Groups of interchangeable blocks. A block holds nodes or values that belong
+            together: `((("a1",), ("a2",)), (("p1", "v1"), ("p2", "v2")))`.
+        byzantine: For each Byzantine node, the (receiver, message) pairs that it may send at
+            any time, in place of what its process would send.
+        bounded: Says whether, in a given state, one of the `bounds` keeps a role from going on.
+        rounds: The integer fields, besides those of ballots, that hold round numbers. Give them if
+            nothing depends on how high rounds are; a run can then repeat while its ballots grow.
+        clocks: How time passes in the checker. Needed for `Timed` actors.
+        delivers: Whether `eventually` may assume that every message arrives in the end. Otherwise a
+            message that is sent once may be lost for good, if `network` loses messages.
+
+    Raises:
+        UsageError: If two roles or properties share a name, or a field names an unknown node.
+
+    Example:
+        Two nodes that each decide the first value they hear do not agree:
+
+        >>> from quorate.workbench import Actor, Context, Message, NodeId, Output, World
+        >>> from quorate.workbench import always, check
+        >>> class Value(Message, frozen=True):
+        ...     value: str
+        >>> class Decided(Output, frozen=True):
+        ...     value: str
+        >>> class Hasty(Actor):
+        ...     done: bool = False
+        ...
+        ...     def on_start(self, ctx: Context, recovered: bool) -> None:
+        ...         ctx.broadcast(("a", "b"), Value(self.me))
+        ...
+        ...     def on_value(self, ctx: Context, src: NodeId, m: Value) -> None:
+        ...         if not self.done:
+        ...             self.done = True
+        ...             ctx.output(Decided(m.value))
+        >>> def agree(view):
+        ...     return len({decided.value for _, decided in view.outputs(Decided)}) <= 1
+        >>> world = World(
+        ...     processes=(Hasty("a"), Hasty("b")), properties=(always("agreement", agree),)
+        ... )
+        >>> check(world).exit_code
+        1
     """
 
     processes: tuple[Actor, ...]
@@ -91,7 +129,7 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
     delivers: bool = False
 
     def __post_init__(self) -> None:
-        _refuse_shapes(self)
+        _check_fields(self)
         hosts = self.hosts()
         names = [role.me for process in self.processes for role in roles_of(process)]
         names += [node.me for i, node in enumerate(self.processes) if hosts.get(node.me) != i]
@@ -107,15 +145,26 @@ class World(msgspec.Struct, frozen=True, kw_only=True):
                 refuse_mutable(kind, field, hint)
 
     def hosts(self) -> dict[NodeId, int]:
-        """For each role name, the index of its process."""
+        """Find out where each role runs.
+
+        Returns:
+            For the name of each role, the index of its node in `processes`.
+        """
         return {role.me: i for i, node in enumerate(self.processes) for role in roles_of(node)}
 
     def may_crash(self, process: Actor) -> bool:
-        """Whether faults may affect this process."""
+        """Apply `crashable`.
+
+        Args:
+            process: One of `processes`.
+
+        Returns:
+            Whether faults may affect it.
+        """
         return self.crashable is None or process.me in self.crashable
 
 
-def _refuse_shapes(world: World) -> None:
+def _check_fields(world: World) -> None:
     """Raise UsageError for common slips: a missing comma, an unknown node, a duplicate name."""
     for name in ("processes", "properties", "observers"):
         if not isinstance(getattr(world, name), tuple | list):

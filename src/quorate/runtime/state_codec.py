@@ -31,6 +31,7 @@ from quorate.kernel import (
     roles_of,
     unwrapped,
 )
+from quorate.kernel.maps import track
 
 _ENCODER = msgspec.msgpack.Encoder(enc_hook=encode_hook, order="deterministic")
 _Written = tuple[NodeId, str, Any] | tuple[NodeId, str, Any, Any]
@@ -176,6 +177,6 @@ class Image:
                 continue
             if self._codecs[name, field].removed is not None:
                 value = Map(value)
-                value.track()  # it is recorded, so the next step can write a difference
+                track(value)  # it is recorded, so the next step can write a difference
             changes[field] = value
         return msgspec.structs.replace(role, **changes)

@@ -35,6 +35,7 @@ from quorate.kernel import (
     roles_of,
     unwrapped,
 )
+from quorate.kernel.maps import delta_between
 
 Link = tuple[NodeId, NodeId, Message]
 """Sender, receiver, message."""
@@ -122,7 +123,7 @@ def changes(before: Actor, after: Actor) -> Iterable[str]:
             now = getattr(new, field)
             name = f"log {field}" if field in plan.stable else field
             if was is not now and type(now) is Map and isinstance(was, Map):
-                delta = now.delta_since(was)
+                delta = delta_between(was, now)
                 for key, item in delta.updated:
                     yield from _describe_change(f"{name}[{brief(key)}]", was.get(key), item, "=")
                 yield from (f"{name}[{brief(key)}] gone" for key in delta.removed)

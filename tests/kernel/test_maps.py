@@ -28,6 +28,7 @@ from quorate.kernel import (
     encode_hook,
     maps,
 )
+from quorate.kernel.maps import delta_between, track
 
 KEYS = st.integers(0, 6)
 OPS = st.lists(
@@ -38,6 +39,10 @@ OPS = st.lists(
     ),
     max_size=12,
 )
+
+
+def patched(start: Map, delta: Delta) -> Map:
+    return start.update(dict(delta.updated)).drop(delta.removed)
 
 
 def apply(m: Map[int, int], op: tuple) -> Map[int, int]:
@@ -89,14 +94,14 @@ def test_the_delta_of_a_tracked_map_leads_from_it_to_the_later_map(
     start = Map[int, int]()
     for op in before:
         start = apply(start, op)
-    start.track()
+    track(start)
     end = start
     for op in after:
         end = apply(end, op)
     if end is start:
         return
-    delta = end.delta_since(start)
-    assert start.apply(delta) == end
+    delta = delta_between(start, end)
+    assert patched(start, delta) == end
     touched = [key for key, _ in delta.updated] + list(delta.removed)
     assert len(touched) == len(set(touched))
     assert sorted(delta.updated) == list(delta.updated)
@@ -105,16 +110,16 @@ def test_the_delta_of_a_tracked_map_leads_from_it_to_the_later_map(
 
 def test_a_delta_is_the_same_whether_or_not_the_map_was_tracked() -> None:
     tracked, plain = Map({1: 1, 2: 2, 3: 3}), Map({1: 1, 2: 2, 3: 3})
-    tracked.track()
+    track(tracked)
     for start in (tracked, plain):
         end = start.put(1, 1).put(2, 0).drop([3]).put(4, 4)
-        assert end.delta_since(start) == Delta(((2, 0), (4, 4)), (3,))
+        assert delta_between(start, end) == Delta(((2, 0), (4, 4)), (3,))
 
 
 def test_a_delta_against_another_map_compares_them() -> None:
     start, other = Map({1: 1}), Map({1: 5, 3: 3})
-    start.track()
-    assert start.put(2, 2).delta_since(other) == Delta(((1, 1), (2, 2)), (3,))
+    track(start)
+    assert delta_between(other, start.put(2, 2)) == Delta(((1, 1), (2, 2)), (3,))
 
 
 def test_dropping_nothing_and_updating_with_nothing_give_the_same_map() -> None:
@@ -141,10 +146,10 @@ def test_unused_maps_need_no_garbage_collector() -> None:
     gc.disable()
     try:
         m = Map({1: 1, 2: 2, 3: 3})
-        m.track()
+        track(m)
         for key in range(4, 9):
             m = m.put(key, key).put(key, 0).drop([key - 1])
-            m.track()  # as the kernel does after each step
+            track(m)  # as the kernel does after each step
         del m
         assert not [each for each in gc.get_objects() if type(each) is Map and 8 in each]
     finally:
@@ -186,7 +191,7 @@ def test_the_writes_of_a_run_rebuild_the_map_they_were_derived_from(steps: list[
             assert isinstance(effect, Persist)
             for change in effect.changes:
                 whole = not isinstance(change.value, Delta)
-                disk = change.value if whole else disk.apply(change.value)
+                disk = change.value if whole else patched(disk, change.value)
         assert disk == actor.table
 
 
@@ -223,4 +228,4 @@ def test_keys_of_different_types_have_an_order() -> None:
     before: Map[Any, int] = Map({Light.RED: 1, "a": 2})
     after = before.update({Light.GREEN: 3, 1: 4})
     assert repr(after) == "{'a': 2, 1: 4, <Light.GREEN: 2>: 3, <Light.RED: 1>: 1}"
-    assert after.delta_since(before) == Delta(((1, 4), (Light.GREEN, 3)))
+    assert delta_between(before, after) == Delta(((1, 4), (Light.GREEN, 3)))
