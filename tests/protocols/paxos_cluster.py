@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from quorate.kernel import World
 from quorate.protocols import build_world
 from quorate.protocols.multi_paxos import ReplicaState

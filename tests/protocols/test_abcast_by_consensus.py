@@ -85,8 +85,8 @@ def test_delivered_messages_are_not_proposed_again() -> None:
     assert Send("n1.2", Invoke("b c")) in sends(effects)
 
 
-def instance(wish: str = "", **fields: object) -> Instance:
-    return Instance("n1.1", Majority(("n1.1", "n2.1", "n3.1")), wish, **fields)  # type: ignore[arg-type]
+def instance(initial_value: str = "", **fields: object) -> Instance:
+    return Instance("n1.1", Majority(("n1.1", "n2.1", "n3.1")), initial_value, **fields)  # type: ignore[arg-type]
 
 
 def test_an_instance_without_a_proposal_takes_no_part() -> None:

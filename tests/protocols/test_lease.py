@@ -36,8 +36,8 @@ from quorate.properties.lease import (
 )
 from quorate.protocols import lease
 from quorate.protocols.lease import (
-    PATIENCE_MS,
     RETRY_MS,
+    TIMEOUT_MS,
     WORK_MS,
     Acceptor,
     Client,
@@ -82,7 +82,7 @@ def test_a_client_asks_with_a_new_token() -> None:
     assert after == client(round=3, tries=1, asked_ms=70)
     record = Persist((Change("round", 3),))
     asked = to_all(Request(Ballot(3, "c1"), 70))
-    assert effects == (record, *asked, SetTimer("give up", PATIENCE_MS))
+    assert effects == (record, *asked, SetTimer("give up", TIMEOUT_MS))
 
 
 def test_the_lease_is_shorter_than_the_term_by_the_clock_drift() -> None:

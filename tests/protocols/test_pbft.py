@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from pins import pin
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from quorate.errors import UsageError
 from quorate.kernel import Authenticated, Effect, Emit, Ignore, NodeId, Send, Signed
 from quorate.properties.replication import Accepted, Committed, Performed

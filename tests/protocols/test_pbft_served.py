@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from quorate.kernel import (
     Authenticated,
     Effect,

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from protocols.test_pbft import NODES, PA, A, B, cast, committed, ordered, prepared, sends
 from quorate.kernel import Authenticated, Ignore, NodeId, Send, Signed
 from quorate.properties.replication import Committed, Performed

@@ -30,7 +30,7 @@ def test_the_primary_updates_the_backups_before_it_answers() -> None:
     assert sends(effects) == [Send("n2", Data(1, 1, ONE)), Send("n3", Data(1, 1, ONE))]
     assert (primary.kept, primary.ahead.total) == (State(), 1)
     answers = Context("n1")
-    primary.handed(answers, "n1", ONE)
+    primary.handle_multicast(answers, "n1", ONE)
     assert answers._effects == [Send("c1", Answer(1, 1))]
     assert primary.kept == primary.ahead
 
@@ -39,7 +39,7 @@ def test_a_repeated_call_is_answered_but_not_executed_again() -> None:
     primary, _ = replica("n1").step(Receive("c1", Call(1, adds=True)))
     again = Receive("c1", Call(1, adds=True))
     assert primary.step(again) == (primary, ())
-    primary.handed(Context("n1"), "n1", ONE)
+    primary.handle_multicast(Context("n1"), "n1", ONE)
     assert primary.step(again) == (primary, (Send("c1", Answer(1, 1)),))
 
 

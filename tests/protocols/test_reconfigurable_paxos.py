@@ -7,7 +7,7 @@ from itertools import pairwise
 import msgspec
 import pytest
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from protocols.paxos_cluster import settle, with_leader, world
 from quorate.kernel import (
     Ballot,

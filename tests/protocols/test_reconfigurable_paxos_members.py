@@ -8,7 +8,7 @@ from unittest import mock
 
 import msgspec
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from protocols.paxos_cluster import settle, with_leader
 from quorate.kernel import Ballot, Effect, Ignore, Map, Send, Start
 from quorate.protocols.multi_paxos import (

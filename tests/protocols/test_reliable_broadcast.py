@@ -27,7 +27,7 @@ from quorate.kernel import (
 from quorate.properties.reliable_broadcast import Broadcast, Delivered
 from quorate.protocols import build_world
 from quorate.protocols.reliable_broadcast import (
-    AGAIN_MS,
+    RETRY_MS,
     Echo,
     Initial,
     Node,
@@ -58,7 +58,7 @@ def test_the_sender_sends_to_all_including_itself() -> None:
     sender = Node("p1", Byzantine(NODES, 1), "p1", "a")
     _, effects = sender.step(Start())
     assert effects[0] == Emit(Broadcast("a"))
-    assert set(effects[1:]) == {SetTimer("again", AGAIN_MS)} | {
+    assert set(effects[1:]) == {SetTimer("again", RETRY_MS)} | {
         Send(node, Initial("a")) for node in NODES
     }
 
@@ -107,7 +107,7 @@ def test_after_a_crash_a_node_repeats_its_messages() -> None:
     _, effects = after.step(Start(recovered=True))
     assert effects == (
         Emit(Delivered("a")),
-        SetTimer("again", AGAIN_MS),
+        SetTimer("again", RETRY_MS),
         *to_others(Echo("a")),
         *to_others(Ready("a")),
     )

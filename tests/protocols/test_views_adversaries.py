@@ -8,7 +8,7 @@ from itertools import product
 import msgspec
 import pytest
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from quorate.kernel import Header, Message, NodeId
 from quorate.properties.delivery import Entered, uniform_agreement
 from quorate.properties.views import Installed

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from pins import counts, pin
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from quorate.kernel import Ballot, Header, Ignore, Message, Receive, Send
 from quorate.properties.delivery import Delivered, Entered
 from quorate.properties.views import Installed, View

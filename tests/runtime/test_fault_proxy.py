@@ -6,24 +6,24 @@ import asyncio
 from collections.abc import Awaitable, Callable
 
 from quorate.runtime import run
-from quorate.runtime.fault_proxy import HOST, Switch
+from quorate.runtime.fault_proxy import HOST, FaultProxy
 
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
-def linked(scenario: Callable[[Switch, Streams, Streams], Awaitable[None]]) -> None:
+def linked(scenario: Callable[[FaultProxy, Streams, Streams], Awaitable[None]]) -> None:
     """Run a scenario with two nodes, after a has dialled b."""
 
     async def main() -> None:
-        switch = Switch(("a", "b"))
-        await switch.start()
+        proxy = FaultProxy(("a", "b"))
+        await proxy.start()
         answered: asyncio.Queue[Streams] = asyncio.Queue()
         server = await asyncio.start_server(lambda *ends: answered.put_nowait(ends), HOST, 0)
-        dialled = await asyncio.open_connection(*switch.peers("a")["b"])
-        switch.plug("b", server.sockets[0].getsockname()[:2])
+        dialled = await asyncio.open_connection(*proxy.peers("a")["b"])
+        proxy.register("b", server.sockets[0].getsockname()[:2])
         other = await answered.get()
-        await scenario(switch, dialled, other)
-        await switch.stop()
+        await scenario(proxy, dialled, other)
+        await proxy.stop()
         assert await dialled[0].read() == b""  # the connection is closed
         for _, writer in (dialled, other):
             writer.close()
@@ -34,7 +34,7 @@ def linked(scenario: Callable[[Switch, Streams, Streams], Awaitable[None]]) -> N
 
 
 def test_data_is_passed_on_in_both_directions() -> None:
-    async def scenario(_: Switch, a: Streams, b: Streams) -> None:
+    async def scenario(_: FaultProxy, a: Streams, b: Streams) -> None:
         a[1].write(b"ping")
         assert await b[0].readexactly(4) == b"ping"
         b[1].write(b"pong")
@@ -44,21 +44,21 @@ def test_data_is_passed_on_in_both_directions() -> None:
 
 
 def test_a_cut_link_carries_nothing_until_it_is_healed() -> None:
-    async def scenario(switch: Switch, a: Streams, b: Streams) -> None:
-        switch.split(("a",), ("b",))
+    async def scenario(proxy: FaultProxy, a: Streams, b: Streams) -> None:
+        proxy.partition(("a",), ("b",))
         a[1].write(b"lost?")
         reading = asyncio.ensure_future(b[0].readexactly(5))
         await asyncio.sleep(0.05)
         assert not reading.done()
-        switch.cut(())
+        proxy.cut(())
         assert await reading == b"lost?"
 
     linked(scenario)
 
 
 def test_a_link_can_be_cut_in_one_direction() -> None:
-    async def scenario(switch: Switch, a: Streams, b: Streams) -> None:
-        switch.cut([("a", "b")])
+    async def scenario(proxy: FaultProxy, a: Streams, b: Streams) -> None:
+        proxy.cut([("a", "b")])
         a[1].write(b"late")
         b[1].write(b"now")
         assert await a[0].readexactly(3) == b"now"
@@ -71,7 +71,7 @@ def test_a_link_can_be_cut_in_one_direction() -> None:
 
 
 def test_closing_one_end_closes_the_other() -> None:
-    async def scenario(_: Switch, a: Streams, b: Streams) -> None:
+    async def scenario(_: FaultProxy, a: Streams, b: Streams) -> None:
         b[1].close()
         assert await a[0].read() == b""
 

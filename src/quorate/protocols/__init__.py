@@ -28,9 +28,8 @@ from quorate.kernel.cost import Pricing
 from quorate.kernel.parameters import typed
 
 __all__ = [
-    "Actor", "Message", "Pricing", "Property", "Protocol", "UsageError", "World", "WorldMaker",
-    "all_protocols", "build_world", "class_at", "configured", "find", "load_module", "names",
-    "paragraphs", "plan_of", "settings_of", "sources", "unknown", "world_maker", "worlds_of",
+    "Protocol", "all_protocols", "build_world", "class_at", "configured", "find", "load_module",
+    "names", "paragraphs", "settings_of", "sources", "unknown", "world_maker", "worlds_of",
 ]  # fmt: skip
 
 WITHIN_MAX = 6
@@ -217,7 +216,8 @@ def load_module(path: Path) -> ModuleType:
     if spec is None or spec.loader is None or not path.is_file():
         raise UsageError(f"there is no file {path}")
     _import_from(path.parent, Path.cwd())
-    module = sys.modules[name] = importlib.util.module_from_spec(spec)
+    module = importlib.util.module_from_spec(spec)
+    sys.modules[name] = module
     try:
         spec.loader.exec_module(module)
     except (Exception, SystemExit) as error:
@@ -240,14 +240,16 @@ def _import_from(*folders: Path) -> None:
 def class_at(place: str) -> type:
     """The class at `package.module:Name` or `FILE.py:Name`. If FILE.py is no longer at its path, it
     is looked for in the current folder. Raises UsageError if there is none."""
-    home, _, name = place.rpartition(":")
+    module_name, _, name = place.rpartition(":")
     _import_from(Path.cwd())
     try:
-        if home.endswith(".py"):
-            path = Path(home) if Path(home).is_file() else Path(Path(home).name)
+        if module_name.endswith(".py"):
+            path = (
+                Path(module_name) if Path(module_name).is_file() else Path(Path(module_name).name)
+            )
             found = attrgetter(name)(load_module(path.resolve()))
         else:
-            found = attrgetter(name)(importlib.import_module(home))
+            found = attrgetter(name)(importlib.import_module(module_name))
     except (ImportError, AttributeError) as error:
         raise UsageError(f"there is no {place}: {error}") from error
     if not isinstance(found, type):

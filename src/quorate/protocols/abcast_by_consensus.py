@@ -62,7 +62,7 @@ class Instance(chandra_toueg.Node):
     """One node's part in one instance of Chandra-Toueg, started by the first proposal."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        if self.wish or self.estimate or self.decided is not None:
+        if self.initial_value or self.estimate or self.decided is not None:
             super().on_start(ctx, recovered)
 
     def on_wish(self, ctx: Context, src: NodeId, m: Invoke) -> None:
@@ -70,7 +70,7 @@ class Instance(chandra_toueg.Node):
             return ctx.ignore("already begun")
         if not m.batch:
             return ctx.set_timer("ask", ASK_MS)
-        self.wish = m.batch
+        self.initial_value = m.batch
         ctx.cancel_timer("ask")
         self.on_start(ctx, False)
 

@@ -63,7 +63,7 @@ class Member(Speaker[Payload | Next]):
     def choose(self, ctx: Context, sender: NodeId) -> None:
         self.multicast(ctx, Next(sender))
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
         self.waiting += ((src, payload),)
         while self.deliver_next(ctx):
             pass

@@ -43,13 +43,13 @@ class Offer(Message, frozen=True):
 
 
 class Entry(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
-    """An undelivered message with its timestamp: proposed, or `is_final`; it `may_go` once its
+    """An undelivered message with its timestamp: proposed, or `is_final`; it `deliverable` once its
     final timestamp is stable."""
 
     sender: NodeId
     time: Time
     is_final: bool = False
-    may_go: bool = False
+    deliverable: bool = False
 
 
 class Member(Speaker[Payload | Place]):
@@ -98,22 +98,22 @@ class Member(Speaker[Payload | Place]):
                 break
             self.multicast(ctx, Place(message, max(filter(None, offers))))
 
-    def place(self, payload: Place, may_go: bool = False) -> None:
+    def place(self, payload: Place, deliverable: bool = False) -> None:
         """Set a message's final timestamp; timestamps proposed from now on are higher."""
         self.clock = max(self.clock, payload.time.count)
         self.offers = self.offers.drop([each for each in self.offers if each[0] == payload.message])
         sender = self.waiting[payload.message].sender
-        entry = Entry(sender, payload.time, is_final=True, may_go=may_go)
+        entry = Entry(sender, payload.time, is_final=True, deliverable=deliverable)
         self.waiting = self.waiting.put(payload.message, entry)
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
         if isinstance(payload, Place):
-            self.place(payload, may_go=True)
+            self.place(payload, deliverable=True)
         elif payload.message not in self.waiting:
             self.add(src, payload.message)
         while self.waiting:
             message, entry = min(self.waiting.items(), key=lambda each: each[1].time)
-            if not entry.may_go:
+            if not entry.deliverable:
                 return
             self.waiting = self.waiting.drop([message])
             self.deliver(ctx, message)

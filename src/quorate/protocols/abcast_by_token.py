@@ -39,10 +39,10 @@ class Passer(Member):
         self.sequencer = sender
         self.given = False
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
         """Deliver a payload; a member that receives the token orders the messages that are
         waiting."""
-        super().handed(ctx, src, payload)
+        super().handle_multicast(ctx, src, payload)
         others = (sender for sender, _ in self.waiting if sender != self.me)
         if self.may_choose() and (sender := next(others, None)):
             self.choose(ctx, sender)

@@ -30,7 +30,7 @@ from quorate.protocols.two_phase_commit import (
 )
 
 FUNDS = 3 * AMOUNT
-AGAIN_MS = (150, 300)
+RETRY_MS = (150, 300)
 
 
 class Deduct(Message, frozen=True):
@@ -126,7 +126,7 @@ class CashMachine(Actor):
         self.asked += 1
         ctx.send(self.bank, Deduct())
         if self.asked < self.tries:
-            ctx.set_timer("again", AGAIN_MS)
+            ctx.set_timer("again", RETRY_MS)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         self.ask(ctx)

@@ -71,7 +71,7 @@ class Node(Actor):
 
     nodes: tuple[NodeId, ...]
     faults: int
-    wish: str
+    initial_value: str
     rounds_max: int = 0
     said: Stable[tuple[Report | Proposal, ...]] = ()  # otherwise it could contradict itself
     decided: Stable[str | None] = None  # otherwise it would have to learn the decision again
@@ -87,7 +87,7 @@ class Node(Actor):
         return tuple(node for node in self.nodes if node != self.me)
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        ctx.output(Proposed(self.wish))
+        ctx.output(Proposed(self.initial_value))
         if self.decided is not None:
             return self.decide(ctx, self.decided)
         if self.said:  # messages that arrived before the crash are lost
@@ -96,7 +96,7 @@ class Node(Actor):
             self.heard = frozenset({(self.me, last.value)})
             ctx.broadcast(self.others, Repeat(self.round))
         else:
-            self.say(ctx, Report(1, self.wish), Phase.REPORTS)
+            self.say(ctx, Report(1, self.initial_value), Phase.REPORTS)
         ctx.set_timer("repeat", REPEAT_MS)
 
     def say(self, ctx: Context, statement: Report | Proposal, phase: Phase) -> None:

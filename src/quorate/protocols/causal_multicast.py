@@ -47,7 +47,7 @@ class Member(Speaker[Stamped]):
     def say(self, ctx: Context, message: str) -> None:
         self.multicast(ctx, Stamped(message, self.vector))
 
-    def handed(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
         self.waiting += ((src, payload),)
         while ready := next((each for each in self.waiting if self.is_ready(*each)), None):
             sender, stamped = ready

@@ -26,7 +26,7 @@ from quorate.properties.consensus import (
 from quorate.protocols import Protocol
 
 SUSPECT_MS = (100, 200)
-PATIENCE_MAX = 20
+BACKOFF_MAX = 20
 
 
 class Estimate(Message, frozen=True):
@@ -66,7 +66,7 @@ class Node(Actor):
     """Takes part in every round, and coordinates every n-th."""
 
     quorum: Majority
-    wish: str
+    initial_value: str
     rounds_max: int = 0
     round: Stable[int] = 0  # otherwise a coordinator could propose two values in one round
     estimate: Stable[str] = ""  # otherwise a majority could forget the value it adopted
@@ -85,10 +85,10 @@ class Node(Actor):
         return tuple(node for node in self.quorum.nodes if node != self.me)
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        ctx.output(Proposed(self.wish))
+        ctx.output(Proposed(self.initial_value))
         if self.decided is not None:
             return ctx.output(Decided(self.decided))
-        self.estimate = self.estimate or self.wish
+        self.estimate = self.estimate or self.initial_value
         self.begin(ctx, self.round + 1)
 
     def begin(self, ctx: Context, round: int) -> None:
@@ -102,7 +102,7 @@ class Node(Actor):
             self.hear(ctx, self.me, self.stamp, self.estimate)
         else:
             ctx.send(self.coordinator, Estimate(round, self.estimate, self.stamp))
-        patience = min(round, PATIENCE_MAX)
+        patience = min(round, BACKOFF_MAX)
         ctx.set_timer("suspect", (SUSPECT_MS[0] * patience, SUSPECT_MS[1] * patience))
 
     def on_timer(self, ctx: Context, timer: str) -> None:

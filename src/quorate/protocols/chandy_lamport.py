@@ -55,9 +55,9 @@ class Node(Actor):
         ctx.output(Opened(self.balance))
         if self.initiates:
             ctx.set_timer("record", PAUSE_MS)
-        self.rest(ctx)
+        self.pause(ctx)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         if self.moved < self.transfers:
             ctx.set_timer("move", PAUSE_MS)
 
@@ -75,7 +75,7 @@ class Node(Actor):
         self.balance -= self.moved
         ctx.output(Moved(to, self.moved))
         self.give(ctx, to, str(self.moved))
-        self.rest(ctx)
+        self.pause(ctx)
 
     def give(self, ctx: Context, to: NodeId, item: str) -> None:
         ctx.send(instance(self.me, to), Give(item))

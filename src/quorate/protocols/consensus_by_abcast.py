@@ -31,7 +31,7 @@ from quorate.properties.consensus import (
 from quorate.properties.delivery import Delivered, Entered
 from quorate.protocols import Protocol
 from quorate.protocols.abcast_by_sequencer import Member
-from quorate.protocols.views import Ack, Data, Group, Settled, outweighed
+from quorate.protocols.views import Ack, Data, Group, Settled, crash_tolerant_votes
 
 
 class Invoke(Message, frozen=True):
@@ -50,12 +50,12 @@ class Orderer(Member):
 class Node(Actor):
     """Has its value multicast, and decides the first value delivered."""
 
-    wish: str
+    initial_value: str
     decided: str = ""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        if self.wish:
-            ctx.output(Proposed(self.wish))
+        if self.initial_value:
+            ctx.output(Proposed(self.initial_value))
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         """Decide the first message, delivered here or before this node joined. If there is none
@@ -63,8 +63,8 @@ class Node(Actor):
         match output:
             case Entered(history=(first, *_)) | Delivered(number=1, message=first):
                 self.decide(ctx, first)
-            case Entered() if self.wish:
-                ctx.send(role, Invoke(self.wish))
+            case Entered() if self.initial_value:
+                ctx.send(role, Invoke(self.initial_value))
 
     def decide(self, ctx: Context, value: str) -> None:
         if not self.decided:
@@ -86,14 +86,14 @@ def world(
 ) -> World:
     """Nodes n1…, of which the first `proposers` propose a value; 0: all. The first `crashing` may
     crash."""
-    votes = outweighed(nodes, crashing)
+    votes = crash_tolerant_votes(nodes, crashing)
     members = tuple(instance(name, "abcast") for name in votes.nodes)
     quorum = Weighted(members, votes.weights, votes.threshold)
     group = Group(quorum, nodes, uniform, beats=beats, views=views, rounds=0 if beats else 1)
     processes = []
     for at, (name, member) in enumerate(zip(votes.nodes, members, strict=True), 1):
-        wish = f"v{at}" if at <= (proposers or nodes) else ""
-        processes.append(Process(name, (Node(name, wish), Orderer(member, group))))
+        initial_value = f"v{at}" if at <= (proposers or nodes) else ""
+        processes.append(Process(name, (Node(name, initial_value), Orderer(member, group))))
     return World(
         processes=tuple(processes),
         properties=PROPERTIES if beats or views == 1 else PROPERTIES[:-1],

@@ -171,7 +171,7 @@ def world(
     roles += [Registrar("reg", tx)]
     roles += [Acceptor(name, tx, leads[:1]) for name in tx.acceptors.nodes]
     roles += [Leader(name, tx, rounds) for name in leads]
-    return paxos_commit.seated(roles, rounds, colocated, apart)
+    return paxos_commit.world_of_roles(roles, rounds, colocated, apart)
 
 
 def small(participants: int = 2, faults: int = 0, leaders: int = 1, rounds: int = 1) -> World:
@@ -187,14 +187,14 @@ def cost(participants: int, faults: int, colocated: bool) -> Cost:
         forced_writes=participants + faults + 2,
         write_delays=4 - colocated,
         counted=(Prepare, Vote, Accepted, Commit, Inquire),
-        exceptions=_few(participants, faults) if colocated else {},
+        exceptions=_cost_exceptions(participants, faults) if colocated else {},
     )
 
 
-def _few(participants: int, faults: int) -> dict[str, int]:
+def _cost_exceptions(participants: int, faults: int) -> dict[str, int]:
     """The exceptions of Paxos Commit; the registrar also votes, so that twice as many messages
     differ."""
-    found = paxos_commit.few(participants, faults, faster=False)
+    found = paxos_commit.cost_exceptions(participants, faults, faster=False)
     return {**found, "messages": 2 * found["messages"]}
 
 

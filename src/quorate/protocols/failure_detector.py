@@ -178,9 +178,9 @@ class Node(Monitor):
 
     def suspect(self, ctx: Context, node: NodeId) -> None:
         super().suspect(ctx, node)
-        self.rest(ctx, node)
+        self.pause(ctx, node)
 
-    def rest(self, ctx: Context, node: NodeId) -> None:
+    def pause(self, ctx: Context, node: NodeId) -> None:
         self.note(node, tries=0)
         ctx.set_timer((PROBE, node), REST_MS)
 
@@ -197,7 +197,7 @@ class Node(Monitor):
         if m.probe != watch.number or not watch.tries:
             return ctx.ignore("not the current probe")
         self.note(src, answered=watch.answered + 1)
-        self.rest(ctx, src)
+        self.pause(ctx, src)
 
 
 def world(

@@ -53,13 +53,13 @@ class Back(Message, frozen=True):
 class Node(Actor):
     """Ends a round once each other node has sent its values or failed.
 
-    `wish`: the value to propose; None: it arrives as a `Invoke`. `suspect_ms`: the timeout of round
-    1; 0: it learns of failures only from restarted nodes.
+    `initial_value`: the value to propose; None: it arrives as a `Invoke`. `suspect_ms`: the timeout
+    of round 1; 0: it learns of failures only from restarted nodes.
     """
 
     group: Threshold  # the nodes needed for the others to go on
     rounds: int
-    wish: str | None
+    initial_value: str | None
     suspect_ms: int = 0
     round: int = 0
     known: frozenset[str] = frozenset()
@@ -76,9 +76,9 @@ class Node(Actor):
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         if recovered:
-            self.come_back(ctx)
-        elif self.wish is not None:
-            self.propose(ctx, self.wish)
+            self.rejoin(ctx)
+        elif self.initial_value is not None:
+            self.propose(ctx, self.initial_value)
 
     def on_wish(self, ctx: Context, src: NodeId, m: Invoke) -> None:
         self.propose(ctx, m.value)
@@ -157,7 +157,7 @@ class Node(Actor):
         )
         self.listen(ctx)
 
-    def come_back(self, ctx: Context) -> None:
+    def rejoin(self, ctx: Context) -> None:
         """Withdraw after a restart, since messages were missed, and announce it."""
         self.leave()
         ctx.output(Failed())
@@ -173,7 +173,7 @@ class Patient(Node):
         enough = self.group.won(frozenset(self.group.nodes) - missing)
         return frozenset() if enough else missing
 
-    def come_back(self, ctx: Context) -> None:
+    def rejoin(self, ctx: Context) -> None:
         """Start again after a restart, and ask the others to repeat their values."""
         ctx.broadcast(self.others, Back(1))
         Node.on_start(self, ctx, recovered=False)

@@ -51,11 +51,11 @@ class Collector(Actor):
     """
 
     entries: Map[NodeId, NodeId]
-    wish: str
+    initial_value: str
     decided: Map[NodeId, str] = Map()
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        ctx.output(Failed() if recovered else Proposed(self.wish))
+        ctx.output(Failed() if recovered else Proposed(self.initial_value))
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if not isinstance(output, Decided):
@@ -69,10 +69,10 @@ class Collector(Actor):
 class Selector(Actor):
     """Decides the most frequent value of the vector: consensus by interactive consistency."""
 
-    wish: str
+    initial_value: str
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        ctx.output(Failed() if recovered else Proposed(self.wish))
+        ctx.output(Failed() if recovered else Proposed(self.initial_value))
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
         if isinstance(output, Collected):
@@ -88,15 +88,17 @@ Inner = Callable[[NodeId, tuple[NodeId, ...], str], tuple[Actor, ...]]
 first), and the order that it gives as the commander."""
 
 
-def roles(me: NodeId, nodes: tuple[NodeId, ...], wish: str, inner: Inner) -> tuple[Actor, ...]:
+def roles(
+    me: NodeId, nodes: tuple[NodeId, ...], initial_value: str, inner: Inner
+) -> tuple[Actor, ...]:
     """The roles of one node: a collector, and its part in each instance of command consensus."""
     label = {node: str(i) for i, node in enumerate(nodes, 1)}
     entries = Map((instance(me, label[node]), node) for node in nodes)
-    parts: list[Actor] = [Collector(me, entries, wish)]
+    parts: list[Actor] = [Collector(me, entries, initial_value)]
     for commander in nodes:
         order = (commander, *(node for node in nodes if node != commander))
         generals = tuple(instance(node, label[commander]) for node in order)
-        parts += inner(instance(me, label[commander]), generals, wish)
+        parts += inner(instance(me, label[commander]), generals, initial_value)
     return tuple(parts)
 
 
@@ -126,8 +128,10 @@ def small(nodes: int = 3, faults: int = 1, crashes: int = 1) -> World:
 def consensus(wishes: str = "abb", faults: int = 1, crashes: int = 1, suspect_ms: int = 0) -> World:
     """Consensus by interactive consistency. `wishes`: the proposed value of each node, a letter."""
     processes = (
-        Process(me, (Selector(me, wish), *each))
-        for wish, (me, each) in zip(wishes, _roles(wishes, faults, suspect_ms, IC), strict=True)
+        Process(me, (Selector(me, initial_value), *each))
+        for initial_value, (me, each) in zip(
+            wishes, _roles(wishes, faults, suspect_ms, IC), strict=True
+        )
     )
     return World(
         processes=tuple(processes),
@@ -150,8 +154,8 @@ def _roles(
     names = [f"n{i}" for i in range(1, len(wishes) + 1)]
     nodes = tuple(instance(name, within) if within else name for name in names)
     inner = partial(command_consensus.roles, faults=faults, suspect_ms=suspect_ms)
-    for name, me, wish in zip(names, nodes, wishes, strict=True):
-        yield name, roles(me, nodes, wish, inner)
+    for name, me, initial_value in zip(names, nodes, wishes, strict=True):
+        yield name, roles(me, nodes, initial_value, inner)
 
 
 def cost(nodes: int) -> Cost:

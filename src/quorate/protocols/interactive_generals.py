@@ -49,7 +49,8 @@ def world(nodes: int = 4, faults: int = 1, traitors: str = "n4") -> World:
     wishes = [(ATTACK, RETREAT)[index % 2] for index in range(nodes)]
     inner = partial(byzantine_generals.roles, faults=faults)
     processes = (
-        Process(me, roles(me, names, wish, inner)) for me, wish in zip(names, wishes, strict=True)
+        Process(me, roles(me, names, initial_value, inner))
+        for me, initial_value in zip(names, wishes, strict=True)
     )
     return World(
         processes=tuple(processes),

@@ -30,7 +30,7 @@ from quorate.kernel.cost import Cost
 from quorate.properties.lease import FENCED_LEASE, Acquired, Ledger, Used, Wanted, Written, lease_ms
 from quorate.protocols import Protocol
 
-PATIENCE_MS = (150, 200)
+TIMEOUT_MS = (150, 200)
 RETRY_MS = (50, 400)
 WORK_MS = (5, 20)
 CLOCKS = Clocks(tick_ms=100, ticks=3, drift_ppm=250_000)  # of the small world
@@ -97,7 +97,7 @@ class Client(Timed):
             self.round += 1
             self.tries += 1
             self.ask(ctx)
-            ctx.set_timer("give up", PATIENCE_MS)
+            ctx.set_timer("give up", TIMEOUT_MS)
         elif timer == "give up":
             self.give_up(ctx)
         elif timer == "renew":
@@ -144,9 +144,9 @@ class Client(Timed):
         self.until_ms = 0
         self.asked_ms = -1
         ctx.cancel_timer("renew")
-        self.rest(ctx)
+        self.pause(ctx)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         if not self.tries_max or self.tries < self.tries_max:
             ctx.set_timer("seek", RETRY_MS)
 
@@ -161,7 +161,7 @@ class Client(Timed):
         self.asked_ms = -1
         ctx.broadcast(self.quorum.nodes, Release(self.token))
         ctx.cancel_timer("give up")
-        self.rest(ctx)
+        self.pause(ctx)
 
 
 class Acceptor(Timed):

@@ -50,9 +50,9 @@ class Node(Actor):
     number: int = 0
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        self.rest(ctx)
+        self.pause(ctx)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         for timer, left in (("send", self.sends), ("act", self.acts)):
             if left:
                 ctx.set_timer(timer, PAUSE_MS)
@@ -65,7 +65,7 @@ class Node(Actor):
             ctx.broadcast(others, Word(self.number, self.time, self.vector))
         else:
             self.acts -= self.acts > 0
-        self.rest(ctx)
+        self.pause(ctx)
 
     def on_word(self, ctx: Context, src: NodeId, m: Word) -> None:
         self.time = max(self.time, m.time)

@@ -264,10 +264,10 @@ def world(
     roles: list[Actor] = [Participant(rm, told, rm in begins, True, tx=tx) for rm in rms]
     roles += [Acceptor(name, tx, rms if faster else leads[:1]) for name in acceptors]
     roles += [Leader(name, tx, rounds) for name in leads]
-    return seated(roles, rounds, colocated, apart)
+    return world_of_roles(roles, rounds, colocated, apart)
 
 
-def seated(roles: list[Actor], rounds: int, colocated: bool, apart: bool) -> World:
+def world_of_roles(roles: list[Actor], rounds: int, colocated: bool, apart: bool) -> World:
     """A world with these roles on their nodes, by the number in their names; a role without a
     number is on the first node."""
 
@@ -300,11 +300,11 @@ def cost(participants: int, faults: int, faster: bool, colocated: bool) -> Cost:
         forced_writes=participants + faults + 1,
         write_delays=3,
         spontaneous_write_delays=2,
-        exceptions=few(participants, faults, faster) if colocated else {},
+        exceptions=cost_exceptions(participants, faults, faster) if colocated else {},
     )
 
 
-def few(participants: int, faults: int, faster: bool) -> dict[str, int]:
+def cost_exceptions(participants: int, faults: int, faster: bool) -> dict[str, int]:
     """Exceptions to the cost formula if there are fewer participants than acceptors that vote: some
     acceptors share no node with one. With two of each, the second also waits for fewer messages."""
     alone = max(0, faults + 1 - participants)

@@ -20,7 +20,7 @@ from quorate.properties.commit import Began, Decided, Forgotten, Outcome, Releas
 from quorate.protocols import Protocol, two_phase_commit
 from quorate.protocols.two_phase_commit import NEWS, Abort, Commit, Prepared
 
-AGAIN_MS = (300, 600)
+RETRY_MS = (300, 600)
 OTHER = {Outcome.ABORTED: Outcome.COMMITTED, Outcome.COMMITTED: Outcome.ABORTED}
 
 
@@ -65,13 +65,13 @@ class Coordinator(two_phase_commit.Coordinator):
             return two_phase_commit.Coordinator.on_timer(self, ctx, timer)
         assert self.outcome is not None
         ctx.broadcast(self.owing - self.readers - self.acks, NEWS[self.outcome])
-        ctx.set_timer("again", AGAIN_MS)
+        ctx.set_timer("again", RETRY_MS)
 
     def decide(self, ctx: Context, outcome: Outcome) -> None:
         if outcome is not self.presumed:
             self.owing = self.owing or self.participants - self.readers
         two_phase_commit.Coordinator.decide(self, ctx, outcome)
-        ctx.set_timer("again", AGAIN_MS)
+        ctx.set_timer("again", RETRY_MS)
         self.settle(ctx)
 
     def tell(self, ctx: Context, outcome: Outcome) -> None:

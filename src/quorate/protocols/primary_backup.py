@@ -24,7 +24,7 @@ from quorate.properties.linearizable import (
 )
 from quorate.properties.register import seen
 from quorate.protocols import Protocol
-from quorate.protocols.views import Ack, Data, Group, Member, Settled, View, outweighed
+from quorate.protocols.views import Ack, Data, Group, Member, Settled, View, crash_tolerant_votes
 
 PAUSE_MS = (20, 500)
 RETRY_MS = (100, 200)
@@ -82,7 +82,7 @@ class Replica(Member[Done, State]):
         elif last == self.kept.answers.get(src):
             ctx.send(src, last)
 
-    def handed(self, ctx: Context, src: NodeId, payload: Done) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Done) -> None:
         self.kept = self.kept.after(payload)
         if src == self.me:
             ctx.send(payload.client, payload.answer)
@@ -144,7 +144,7 @@ def world(
 ) -> World:
     """Replicas n1…, of which the first `crashing` may crash, and clients with `calls` operations
     each."""
-    votes = outweighed(nodes, crashing)
+    votes = crash_tolerant_votes(nodes, crashing)
     group = Group(votes, nodes, uniform, beats=beats, views=views, rounds=0 if beats else 1)
     replicas = tuple(Replica(name, group) for name in votes.nodes)
     users = tuple(Client(f"c{i}", votes.nodes, calls) for i in range(1, clients + 1))

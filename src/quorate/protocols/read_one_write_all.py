@@ -125,7 +125,7 @@ class Replica(Actor):
 # accessible volume storage group, so that each of them has the latest version when it ends.
 
 PAUSE_MS = (0, 300)
-PATIENCE_MS = (250, 300)
+TIMEOUT_MS = (250, 300)
 
 Task = tuple[str, str | None]
 """A file, and the value to write to it; None: read it."""
@@ -144,7 +144,7 @@ class Client(Actor):
 
     quorum: QuorumSystem
     tasks: tuple[Task, ...]
-    patience_ms: tuple[int, int] = PATIENCE_MS
+    patience_ms: tuple[int, int] = TIMEOUT_MS
     number: int = 0
     phase: Phase = Phase.IDLE
     awaited: frozenset[NodeId] = frozenset()
@@ -155,7 +155,7 @@ class Client(Actor):
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.call(ctx)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         if self.number < len(self.tasks):
             ctx.set_timer("call", PAUSE_MS)
 
@@ -163,7 +163,7 @@ class Client(Actor):
         if timer == "call":
             self.call(ctx)
         elif self.quorum.won(self.heard):
-            self.go_on(ctx)  # silent replicas are not available
+            self.advance(ctx)  # silent replicas are not available
         else:
             self.ask(ctx, frozenset(self.quorum.nodes) - self.heard)
 
@@ -201,9 +201,9 @@ class Client(Actor):
     def hear(self, ctx: Context, src: NodeId) -> None:
         self.heard |= {src}
         if self.heard >= self.awaited:
-            self.go_on(ctx)
+            self.advance(ctx)
 
-    def go_on(self, ctx: Context) -> None:
+    def advance(self, ctx: Context) -> None:
         if self.phase is Phase.STORE:
             self.settle(ctx)
             return self.end(ctx)
@@ -237,7 +237,7 @@ class Client(Actor):
         written = self.tasks[self.number - 1][1]
         ctx.output(Returned(self.copy.value if written is None else None))
         ctx.cancel_timer("patience")
-        self.rest(ctx)
+        self.pause(ctx)
 
 
 PROPERTIES = (atomic, undisputed, seen, finished)

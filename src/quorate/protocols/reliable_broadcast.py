@@ -34,7 +34,7 @@ from quorate.properties.reliable_broadcast import (
 )
 from quorate.protocols import Protocol
 
-AGAIN_MS = (500, 1_000)
+RETRY_MS = (500, 1_000)
 
 
 class Initial(Message, frozen=True):
@@ -76,13 +76,13 @@ class Node(Actor):
             ctx.output(Broadcast(self.value))
         if self.delivered is not None:
             ctx.output(Delivered(self.delivered))  # it may have crashed before this was emitted
-        self.say_again(ctx)
+        self.resend(ctx)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
-        self.say_again(ctx)
+        self.resend(ctx)
 
-    def say_again(self, ctx: Context) -> None:
-        ctx.set_timer("again", AGAIN_MS)
+    def resend(self, ctx: Context) -> None:
+        ctx.set_timer("again", RETRY_MS)
         if self.value is not None:
             ctx.broadcast(self.quorum.nodes, Initial(self.value))
         if self.echoed is not None:

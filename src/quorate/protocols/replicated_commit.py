@@ -99,7 +99,7 @@ def world(
     roles += [Coordinator("tm", frozenset(rms), asked, tx=tx)]
     roles += [Acceptor(name, tx, leads[:1]) for name in tx.acceptors.nodes]
     roles += [Leader(name, tx, rounds) for name in leads]
-    return paxos_commit.seated(roles, rounds, colocated, apart)
+    return paxos_commit.world_of_roles(roles, rounds, colocated, apart)
 
 
 def small(participants: int = 2, faults: int = 1, leaders: int = 1, rounds: int = 1) -> World:

@@ -57,9 +57,9 @@ class Node(Actor):
     waiting: frozenset[Stamp] = frozenset()  # deferred requests
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        self.rest(ctx)
+        self.pause(ctx)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         if self.turns:
             ctx.set_timer("request", IDLE_MS)
 
@@ -106,7 +106,7 @@ class Node(Actor):
         self.asked = None
         self.inside = False
         self.waiting = frozenset()
-        self.rest(ctx)
+        self.pause(ctx)
 
 
 PROPERTIES = (exclusion, order, entered, turns)

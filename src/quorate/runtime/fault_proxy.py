@@ -1,6 +1,6 @@
-"""Links between nodes on one machine that can be cut, as if there were a network switch.
+"""A TCP proxy between the nodes on one machine, whose links can be cut.
 
-Nodes connect to the switch, which forwards their data. A link that is cut carries no data, but
+Nodes connect to the proxy, which forwards their data. A link that is cut carries no data, but
 neither end is told. Connections stay open, and the data arrives after the link is restored, as over
 TCP when a network recovers in time.
 """
@@ -20,17 +20,17 @@ CHUNK_BYTES = 1 << 16
 Link = tuple[NodeId, NodeId]
 """From one node to another."""
 
-_Answer = Callable[[asyncio.StreamReader, asyncio.StreamWriter], None]
+_Acceptor = Callable[[asyncio.StreamReader, asyncio.StreamWriter], None]
 
 
-class Switch:
-    """The links between these nodes. Connections to a node wait until `plug` has told its
+class FaultProxy:
+    """The links between these nodes. Connections to a node wait until `register` has given its
     address."""
 
     def __init__(self, nodes: Collection[NodeId]) -> None:
         links = [(src, to) for src in nodes for to in nodes if src != to]
         self._open = {link: asyncio.Event() for link in links}
-        self._plugged: dict[NodeId, asyncio.Future[Address]] = {}
+        self._addresses: dict[NodeId, asyncio.Future[Address]] = {}
         self._nodes = nodes
         self._servers: dict[Link, asyncio.Server] = {}
         self._ports = dict.fromkeys(links, 0)
@@ -39,17 +39,17 @@ class Switch:
     async def start(self) -> None:
         """Listen on one port for each link. The ports stay the same after a restart."""
         loop = asyncio.get_running_loop()
-        self._plugged = {node: loop.create_future() for node in self._nodes}
+        self._addresses = {node: loop.create_future() for node in self._nodes}
         self._open = {link: asyncio.Event() for link in self._ports}  # for this event loop
         self.cut(())
         for link, port in self._ports.items():
-            server = await asyncio.start_server(self._answer(link), HOST, port)
+            server = await asyncio.start_server(self._acceptor(link), HOST, port)
             self._servers[link] = server
             self._ports[link] = server.sockets[0].getsockname()[1]
 
-    def plug(self, node: NodeId, address: Address) -> None:
-        """Tell the address of a node."""
-        self._plugged[node].set_result(address)
+    def register(self, node: NodeId, address: Address) -> None:
+        """Set the real address of a node."""
+        self._addresses[node].set_result(address)
 
     def peers(self, node: NodeId) -> dict[NodeId, Address]:
         """The addresses at which a node reaches the others."""
@@ -68,7 +68,7 @@ class Switch:
             else:
                 is_open.set()
 
-    def split(self, *sides: Collection[NodeId]) -> None:
+    def partition(self, *sides: Collection[NodeId]) -> None:
         """Cut the links between nodes on different sides, and restore all others."""
         side = {node: number for number, each in enumerate(sides) for node in each}
         self.cut((src, to) for src, to in self._open if side[src] != side[to])
@@ -81,7 +81,7 @@ class Switch:
             task.cancel()
         await asyncio.gather(*self._connections, return_exceptions=True)
 
-    def _answer(self, link: Link) -> _Answer:
+    def _acceptor(self, link: Link) -> _Acceptor:
         def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
             task = asyncio.ensure_future(self._connect(link, reader, writer))
             self._connections.add(task)
@@ -94,10 +94,13 @@ class Switch:
     ) -> None:
         src, to = link
         with contextlib.suppress(OSError), contextlib.closing(writer):
-            address = await asyncio.shield(self._plugged[to])
-            there, back = await asyncio.open_connection(*address)
-            with contextlib.closing(back):
-                ways = (self._carry((src, to), reader, back), self._carry((to, src), there, writer))
+            address = await asyncio.shield(self._addresses[to])
+            upstream, upstream_writer = await asyncio.open_connection(*address)
+            with contextlib.closing(upstream_writer):
+                ways = (
+                    self._carry((src, to), reader, upstream_writer),
+                    self._carry((to, src), upstream, writer),
+                )
                 tasks = [asyncio.ensure_future(way) for way in ways]
                 try:
                     await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

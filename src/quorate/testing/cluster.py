@@ -17,7 +17,7 @@ from quorate._util.clock import use_boot_clock
 from quorate._util.contexts import needs_with
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.runtime.fault_proxy import Link, Switch
+from quorate.runtime.fault_proxy import FaultProxy, Link
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.admin.supervisor import LEADER_TIMEOUT_S
 from quorate.service.client.async_client import AsyncClient
@@ -28,7 +28,7 @@ TCP_SOCKETS = Path("/proc/net/tcp")
 T = TypeVar("T")
 
 
-class _ClientProxy(Switch):
+class _ClientProxy(FaultProxy):
     """The links between clients and replicas, and those by which replicas relay clients."""
 
     def __init__(
@@ -83,7 +83,7 @@ class FaultyCluster(LocalCluster):
     def __init__(self, directory: str | os.PathLike[str], nodes: int = 3) -> None:
         super().__init__(directory, nodes, 0)
         self.names = tuple(config.node for config in self.configs)
-        self._peer_proxy = Switch(self.names)
+        self._peer_proxy = FaultProxy(self.names)
         self._client_proxy = _ClientProxy((CLIENTS, *self.names), self.processes)
         self._cuts: list[frozenset[Link]] = []
         self._loop: asyncio.AbstractEventLoop  # runs the proxies, in `_thread`
@@ -208,5 +208,5 @@ class FaultyCluster(LocalCluster):
         await self._client_proxy.start()
         for config in self.configs:
             me: NodeId = config.node
-            self._peer_proxy.plug(me, address(config.replicas[me].peer))
-            self._client_proxy.plug(me, address(config.replicas[me].client))
+            self._peer_proxy.register(me, address(config.replicas[me].peer))
+            self._client_proxy.register(me, address(config.replicas[me].client))

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 import msgspec
 import pytest
 
-from protocols.cast import Cast
+from protocols.manual_network import Cast
 from protocols.test_pbft import FAR, NODES, PA, A, B, cast, committed, sealed, sends
 from protocols.test_pbft_view_change import changed, leaving
 from quorate.kernel import (

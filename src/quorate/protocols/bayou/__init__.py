@@ -117,7 +117,8 @@ def rooms(
         changes = tuple(Change(slot, me, query=slot) for slot in slots)
         tasks.append((Task("9:00", changes if merge else changes[:1]),))
     base = store(tasks, replicas, near)
-    properties = (*REPLICAS, *(moved,) * merge, finished, converged, placed)
+    merging = (moved,) if merge else ()
+    properties = (*REPLICAS, *merging, finished, converged, placed)
     return msgspec.structs.replace(base, properties=properties)
 
 

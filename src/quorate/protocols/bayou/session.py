@@ -20,7 +20,7 @@ from quorate.protocols.bayou.log import Change, Vector, joined
 from quorate.protocols.bayou.replica import Accepted, Get, Got, Put, Refused
 
 PAUSE_MS = (0, 300)
-PATIENCE_MS = (80, 120)
+TIMEOUT_MS = (80, 120)
 BEHIND_MS = (20, 60)
 
 
@@ -57,9 +57,9 @@ class Session(Actor):
     read: Vector = ()
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        self.rest(ctx)
+        self.pause(ctx)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         if self.number < len(self.tasks):
             ctx.set_timer("call", PAUSE_MS)
 
@@ -85,7 +85,7 @@ class Session(Actor):
         needs = joined(self.read if reads else (), self.written if writes else ())
         ask = Put(self.number, needs, task.changes) if task.changes else None
         ctx.send(self.replicas[self.at], ask or Get(self.number, needs, task.key))
-        ctx.set_timer("elsewhere", PATIENCE_MS)
+        ctx.set_timer("elsewhere", TIMEOUT_MS)
 
     def on_refused(self, ctx: Context, src: NodeId, m: Refused) -> None:
         if not self.is_open(m.number):
@@ -113,4 +113,4 @@ class Session(Actor):
     def end(self, ctx: Context) -> None:
         self.open = False
         ctx.cancel_timer("elsewhere")
-        self.rest(ctx)
+        self.pause(ctx)

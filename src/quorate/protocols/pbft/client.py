@@ -83,5 +83,5 @@ class Client(Actor):
         read-only operations are enabled, since a read must see every operation that has
         returned."""
         final = frozenset(node for node, reply in same.items() if not reply.tentative)
-        few = not self.group.reads and self.group.weak.won(final)
-        return few or self.group.strong.won(frozenset(same))
+        final_suffice = not self.group.reads and self.group.weak.won(final)
+        return final_suffice or self.group.strong.won(frozenset(same))

@@ -46,7 +46,14 @@ from quorate.protocols.views.messages import (
     Wedge,
     Welcome,
 )
-from quorate.protocols.views.ordered_base import Log, Payload, Speaker, outweighed, talking, worlds
+from quorate.protocols.views.ordered_base import (
+    Log,
+    Payload,
+    Speaker,
+    crash_tolerant_votes,
+    multicast_world,
+    worlds,
+)
 
 __all__ = [
     "Ack", "Agree", "Alive", "Change", "Data", "Group", "Held", "Install", "Join", "Log", "Member",
@@ -62,7 +69,7 @@ class Talker(Speaker[Payload]):
     def say(self, ctx: Context, message: str) -> None:
         self.multicast(ctx, Payload(message))
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload) -> None:
         self.deliver(ctx, payload.message)
 
 
@@ -97,8 +104,10 @@ def world(
     `crashing`: the first members may crash for good; `views`: the maximum; 0: unlimited; `primary`:
     only one side of a partition goes on, otherwise each does.
     """
-    group = Group(outweighed(nodes, crashing), nodes, uniform, direct, beats, views, 0, primary)
-    return talking(Talker, PROPERTIES, group, messages, speakers, crashing)
+    group = Group(
+        crash_tolerant_votes(nodes, crashing), nodes, uniform, direct, beats, views, 0, primary
+    )
+    return multicast_world(Talker, PROPERTIES, group, messages, speakers, crashing)
 
 
 def small(
@@ -116,9 +125,11 @@ def small(
 ) -> World:
     """Without heartbeats, so that the checker can explore all states. The first `members` of the
     nodes form the first view, and the others join."""
-    quorum = outweighed(nodes, crashing)
+    quorum = crash_tolerant_votes(nodes, crashing)
     group = Group(quorum, members, uniform, False, False, views, rounds, primary)
-    return talking(Talker, PROPERTIES, group, messages, speakers, crashing, crashes, leavers)
+    return multicast_world(
+        Talker, PROPERTIES, group, messages, speakers, crashing, crashes, leavers
+    )
 
 
 def cost(nodes: int, uniform: bool) -> Cost:

@@ -109,7 +109,7 @@ class Member(Actor, Generic[P, S]):
         self.outbox += (payload,)
         self.pump(ctx)
 
-    def handed(self, ctx: Context, src: NodeId, payload: P) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: P) -> None:
         """Deliver a multicast of `src`: once, and in FIFO order."""
         raise NotImplementedError
 
@@ -189,7 +189,7 @@ class Member(Actor, Generic[P, S]):
         if self.pumping or self.view is None or self.is_wedged:
             return
         self.pumping = True
-        while self.send_next(ctx) or self.hand_next(ctx):
+        while self.send_next(ctx) or self.pass_next_up(ctx):
             pass
         self.pumping = False
 
@@ -264,7 +264,7 @@ class Member(Actor, Generic[P, S]):
         done = min(self.settled.get(sender) or 0, self.passed.get(sender) or 0)
         self.held = self.held.put(sender, self.held_of(sender).without(done))
 
-    def hand_next(self, ctx: Context) -> bool:
+    def pass_next_up(self, ctx: Context) -> bool:
         """Deliver one multicast to the layer above, if one is ready."""
         assert self.view is not None
         for sender in self.view.members:
@@ -272,14 +272,14 @@ class Member(Actor, Generic[P, S]):
             passed = self.passed.get(sender) or 0
             ready = (self.settled.get(sender) or 0) if self.group.uniform else held.count
             if passed < ready:
-                self.hand_up(ctx, sender, held.messages[passed - held.base])
+                self.pass_up(ctx, sender, held.messages[passed - held.base])
                 return True
         return False
 
-    def hand_up(self, ctx: Context, sender: NodeId, payload: P) -> None:
+    def pass_up(self, ctx: Context, sender: NodeId, payload: P) -> None:
         self.passed = self.passed.put(sender, (self.passed.get(sender) or 0) + 1)
         self.trim(sender)
-        self.handed(ctx, sender, payload)
+        self.handle_multicast(ctx, sender, payload)
 
     # Heartbeats and suspicion.
 
@@ -335,18 +335,18 @@ class Member(Actor, Generic[P, S]):
         if self.view is None:
             return
         trusted = [node for node in self.view.members if node not in self.suspects]
-        if self.me != trusted[0] or not self.goes_on({*trusted, *self.joining}):
+        if self.me != trusted[0] or not self.may_continue({*trusted, *self.joining}):
             return
         if self.leads:
             self.propose(ctx)  # members it waited for may be suspected by now
         elif self.is_wedged or self.suspects or self.joining:
             self.begin(ctx)
 
-    def is_awaited(self, m: Report[P] | Agree) -> bool:
+    def answers_ballot(self, m: Report[P] | Agree) -> bool:
         """Return whether this answers the open ballot of this member."""
         return self.leads and (m.view, m.ballot) == (self.pledge.view, self.ballot)
 
-    def goes_on(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
+    def may_continue(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
         """Return whether the group may go on with these members of the view."""
         assert self.view is not None
         return not self.group.primary or self.view.continues(stay, left)
@@ -399,7 +399,7 @@ class Member(Actor, Generic[P, S]):
         return Report(m.view, m.ballot, self.incarnation, held, vote, self.leaving)
 
     def on_report(self, ctx: Context, src: NodeId, m: Report[P]) -> None:
-        if not self.is_awaited(m) or self.proposal is not None:
+        if not self.answers_ballot(m) or self.proposal is not None:
             return ctx.ignore("not the current ballot")
         self.reports = self.reports.put(src, m)
         self.propose(ctx)
@@ -424,7 +424,7 @@ class Member(Actor, Generic[P, S]):
         view = self.view
         reports = dict(self.reports.sorted())
         left = {node for node, report in reports.items() if report.leaves}
-        if not self.goes_on(reports.keys() - left, left):
+        if not self.may_continue(reports.keys() - left, left):
             return None
         votes = [report.vote for report in reports.values() if report.vote is not None]
         if votes and self.group.primary:
@@ -440,7 +440,7 @@ class Member(Actor, Generic[P, S]):
         for node in sorted(joining.keys() - incarnations - left):
             incarnations[node] = joining[node]
         of_senders = zip(*had.values(), strict=True)
-        rest = tuple(reduce(Held.along_with, of_sender) for of_sender in of_senders)
+        rest = tuple(reduce(Held.union, of_sender) for of_sender in of_senders)
         return Change(rest, self.group.next(view, self.me, incarnations))
 
     def on_propose(self, ctx: Context, src: NodeId, m: Propose[P]) -> None:
@@ -455,11 +455,11 @@ class Member(Actor, Generic[P, S]):
         return Agree(m.view, m.ballot)
 
     def on_agree(self, ctx: Context, src: NodeId, m: Agree) -> None:
-        if not self.is_awaited(m) or self.proposal is None:
+        if not self.answers_ballot(m) or self.proposal is None:
             return ctx.ignore("not the current ballot")
         assert self.view is not None
         self.agreed |= {src}
-        if self.goes_on(self.agreed):
+        if self.may_continue(self.agreed):
             ctx.broadcast(self.others, Install(self.view.number, self.proposal))
             self.install(ctx, self.proposal)
 
@@ -480,7 +480,7 @@ class Member(Actor, Generic[P, S]):
         self.pumping = True  # payloads sent from now on belong to the next view
         for sender, held in zip(self.view.members, change.rest, strict=True):
             for payload in held.without(self.passed.get(sender) or 0).messages:
-                self.handed(ctx, sender, payload)
+                self.handle_multicast(ctx, sender, payload)
         self.ended(ctx)
         self.entry = self.state()
         self.pumping = False

@@ -71,10 +71,10 @@ class Held(msgspec.Struct, Generic[P], frozen=True, cache_hash=True, gc=False):
         """The same without the first `count` multicasts."""
         return Held(count, self.messages[count - self.base :]) if count > self.base else self
 
-    def along_with(self, other: Held[P]) -> Held[P]:
+    def union(self, other: Held[P]) -> Held[P]:
         """The union of both: each has all multicasts that the other dropped."""
         if other.base < self.base:
-            return other.along_with(self)
+            return other.union(self)
         return Held(self.base, (*self.messages, *other.without(self.count).messages))
 
 

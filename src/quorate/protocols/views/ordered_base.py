@@ -83,7 +83,7 @@ class Speaker(Member[P, Log]):
         self.joins = True
 
 
-def outweighed(nodes: int, crashing: int) -> Weighted:
+def crash_tolerant_votes(nodes: int, crashing: int) -> Weighted:
     """Votes of n1…, of which the first `crashing` together have fewer than any other node: their
     crashes leave a majority, and one of the others has every message."""
     names = tuple(NodeId(f"n{i}") for i in range(1, nodes + 1))
@@ -91,7 +91,7 @@ def outweighed(nodes: int, crashing: int) -> Weighted:
     return Weighted(names, weights, sum(weights) - crashing)
 
 
-def talking(
+def multicast_world(
     role: type[Speaker[Any]],
     properties: tuple[Property, ...],
     group: Group,
@@ -136,8 +136,8 @@ def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[s
         beats: bool = True,
         views: int = 0,
     ) -> World:
-        group = Group(outweighed(nodes, crashing), nodes, uniform, direct, beats, views)
-        return talking(role, properties, group, messages, speakers, crashing)
+        group = Group(crash_tolerant_votes(nodes, crashing), nodes, uniform, direct, beats, views)
+        return multicast_world(role, properties, group, messages, speakers, crashing)
 
     def small(
         nodes: int = 3,
@@ -149,8 +149,8 @@ def worlds(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> dict[s
         crashing: int = 0,
         crashes: int = 0,
     ) -> World:
-        votes = outweighed(nodes, crashing)
+        votes = crash_tolerant_votes(nodes, crashing)
         group = Group(votes, members, uniform, beats=False, views=views, rounds=1)
-        return talking(role, properties, group, messages, speakers, crashing, crashes)
+        return multicast_world(role, properties, group, messages, speakers, crashing, crashes)
 
     return {"main": main, "small": small}

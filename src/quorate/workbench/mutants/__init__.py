@@ -20,10 +20,7 @@ from quorate.errors import UsageError
 from quorate.kernel import World, WorldMaker
 from quorate.protocols import delivering, worlds_of
 
-__all__ = [
-    "Broken", "Mutant", "UsageError", "World", "WorldMaker", "build_world", "find_mutants",
-    "mutant", "protocols", "swapped", "world_maker", "worlds_of",
-]  # fmt: skip
+__all__ = ["Mutant", "build_world", "find_mutants", "mutant", "swapped", "world_maker"]
 
 Broken = TypeVar("Broken", bound=type)
 

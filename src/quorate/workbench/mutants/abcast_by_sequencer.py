@@ -16,7 +16,7 @@ mutant = partial(mutants.mutant, world=meeting(Member, PROPERTIES), at_large={"m
 class DeliversAsItComes(Member):
     """Messages are delivered on arrival, not in the sequencer's order."""
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
         if isinstance(payload, Payload):
             self.deliver(ctx, payload.message)
 

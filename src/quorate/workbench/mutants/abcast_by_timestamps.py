@@ -29,7 +29,7 @@ class TakesTheFirstOffer(Member):
 class DeliversWhatHasAPlace(Member):
     """A message is delivered although others may still get an earlier timestamp."""
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Place) -> None:
         if isinstance(payload, Place):
             self.waiting = self.waiting.drop([payload.message])
             self.deliver(ctx, payload.message)
@@ -39,9 +39,9 @@ class DeliversWhatHasAPlace(Member):
 class KeepsItsClock(Member):
     """A final timestamp does not advance a member's clock."""
 
-    def place(self, payload: Place, may_go: bool = False) -> None:
+    def place(self, payload: Place, deliverable: bool = False) -> None:
         clock = self.clock
-        Member.place(self, payload, may_go)
+        Member.place(self, payload, deliverable)
         self.clock = clock
 
 

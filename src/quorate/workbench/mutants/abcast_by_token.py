@@ -37,5 +37,5 @@ class TellsNobody(Passer):
 class ChoosesOnlyWhatComes(Passer):
     """The holder of the token does not order messages that arrived before the token."""
 
-    def handed(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
-        Member.handed(self, ctx, src, payload)
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Payload | Next) -> None:
+        Member.handle_multicast(self, ctx, src, payload)

@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.kernel import Context, NodeId, Property, World, WorldMaker
 from quorate.protocols.causal_multicast import PROPERTIES, Member, Stamped
-from quorate.protocols.views import Group, Speaker, View, outweighed, talking
+from quorate.protocols.views import Group, Speaker, View, crash_tolerant_votes, multicast_world
 from quorate.workbench import mutants
 
 CHANGING = {"messages": 3, "views": 0, "rounds": 0, "beats": True, "members": 3}
@@ -28,9 +28,9 @@ def meeting(role: type[Speaker[Any]], properties: tuple[Property, ...]) -> World
         rounds: int = 1,
         beats: bool = False,
     ) -> World:
-        votes = outweighed(nodes, crashing)
+        votes = crash_tolerant_votes(nodes, crashing)
         group = Group(votes, members, uniform, beats=beats, views=views, rounds=rounds)
-        return talking(role, properties, group, messages, speakers, crashing, crashing)
+        return multicast_world(role, properties, group, messages, speakers, crashing, crashing)
 
     return world
 
@@ -68,19 +68,19 @@ class StampsItsOwnOnly(Member):
 class DropsWhatMustWait(Member):
     """Messages that arrive too early are dropped."""
 
-    def handed(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
         if self.is_ready(src, payload):
-            Member.handed(self, ctx, src, payload)
+            Member.handle_multicast(self, ctx, src, payload)
 
 
 @mutant(breaks="delivery")
 class LooksOnce(Member):
     """A delivery does not release messages that waited for it."""
 
-    def handed(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
+    def handle_multicast(self, ctx: Context, src: NodeId, payload: Stamped) -> None:
         waiting = self.waiting
         self.waiting = ()
-        Member.handed(self, ctx, src, payload)
+        Member.handle_multicast(self, ctx, src, payload)
         self.waiting += waiting
 
 

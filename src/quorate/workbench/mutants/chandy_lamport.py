@@ -127,5 +127,5 @@ class MarksOneOnly(Node):
 class MovesNothing(Node):
     """Nodes never transfer money."""
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         ctx.cancel_timer("move")

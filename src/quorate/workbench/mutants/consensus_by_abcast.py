@@ -22,7 +22,7 @@ class DecidesItsOwn(Node):
     """A node decides its own value if it proposed one."""
 
     def decide(self, ctx: Context, value: str) -> None:
-        Node.decide(self, ctx, self.wish or value)
+        Node.decide(self, ctx, self.initial_value or value)
 
 
 @mutant(breaks="decision is reachable")

@@ -54,7 +54,7 @@ class TakesSlowForGone(Node):
 
 
 @accurate(breaks="a failure is noticed")
-class ForgetsLife(Node):
+class ForgetsIncarnation(Node):
     """A node's incarnation number does not survive a crash."""
 
     incarnation: int = 0

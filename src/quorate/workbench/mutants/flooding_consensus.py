@@ -41,7 +41,7 @@ class DoesNotRelay(Node):
 
     def begin(self, ctx: Context, round: int) -> None:
         known = self.known
-        self.known = frozenset({self.wish or ""})
+        self.known = frozenset({self.initial_value or ""})
         Node.begin(self, ctx, round)
         self.known |= known
 
@@ -71,7 +71,7 @@ class ForgetsWhatIsAhead(Node):
 class ComesBackInSilence(Node):
     """A restarted node does not announce that it failed."""
 
-    def come_back(self, ctx: Context) -> None:
+    def rejoin(self, ctx: Context) -> None:
         self.leave()
 
 
@@ -79,7 +79,7 @@ class ComesBackInSilence(Node):
 class ComesBackAsIfNothingWere(Node):
     """A restarted node takes part as if it had not failed."""
 
-    def come_back(self, ctx: Context) -> None:
+    def rejoin(self, ctx: Context) -> None:
         self.on_start(ctx, recovered=False)
 
 
@@ -120,7 +120,7 @@ class PatientLosesPatience(Patient):
 class PatientAsksNobody(Patient):
     """A restarted node does not ask for the messages that it missed."""
 
-    def come_back(self, ctx: Context) -> None:
+    def rejoin(self, ctx: Context) -> None:
         self.on_start(ctx, recovered=False)
 
     def set_timer(self, ctx: Context) -> None:

@@ -60,7 +60,7 @@ class ForgetsItself(Collector):
     """A node omits its own value."""
 
     def on_instance_output(self, ctx: Context, role: NodeId, output: Output) -> None:
-        if isinstance(output, Decided) and output.value == self.wish:
+        if isinstance(output, Decided) and output.value == self.initial_value:
             output = Decided(interactive_consistency.DEFAULT)
         Collector.on_instance_output(self, ctx, role, output)
 

@@ -81,7 +81,7 @@ class CountsForAll(Node):
 class TellsNobody(Node):
     """Nodes send no messages."""
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         self.acts = self.acts + self.sends
         self.sends = 0
-        Node.rest(self, ctx)
+        Node.pause(self, ctx)

@@ -110,5 +110,5 @@ class QuorumTooSmall(Replica):
     """One acceptance is enough to decide."""
 
     def __post_init__(self) -> None:
-        few = Threshold(self.quorums.phase2.nodes, 1)
-        self.quorums = Flexible(self.quorums.phase1, few)
+        too_few = Threshold(self.quorums.phase2.nodes, 1)
+        self.quorums = Flexible(self.quorums.phase1, too_few)

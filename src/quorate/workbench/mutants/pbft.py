@@ -57,7 +57,9 @@ def lies(nodes: int, batches: tuple[Batch, ...]) -> tuple[tuple[NodeId, Message]
     return tuple(said)
 
 
-def attacked(nodes: int = 4, batches: tuple[Batch, ...] = (batch(A), batch(B))) -> World:
+def with_byzantine_primary(
+    nodes: int = 4, batches: tuple[Batch, ...] = (batch(A), batch(B))
+) -> World:
     """r1 and c1 are Byzantine; c2 has one request."""
     base = pbft.world(nodes, clients=2, operations=1, signed=True)
     return msgspec.structs.replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
@@ -91,7 +93,7 @@ def with_byzantine_backup(
     return msgspec.structs.replace(base, byzantine=byzantine)
 
 
-mutant = partial(mutants.mutant, world=attacked, found_by="seeds")
+mutant = partial(mutants.mutant, world=with_byzantine_primary, found_by="seeds")
 without_traitors = partial(mutants.mutant, world=pbft.world, operations=2, found_by="seeds")
 
 

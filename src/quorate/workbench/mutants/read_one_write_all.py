@@ -22,20 +22,20 @@ class WritesOne(Client):
 class ReadsDoNotStore(Client):
     """With quorum voting, a read returns a value without storing it at a quorum."""
 
-    def go_on(self, ctx: Context) -> None:
+    def advance(self, ctx: Context) -> None:
         if self.tasks[self.number - 1][1] is None:
             self.copy = max(self.found)
             return self.end(ctx)
-        Client.go_on(self, ctx)
+        Client.advance(self, ctx)
 
 
 @mutant(breaks="atomic", tasks="wr", replicas=3, votes=2)
 class TakesTheFirst(Client):
     """The earliest of several versions is used."""
 
-    def go_on(self, ctx: Context) -> None:
+    def advance(self, ctx: Context) -> None:
         self.found = frozenset({min(self.found, default=Copy())})
-        Client.go_on(self, ctx)
+        Client.advance(self, ctx)
 
 
 @mutant(breaks="atomic", tasks="wwr", replicas=1)

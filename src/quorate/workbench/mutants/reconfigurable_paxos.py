@@ -25,7 +25,7 @@ class TrustsAnyCopy(Replica):
 
 
 @mutant(breaks="log agreement", moved=True)
-class KnowsNoCopy(Replica):
+class MissesCopiedDisk(Replica):
     """A disk whose files are new ones is taken for the one that it is a copy of."""
 
     @property

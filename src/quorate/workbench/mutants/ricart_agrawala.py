@@ -12,7 +12,7 @@ mutant = partial(mutants.mutant, at_large={"nodes": 3, "turns": 4})
 
 
 @mutant(breaks="mutual exclusion")
-class GivesLeaveAlways(Node):
+class AlwaysReplies(Node):
     """A node replies at once, even if its own request is earlier."""
 
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
@@ -54,7 +54,7 @@ class IsContentWithMost(Node):
 
 
 @mutant(breaks="mutual exclusion", turns=2)
-class TakesAnyLeave(Node):
+class TakesAnyReply(Node):
     """Replies to earlier requests count."""
 
     def on_reply(self, ctx: Context, src: NodeId, m: Reply) -> None:

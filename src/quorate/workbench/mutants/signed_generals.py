@@ -52,7 +52,7 @@ class CountsSignatures(Lieutenant):
 
 
 @mutant(breaks="obedience", byzantine=also("p3", ("p3",)), symmetry=())
-class HeedsAnySignature(Lieutenant):
+class AcceptsAnySignature(Lieutenant):
     """A lieutenant accepts orders that the commander has not signed."""
 
     def is_path(self, path: Path, src: NodeId) -> bool:

@@ -34,7 +34,7 @@ class AsksNobodyFaulty(Node):
 @mutants.mutant(
     breaks="only started incarnations are trusted", found_by="seeds", world=swim.small, periods=20
 )
-class CountsRefutationsAsLives(Node):
+class CountsRefutationsAsRestarts(Node):
     """A refutation is reported as a restart."""
 
     def refute(self, news: News) -> None:

@@ -54,16 +54,16 @@ class TakesAnyNumber(Talker):
 
 
 @mutant(breaks="uniform agreement", messages=1, members=3)
-class HandsUpAtOnce(Talker):
+class DeliversBeforeStable(Talker):
     """A member delivers its own messages before all members have them."""
 
-    def hand_next(self, ctx: Context) -> bool:
+    def pass_next_up(self, ctx: Context) -> bool:
         self.settled = self.settled.put(self.me, self.held_of(self.me).count)
-        return Talker.hand_next(self, ctx)
+        return Talker.pass_next_up(self, ctx)
 
 
 @mutant(breaks="virtual synchrony", messages=1, uniform=False)
-class GoesOnSaying(Talker):
+class SendsWhileWedged(Talker):
     """A member that has reported its messages for the next view sends more in the old one."""
 
     def pump(self, ctx: Context) -> None:
@@ -74,10 +74,10 @@ class GoesOnSaying(Talker):
 
 
 @mutant(breaks="view agreement")
-class HalfGoesOn(Talker):
+class HalfContinues(Talker):
     """Half of the members are enough for the next view."""
 
-    def goes_on(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
+    def may_continue(self, stay: Collection[NodeId], left: Collection[NodeId] = ()) -> bool:
         assert self.view is not None
         return 2 * len(stay) >= len(self.view.members)
 
@@ -92,7 +92,7 @@ class ForgetsVotes(Talker):
 
 
 @mutant(breaks="view agreement", members=3)
-class HeedsAnyBallot(Talker):
+class AcceptsAnyBallot(Talker):
     """A member accepts proposals of earlier leaders."""
 
     def on_propose(self, ctx: Context, src: NodeId, m: Propose[Payload]) -> None:
@@ -111,14 +111,14 @@ class ForgetsPledge(Talker):
 class CountsAnyAnswer(Talker):
     """Votes on the end of an earlier view count."""
 
-    def is_awaited(self, m: Report[Payload] | Agree) -> bool:
+    def answers_ballot(self, m: Report[Payload] | Agree) -> bool:
         if isinstance(m, Agree):
             return self.leads and m.ballot == self.ballot
-        return Talker.is_awaited(self, m)
+        return Talker.answers_ballot(self, m)
 
 
 @mutant(breaks="virtual synchrony", messages=1, uniform=False)
-class LeavesOutTheRest(Talker):
+class SkipsTheFlush(Talker):
     """Members begin a view without messages that others received in the previous one."""
 
     def install(self, ctx: Context, change: Change[Payload]) -> None:
@@ -128,7 +128,7 @@ class LeavesOutTheRest(Talker):
 
 
 @mutant(breaks="virtual synchrony", messages=1, crashing=1)
-class PassesForItself(Talker):
+class ReusesIncarnation(Talker):
     """A restarted node passes for the member that it was."""
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
@@ -137,7 +137,7 @@ class PassesForItself(Talker):
 
 
 @mutant(breaks="no duplication", messages=1, uniform=False)
-class WelcomesToThePresent(Talker):
+class TransfersCurrentState(Talker):
     """A joining node receives the current state and also the messages of the view."""
 
     def welcome(self, ctx: Context, nodes: tuple[NodeId, ...]) -> None:
@@ -161,7 +161,7 @@ class BeginsTooLate(Talker):
     uniform=False,
     at_large=LARGE | {"messages": 12, "crashing": 0},
 )
-class GoesOnWhereItWas(Talker):
+class KeepsOldOutbox(Talker):
     """A node that joins again sends messages that were pending before."""
 
     def on_welcome(self, ctx: Context, src: NodeId, m: Welcome[Log]) -> None:

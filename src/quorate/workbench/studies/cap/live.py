@@ -48,7 +48,7 @@ async def run_store(store: Store, plan: Plan, seed: int) -> Transcript:
             ProcessGroup(sites, Path(directory), on_output) as group,
         ):
             await until(plan.cut)
-            group.switch.split(MAJORITY, MINORITY)
+            group.switch.partition(MAJORITY, MINORITY)
             group.note(NETWORK, Partitioned())
             await until(plan.mend)
             group.note(NETWORK, Healed())

@@ -22,7 +22,7 @@ from quorate._util.net import Address
 from quorate.errors import StorageError
 from quorate.kernel import Actor, NodeId, Output, roles_of
 from quorate.runtime.event_loop import run
-from quorate.runtime.fault_proxy import HOST, Switch
+from quorate.runtime.fault_proxy import HOST, FaultProxy
 from quorate.runtime.handshake import Cluster
 from quorate.runtime.node import Node
 
@@ -52,7 +52,7 @@ class ProcessGroup:
     def __init__(
         self, actors: Sequence[Actor], directory: Path, on_output: Callable[[NodeId, Output], None]
     ) -> None:
-        self.switch = Switch([actor.me for actor in actors])
+        self.switch = FaultProxy([actor.me for actor in actors])
         self.emitted: list[Emitted] = []
         self._actors = actors
         self._directory = directory
@@ -106,7 +106,7 @@ class ProcessGroup:
             if not self._waits:
                 self._ready.set()
         elif len(said) == 2:
-            self.switch.plug(node, said)
+            self.switch.register(node, said)
         else:
             self.emitted.append(said)
             self._on_output(said[1], said[2])

@@ -221,7 +221,7 @@ CLAIMS = (
                 HEARTBEAT,
                 "a failure is noticed",
                 "violated",
-                mutant="forgets_life",
+                mutant="forgets_incarnation",
             ),
         ),
     ),

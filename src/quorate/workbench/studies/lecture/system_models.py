@@ -246,7 +246,7 @@ CLAIMS = (
                 SIGNED,
                 "obedience",
                 "violated",
-                mutant="heeds_any_signature",
+                mutant="accepts_any_signature",
             ),
             simulated(
                 "MACs that are wrong for some receivers", PBFT, 20, adversaries={"r2": "corruptor"}

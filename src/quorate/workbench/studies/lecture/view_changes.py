@@ -94,14 +94,14 @@ CLAIMS = (
                 VIEWS,
                 SURVIVORS,
                 "violated",
-                mutant="leaves_out_the_rest",
+                mutant="skips_the_flush",
             ),
             checked(
                 "members that keep sending during the view change",
                 VIEWS,
                 SURVIVORS,
                 "violated",
-                mutant="goes_on_saying",
+                mutant="sends_while_wedged",
             ),
         ),
     ),
@@ -113,7 +113,9 @@ CLAIMS = (
         protocols=(VIEWS,),
         show=lambda: (
             simulated("random partitions", VIEWS, 30, faults=SPLIT),
-            checked("half of the group continues", VIEWS, SAME, "violated", mutant="half_goes_on"),
+            checked(
+                "half of the group continues", VIEWS, SAME, "violated", mutant="half_continues"
+            ),
             simulated(
                 "random partitions, and each side continues",
                 VIEWS,
@@ -133,7 +135,7 @@ CLAIMS = (
             checked(what, VIEWS, SAME, "violated", mutant=mutant)
             for what, mutant in (
                 ("a leader does not learn what members accepted before", "forgets_votes"),
-                ("members accept proposals of earlier leaders", "heeds_any_ballot"),
+                ("members accept proposals of earlier leaders", "accepts_any_ballot"),
                 ("what a member accepted does not survive a crash", "forgets_pledge"),
             )
         ),
