@@ -28,7 +28,7 @@ DELAY_US = 1_000
 """The time that a message takes in a failure-free run."""
 
 
-def timeline(run: SpaceTime, instants_max: int = 8) -> str:
+def timeline(run: SpaceTime, instants_max: int = 9) -> str:
     """A failure-free run as papers draw it: a line for each node, and time from left to right."""
     flights = [
         (run.steps[message.sent].at_us, message)
