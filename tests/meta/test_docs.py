@@ -78,18 +78,19 @@ def test_every_dotted_name_that_a_page_mentions_exists() -> None:
 
 def definitions(path: Path) -> Iterator[str]:
     """The classes, functions and methods of a file, methods as `Class.method`."""
-    for node in tree(path).body if path.exists() else ():
+    for node in tree(path).body:
         if isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef):
             yield node.name
             yield from (f"{node.name}.{getattr(each, 'name', '')}" for each in node.body)
 
 
 def test_every_function_that_a_page_names_with_its_file_exists() -> None:
-    """Such as `runtime/wal.py:Wal.append`, relative to the package."""
+    """Such as `runtime/wal.py:Wal.append`, relative to any folder of the package."""
 
-    def missing(page: Path) -> list[str]:
-        named = re.findall(r"`([\w/]+\.py):([\w.]+)`", page.read_text())
-        return [f"{file}:{name}" for file, name in named if name not in definitions(PACKAGE / file)]
+    def missing(page: Path) -> Iterator[str]:
+        for file, name in re.findall(r"`([\w/]+\.py):([\w.]+)`", page.read_text()):
+            if not any(name in definitions(path) for path in PACKAGE.rglob(file)):
+                yield f"{file}:{name}"
 
     assert offenders(missing) == []
 

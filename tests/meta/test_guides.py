@@ -71,12 +71,14 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
 
     before = guide.read_text()
     after = BLOCK.sub(follow, before)
-    if request.config.getoption("--rewrite") and lasting(after) != lasting(before):
+    if request.config.getoption("--rewrite") and stable_text(after) != stable_text(before):
         guide.write_text(after)
-    assert lasting(after) == lasting(guide.read_text()), "if this is intended: pytest --rewrite"
+    assert stable_text(after) == stable_text(guide.read_text()), (
+        "if this is intended: pytest --rewrite"
+    )
 
 
-def lasting(text: str) -> str:
+def stable_text(text: str) -> str:
     """A guide without the parts that may differ between runs."""
     for pattern, instead in VARIES:
         text = pattern.sub(instead, text)

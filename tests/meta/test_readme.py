@@ -17,7 +17,7 @@ from quorate import LocalCluster
 WORKER, STORE = re.findall(r"^```python\n(.*?)^```$", (ROOT / "README.md").read_text(), re.M | re.S)
 
 
-def test_the_second_worker_goes_on_when_the_first_is_killed(
+def test_the_second_worker_takes_over_when_the_first_is_killed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "worker.py").write_text(WORKER)
@@ -28,13 +28,13 @@ def test_the_second_worker_goes_on_when_the_first_is_killed(
         worker = subprocess.Popen([sys.executable, "worker.py"], cwd=tmp_path, stdout=writer)
         workers[worker.pid] = worker
     os.close(writer)
-    with os.fdopen(reader) as said:
+    with os.fdopen(reader) as output:
         try:
-            first = int(said.readline().split()[1])
-            assert {int(said.readline().split()[1]) for _ in range(3)} == {first}
+            first = int(output.readline().split()[1])
+            assert {int(output.readline().split()[1]) for _ in range(3)} == {first}
             workers[first].kill()
             (second,) = workers.keys() - {first}
-            assert str(second) in [said.readline().split()[1] for _ in range(2)]
+            assert str(second) in [output.readline().split()[1] for _ in range(2)]
         finally:
             for worker in workers.values():
                 worker.kill()

@@ -92,7 +92,7 @@ def until(true: Callable[[], object]) -> None:
 def holder(lock: str) -> int:
     """The process that holds a lock."""
     with Client() as client:
-        return next((place.holder.pid for place in client.locks() if place.lock == lock), 0)
+        return next((entry.holder.pid for entry in client.locks() if entry.lock == lock), 0)
 
 
 @pytest.mark.usefixtures("programs")
@@ -120,15 +120,15 @@ def test_one_process_of_four_runs_the_jobs_of_apscheduler() -> None:
     Path("jobs.py").write_text(text.replace(nightly, '"interval", seconds=0.05'))
     with running(4, "jobs") as processes:
 
-        def at_work() -> list[int]:
+        def active() -> list[int]:
             return [pid for pid, output in processes.items() if "the report" in output.read_text()]
 
-        until(at_work)
-        (first,) = at_work()
+        until(active)
+        (first,) = active()
         assert first == holder("scheduler")
         os.kill(first, signal.SIGINT)
-        until(lambda: len(at_work()) == 2)
-        assert holder("scheduler") in at_work()
+        until(lambda: len(active()) == 2)
+        assert holder("scheduler") in active()
 
 
 @pytest.mark.usefixtures("programs")
