@@ -28,6 +28,8 @@ from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
 from quorate.runtime.event_loop import run
 from quorate.service.admin.local_cluster import LocalCluster
+from quorate.service.api.errors import Unavailable
+from quorate.service.api.messages import Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Protocol
@@ -138,9 +140,18 @@ def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
                 )
 
 
+async def _status(endpoint: str) -> Report:
+    """The status of a replica, which may still be starting when the others have a leader."""
+    async with asyncio.timeout(TIMEOUT_S):
+        while True:
+            with contextlib.suppress(Unavailable):
+                return await status(endpoint)
+            await asyncio.sleep(0.1)
+
+
 async def _ordered(cluster: LocalCluster) -> tuple[int, int]:
     """The numbers of messages sent to order and answer requests, and of requests executed."""
-    reports = [await status(endpoint) for endpoint in cluster.endpoints]
+    reports = [await _status(endpoint) for endpoint in cluster.endpoints]
     sent = sum(report.sent.get(kind, 0) for report in reports for kind in ORDERING)
     return sent, max(report.applied for report in reports)
 

@@ -143,7 +143,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Run a protocol under seeded faults.",
             [
                 "quorate simulate paxos --seeds 100",
-                "quorate simulate paxos --seed 7 --set loss=0.2 --trace run.json",
+                "quorate simulate paxos --seed 7 --set drop=0.2 --trace run.json",
             ],
         ),
         "replay": Command(
