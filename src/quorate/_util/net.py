@@ -1,4 +1,4 @@
-"""Connections to hosts by name, also while name servers are slow."""
+"""TCP connections by host name, which cope with slow name servers and blocked event loops."""
 
 from __future__ import annotations
 
@@ -7,91 +7,119 @@ import contextlib
 import socket
 from collections.abc import AsyncIterator
 from functools import partial
+from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 from quorate._util.threads import THREADS
 
 Address = tuple[str, int]
 
-KEPT_S = 60.0
-"""A question to name servers that is so old, and has its answer, is asked anew: hosts move."""
-LATE_S, TURNS = 0.01, 10
-"""A timeout that is so late comes from an event loop that was blocked, and waits so often."""
-_Lookup = tuple[asyncio.Task[list[str]], float]
+LOOKUP_AGE_MAX_S = 60.0
+"""An unused answer of a name server is discarded at this age, because hosts move."""
+LATE_S = 0.01
+"""A timer that fires this much too late shows that the event loop was blocked."""
+EXTENSIONS_MAX = 10
+
+
+class _Lookup(NamedTuple):
+    task: asyncio.Task[list[str]]
+    started_at: float
+
+
 _lookups = WeakKeyDictionary[asyncio.AbstractEventLoop, dict[Address, _Lookup]]()
-"""By event loop: questions to name servers that are open, or whose answer nobody has used, each
-with the time when it was asked."""
+"""For each event loop, the lookups that are running, or whose answer nobody has used yet."""
 
 
 @contextlib.asynccontextmanager
-async def unblocked(timeout_s: float) -> AsyncIterator[None]:
-    """As asyncio.timeout, for answers of others: while the program blocks its event loop, they may
-    have come, and nobody could see them."""
+async def lenient_timeout(timeout_s: float) -> AsyncIterator[None]:
+    """Like `asyncio.timeout`, but extended if the event loop was blocked at the deadline.
+
+    The awaited answer may have arrived in time, while the loop could not read it.
+    """
     loop = asyncio.get_running_loop()
     timer: asyncio.TimerHandle
     async with asyncio.timeout(None) as limit:
 
-        def look(due: float, turns: int) -> None:
+        def on_deadline(due: float, extensions_left: int) -> None:
             nonlocal timer
             now = loop.time()
-            if turns and now > due + LATE_S:
+            if extensions_left and now > due + LATE_S:
                 due = now + min(now - due, timeout_s)
-                timer = loop.call_at(due, look, due, turns - 1)
+                timer = loop.call_at(due, on_deadline, due, extensions_left - 1)
             else:
                 limit.reschedule(now)
 
         due = loop.time() + timeout_s
-        timer = loop.call_at(due, look, due, TURNS)
+        timer = loop.call_at(due, on_deadline, due, EXTENSIONS_MAX)
         try:
             yield
         finally:
             timer.cancel()
 
 
-async def _addresses(where: Address) -> list[str]:
-    """The addresses that a name stands for. That takes seconds while a name server is down: who has
-    no time left leaves the question to the next attempt."""
-    if ":" in where[0] or where[0].replace(".", "").isdigit():
-        return [where[0]]  # it is one, and costs no thread, which a fork would miss
-    loop = asyncio.get_running_loop()
-    asked = _lookups.setdefault(loop, {})
-    lookup, since = asked.get(where, (None, 0.0))
-    if lookup is None or lookup.cancelled() or (lookup.done() and loop.time() > since + KEPT_S):
-        lookup = loop.create_task(_look_up(where))
-        lookup.add_done_callback(lambda it: it.cancelled() or it.exception())  # if in vain
-        asked[where] = lookup, loop.time()
-    try:
-        return await asyncio.shield(lookup)
-    finally:
-        if lookup.done():
-            asked.pop(where, None)
-
-
-async def _look_up(where: Address) -> list[str]:
-    loop = asyncio.get_running_loop()
-    if type(loop).getaddrinfo is asyncio.BaseEventLoop.getaddrinfo:  # it would wait for a thread
-        ask = partial(socket.getaddrinfo, *where, type=socket.SOCK_STREAM)
-        found = await loop.run_in_executor(THREADS, ask)
-    else:
-        found = await loop.getaddrinfo(*where, type=socket.SOCK_STREAM)
-    return ["%".join(str(part) for part in (to[0], *to[3:]) if part) for *_, to in found]
-
-
-async def join(
-    protocol: asyncio.BaseProtocol, where: Address, timeout_s: float
+async def connect_tcp(
+    protocol: asyncio.BaseProtocol, address: Address, timeout_s: float
 ) -> asyncio.Transport:
-    """Connect to the first address of a name that lets us; each has its share of the time, or else
-    a silent one would take it all. Raises OSError, and so TimeoutError; UnicodeError if no host can
-    have that name; RuntimeError if there is no thread to look it up."""
-    problem, loop = OSError(), asyncio.get_running_loop()
-    async with unblocked(timeout_s):
-        addresses = await _addresses(where)
-        for address in addresses:
+    """Connect to the first IP address of a host that accepts.
+
+    Each IP address gets its share of the time, or else a silent one would use it all.
+
+    Raises:
+        OSError: If none accepts. This includes TimeoutError.
+        UnicodeError: If no host can have that name.
+        RuntimeError: If no thread can be started to look it up.
+    """
+    loop = asyncio.get_running_loop()
+    last_error = OSError()
+    async with lenient_timeout(timeout_s):
+        ips = await _addresses(address)
+        for ip in ips:
             try:
-                async with unblocked(timeout_s / len(addresses)):
-                    transport, _ = await loop.create_connection(lambda: protocol, address, where[1])
+                async with lenient_timeout(timeout_s / len(ips)):
+                    transport, _ = await loop.create_connection(lambda: protocol, ip, address[1])
             except OSError as error:
-                problem = error
+                last_error = error
             else:
                 return transport
-    raise problem
+    raise last_error
+
+
+async def _addresses(address: Address) -> list[str]:
+    """Return the IP addresses of a host.
+
+    A lookup takes seconds while a name server is down. So it keeps running if the caller times out,
+    and the next attempt to connect uses its answer.
+    """
+    host, _ = address
+    if ":" in host or host.replace(".", "").isdigit():
+        return [host]  # this needs no thread, which a forked child would lose
+    loop = asyncio.get_running_loop()
+    lookups = _lookups.setdefault(loop, {})
+    lookup = lookups.get(address)
+    if lookup is None or _is_stale(lookup, loop.time()):
+        task = loop.create_task(_look_up(address))
+        # If nobody awaits it, asyncio must not log its error.
+        task.add_done_callback(lambda it: it.cancelled() or it.exception())
+        lookup = lookups[address] = _Lookup(task, loop.time())
+    try:
+        return await asyncio.shield(lookup.task)
+    finally:
+        if lookup.task.done():
+            lookups.pop(address, None)
+
+
+def _is_stale(lookup: _Lookup, now: float) -> bool:
+    is_old = now > lookup.started_at + LOOKUP_AGE_MAX_S
+    return lookup.task.cancelled() or (lookup.task.done() and is_old)
+
+
+async def _look_up(address: Address) -> list[str]:
+    loop = asyncio.get_running_loop()
+    # The standard loop would queue the call in its default executor, which the program may fill.
+    if type(loop).getaddrinfo is asyncio.BaseEventLoop.getaddrinfo:
+        ask = partial(socket.getaddrinfo, *address, type=socket.SOCK_STREAM)
+        found = await loop.run_in_executor(THREADS, ask)
+    else:
+        found = await loop.getaddrinfo(*address, type=socket.SOCK_STREAM)
+    # A link-local IPv6 address needs its scope, as in fe80::1%2.
+    return ["%".join(str(part) for part in (to[0], *to[3:]) if part) for *_, to in found]

@@ -1,4 +1,4 @@
-"""Threads for what must not wait until a program has one to spare."""
+"""An executor for calls that must not queue behind the work of the program."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ T = TypeVar("T")
 
 
 class Threads(ThreadPoolExecutor):
-    """A thread for each call. Unlike its base, it serves threads that outlive the main one."""
+    """Runs each call in a new daemon thread. Unlike its base, it works after the main one exits."""
 
     def submit(self, work: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
         future = Future[T]()
@@ -28,4 +28,4 @@ class Threads(ThreadPoolExecutor):
 
 
 THREADS = Threads()
-"""Those of `asyncio.to_thread` may all be busy, for as long as the program's own work takes."""
+"""Use this instead of `asyncio.to_thread`, whose threads the program may keep busy for long."""

@@ -15,7 +15,7 @@ from typing import NamedTuple, cast
 
 import msgspec
 
-from quorate._util.net import Address, join
+from quorate._util.net import Address, connect_tcp
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.event_loop import listen
@@ -121,7 +121,7 @@ class ConnectionPool:
             connection = Connection(self, dial=peer)
             proven_at = loop.time() + longest_s
             try:
-                await join(connection, address, self.limits.dial_s)
+                await connect_tcp(connection, address, self.limits.dial_s)
             except (OSError, UnicodeError, RuntimeError):  # unknown host name, or no more threads
                 self.callbacks.on_dial_failed()
             else:

@@ -10,7 +10,7 @@ from concurrent.futures import CancelledError
 from typing import Any, TypeVar
 
 from quorate._util.clock import use_boot_clock
-from quorate._util.fork import present_process
+from quorate._util.fork import current_pid
 from quorate._util.threads import Threads
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
@@ -45,7 +45,7 @@ class LoopThread:
 
         It is reentrant, because a signal handler may use the client, too.
         """
-        return self._mutexes.setdefault(present_process(), threading.RLock())
+        return self._mutexes.setdefault(current_pid(), threading.RLock())
 
     def call(self, work: Coroutine[Any, Any, T]) -> T:
         """Run a coroutine on the event loop, and wait for its result."""
@@ -75,7 +75,7 @@ class LoopThread:
         with self.mutex:
             if self._closed:
                 raise Unavailable("the client is closed: make a new one", retryable=False)
-            if self._pid == present_process():
+            if self._pid == current_pid():
                 return
             if self._pid:  # collecting the parent's loop would close what the parent still uses
                 self._inherited += [self._loop, self._thread]
@@ -86,7 +86,7 @@ class LoopThread:
                 target=_run, args=(self._loop, self._client), name="quorate client", daemon=True
             )
             self._thread.start()
-            self._pid = present_process()
+            self._pid = current_pid()
 
     def close(self) -> None:
         """Close the client, and end the thread."""
@@ -103,7 +103,7 @@ class LoopThread:
             shutdown.result()
 
     def _is_running_here(self) -> bool:
-        return self._pid == present_process() and not sys.is_finalizing()
+        return self._pid == current_pid() and not sys.is_finalizing()
 
 
 def _run(loop: asyncio.AbstractEventLoop, _client: AsyncClient) -> None:

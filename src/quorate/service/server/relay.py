@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
-from quorate._util.net import join
+from quorate._util.net import connect_tcp
 from quorate.service.config import Address
 
 CONNECT_TIMEOUT_S = 0.5
@@ -47,7 +47,9 @@ async def relay(
     whenever the client sends something."""
     ended = asyncio.Event()
     try:
-        upstream = await join(_Forwarder(client, lambda _: ended.set()), leader, CONNECT_TIMEOUT_S)
+        upstream = await connect_tcp(
+            _Forwarder(client, lambda _: ended.set()), leader, CONNECT_TIMEOUT_S
+        )
     except (OSError, UnicodeError, RuntimeError):
         client.close()
         return

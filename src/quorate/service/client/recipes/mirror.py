@@ -9,7 +9,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
 from quorate._util import clock
-from quorate._util.fork import process
+from quorate._util.fork import cached_pid
 from quorate.service.api.errors import RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
@@ -44,7 +44,7 @@ class Mirror(Generic[T]):
     def __init__(self, follower: _Follower[T], run_blocking: BlockingRunner | None) -> None:
         self._follower = follower
         self._run_blocking = run_blocking
-        self._pid = process()
+        self._pid = cached_pid()
 
     @property
     def value(self) -> T:
@@ -64,8 +64,12 @@ class Mirror(Generic[T]):
         self._follower.stop_soon()
 
     def _resume_after_fork(self) -> None:
-        if self._run_blocking is not None and self._pid != process() and self._follower.is_started:
-            self._pid = process()
+        if (
+            self._run_blocking is not None
+            and self._pid != cached_pid()
+            and self._follower.is_started
+        ):
+            self._pid = cached_pid()
             with contextlib.suppress(ServiceError):  # keep the old value; `age` shows how old
                 self._run_blocking(self._follower.restart())
 

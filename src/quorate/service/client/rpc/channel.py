@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Self
 
-from quorate._util.fork import present_process, process
+from quorate._util.fork import cached_pid, current_pid
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
@@ -115,7 +115,7 @@ class Channel:
 
     def __del__(self) -> None:
         dispatcher = self._dispatcher
-        if dispatcher is not None and not sys.is_finalizing() and dispatcher.pid == process():
+        if dispatcher is not None and not sys.is_finalizing() and dispatcher.pid == cached_pid():
             with contextlib.suppress(RuntimeError):  # the event loop has ended
                 why = "the client was garbage-collected"
                 dispatcher.loop.call_soon_threadsafe(dispatcher.stop, why)
@@ -125,7 +125,7 @@ class Channel:
         self.closed = True
         self._open_blocks = 0
         dispatcher = self._dispatcher
-        if dispatcher is None or dispatcher.pid != process():
+        if dispatcher is None or dispatcher.pid != cached_pid():
             return
         if dispatcher.loop is asyncio.get_running_loop():
             self._dispatcher = None
@@ -142,7 +142,7 @@ class Channel:
         loop = asyncio.get_running_loop()
         dispatcher = self._dispatcher
         if dispatcher is not None:
-            if dispatcher.loop is loop and dispatcher.pid == process():
+            if dispatcher.loop is loop and dispatcher.pid == cached_pid():
                 return dispatcher
             self._retire(dispatcher, loop)
         if self._follows_environment:
@@ -154,7 +154,7 @@ class Channel:
 
     def _retire(self, dispatcher: Dispatcher, loop: asyncio.AbstractEventLoop) -> None:
         """Give up the dispatcher of another event loop or process."""
-        if dispatcher.pid != present_process():
+        if dispatcher.pid != current_pid():
             if dispatcher.loop is loop:
                 why = "a forked process needs an event loop of its own"
                 raise Unavailable(why, retryable=False)

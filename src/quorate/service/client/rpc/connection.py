@@ -11,8 +11,8 @@ from typing import Any, Protocol, cast
 
 import msgspec
 
-from quorate._util.fork import process
-from quorate._util.net import join, unblocked
+from quorate._util.fork import cached_pid
+from quorate._util.net import connect_tcp, lenient_timeout
 from quorate._version import __version__
 from quorate.errors import BadMessage
 from quorate.service.api import messages
@@ -65,7 +65,7 @@ class Connection(asyncio.Protocol):
         self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
         self._transport: asyncio.Transport | None = None
-        self._pid = process()
+        self._pid = cached_pid()
         self.greeted: asyncio.Future[bool] = self._loop.create_future()
         self.hello = messages.Hello()
         self.hello_at = self._loop.time()
@@ -103,7 +103,7 @@ class Connection(asyncio.Protocol):
         self.greeted = self._loop.create_future()
         self.write(messages.Hello(relay=True))
         with contextlib.suppress(TimeoutError):
-            async with unblocked(timeout_s):
+            async with lenient_timeout(timeout_s):
                 return await self.greeted and self.hello.leads
         return False
 
@@ -111,7 +111,7 @@ class Connection(asyncio.Protocol):
     def _usable(self) -> asyncio.Transport | None:
         """The transport, or None if the connection is lost. A forked child must not use that of its
         parent, even when its event loop ends."""
-        return self._transport if self._pid == process() else None
+        return self._transport if self._pid == cached_pid() else None
 
     def write(self, message: Any) -> None:
         """Send a message, unless the connection is lost."""
@@ -161,9 +161,9 @@ async def connect(
     link = Connection(receiver)
     loop = asyncio.get_running_loop()
     try:
-        async with unblocked(timeout_s):
+        async with lenient_timeout(timeout_s):
             if port:
-                await join(link, (host, port), timeout_s)
+                await connect_tcp(link, (host, port), timeout_s)
             else:
                 await loop.create_unix_connection(lambda: link, sock=embedded.open_socket(host))
             if not await link.greeted:

@@ -14,7 +14,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from quorate._util.fork import process
+from quorate._util.fork import cached_pid
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, IncompatibleVersion, ServiceError, Unavailable
 from quorate.service.client.rpc.connection import Link
@@ -124,7 +124,7 @@ class Dispatcher:
 
     def __init__(self, connector: Connector) -> None:
         self.loop = asyncio.get_running_loop()
-        self.pid = process()
+        self.pid = cached_pid()
         self.store_id = 0
         self._time = self.loop.time
         self._connector = connector

@@ -8,7 +8,7 @@ from collections.abc import AsyncGenerator, Sequence
 from contextvars import Context
 from typing import Any, Protocol
 
-from quorate._util.fork import process
+from quorate._util.fork import cached_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.client.rpc.backoff import Backoff
@@ -172,7 +172,7 @@ class LinkKeeper:
         self.wanted = asyncio.Event()
         self._connector = connector
         self._listener = listener
-        self._pid = process()
+        self._pid = cached_pid()
         self._finalizer: AsyncGenerator[None, None] | None = None
         self.task = self._start()
 
@@ -219,7 +219,7 @@ class LinkKeeper:
         try:
             await self._keep_connected()
         except asyncio.CancelledError:
-            if self._pid == process():  # a forked child leaves its parent's connections alone
+            if self._pid == cached_pid():  # a forked child leaves its parent's connections alone
                 await self._connector.close()
             raise
 
