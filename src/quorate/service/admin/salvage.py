@@ -11,7 +11,7 @@ import re
 import shutil
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -27,64 +27,99 @@ from quorate.service.store.log_entry import decode_entry
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
 
 _NOT_ZERO = re.compile(rb"[^\0]")
-_steps = msgspec.msgpack.Decoder(list[list[list[Any]]])
+_STEPS = msgspec.msgpack.Decoder(list[list[list[Any]]])
 
 
-def salvage(directories: Sequence[Path], scratch: Path) -> tuple[StateMachine, int, list[str]]:
-    """Recover the store from the directories of the remaining replicas.
+class Salvaged(NamedTuple):
+    """The result of `salvage`.
 
-    Returns the store, the number of missing log entries, and a description of each damage. The
-    store has everything that these replicas know to be decided or have accepted, as far as it can
-    be read. `scratch` is a new directory for copies of the logs, which is removed afterwards.
-    Raises UsageError if one of the replicas is running, or has no usable data.
+    Attributes:
+        store: Everything readable that the replicas knew to be decided, or had accepted.
+        missing: The number of slots within the log that none of them has.
+        damage: A description of each damaged file.
     """
-    latest, votes, clusters = StateMachine(), dict[int, Vote](), set[str]()
-    copy, damaged = scratch / "data", list[str]()
+
+    store: StateMachine
+    missing: int
+    damage: list[str]
+
+
+class _Survivor(NamedTuple):
+    """The readable contents of one data directory."""
+
+    cluster: str
+    snapshot: StateMachine
+    replica: Replica
+    damage: list[str]
+
+
+def salvage(directories: Sequence[Path], scratch: Path) -> Salvaged:
+    """Recover the store from the data directories of the remaining replicas.
+
+    `scratch` is a new directory for copies of the logs. It is removed afterwards.
+
+    Raises:
+        UsageError: If one of the replicas is running, or has no usable data.
+    """
+    store = StateMachine()
+    votes: dict[int, Vote] = {}
+    clusters = set()
+    damage = []
     for directory in directories:
-        try:
-            with _ended(directory), _copied(directory, copy):
-                cluster, replica, problem = _recovered(directory, copy)
-                machine, lost = _snapshot(copy)
-        except StorageError as error:
-            said = str(error.__cause__ or error).replace(str(copy), str(directory))
-            raise UsageError(f"the data in {directory} is damaged: {said}") from error
-        except OSError as error:
-            where = error.filename or directory
-            raise UsageError(f"cannot copy {where}: {error.strerror}") from error
-        empty = not (machine.slot or replica.votes)
-        if machine.slot < replica.snapshot.slot or (empty and (directory / FETCHING_FILE).exists()):
-            raise UsageError(
-                f"{directory} holds only a part of the store: {replica.me} had not yet copied all "
-                "of it from the others, or its .state file is missing"
-            )
-        for what in filter(None, (problem, lost.replace(str(copy), str(directory)))):
-            damaged.append(f"the data in {directory} is damaged: {what}")
-        if empty and problem:
-            raise UsageError(damaged[-1])
-        if empty:
-            raise UsageError(f"{directory} is empty: {replica.me} had not copied the store yet")
-        latest = max(latest, machine, key=lambda each: each.slot)
-        clusters.add(cluster)
-        for slot, vote in replica.votes.items():  # as a new leader does
+        survivor = _read_directory(directory, scratch / "data")
+        store = max(store, survivor.snapshot, key=lambda each: each.slot)
+        clusters.add(survivor.cluster)
+        damage += survivor.damage
+        for slot, vote in survivor.replica.votes.items():  # as a new leader does
             votes[slot] = max(vote, votes.get(slot, vote))
     if len(clusters) > 1:
         raise UsageError(f"the data is of different clusters: {', '.join(sorted(clusters))}")
-    return latest, _go_on(latest, votes), damaged
+    missing = _apply_votes(store, votes)
+    return Salvaged(store, missing, damage)
 
 
-def _go_on(machine: StateMachine, votes: dict[int, Vote]) -> int:
-    """Apply the values accepted after the machine's slot. Returns how many slots are missing."""
-    later = sorted(slot for slot in votes if slot > machine.slot)
-    lacking = later[-1] - machine.slot - len(later) if later else 0
+def _read_directory(directory: Path, copy: Path) -> _Survivor:
+    def describe(error: BaseException) -> str:
+        reason = str(error).replace(str(copy), str(directory))
+        return f"the data in {directory} is damaged: {reason}"
+
+    try:
+        with _locked(directory), _copied(directory, copy):
+            cluster, replica, log_error = _recover_log(directory, copy)
+            snapshot, snapshot_error = _recover_snapshot(copy)
+    except StorageError as error:
+        raise UsageError(describe(error.__cause__ or error)) from error
+    except OSError as error:
+        raise UsageError(f"cannot copy {error.filename or directory}: {error.strerror}") from error
+    is_empty = not (snapshot.slot or replica.votes)
+    was_fetching = is_empty and (directory / FETCHING_FILE).exists()
+    if snapshot.slot < replica.snapshot.slot or was_fetching:
+        raise UsageError(
+            f"{directory} holds only a part of the store: {replica.me} had not yet copied all "
+            "of it from the others, or its .state file is missing"
+        )
+    damage = [describe(error) for error in (log_error, snapshot_error) if error is not None]
+    if is_empty and log_error is not None:
+        raise UsageError(damage[-1])
+    if is_empty:
+        raise UsageError(f"{directory} is empty: {replica.me} had not copied the store yet")
+    return _Survivor(cluster, snapshot, replica, damage)
+
+
+def _apply_votes(store: StateMachine, votes: dict[int, Vote]) -> int:
+    """Apply the values accepted after the store's slot. Returns how many slots are missing."""
+    later = sorted(slot for slot in votes if slot > store.slot)
+    missing = later[-1] - store.slot - len(later) if later else 0
     for slot in later:
-        value, machine.slot = votes[slot].value, slot
+        store.slot = slot
+        value = votes[slot].value
         if value and members_in(value) is None:
-            machine.apply(decode_entry(value))
-    return lacking
+            store.apply(decode_entry(value))
+    return missing
 
 
 @contextlib.contextmanager
-def _ended(directory: Path) -> Iterator[None]:
+def _locked(directory: Path) -> Iterator[None]:
     """Hold the directory's lock, so that no replica runs there. Raises UsageError if one does."""
     path = directory / "lock"
     with path.open("rb") if path.exists() else contextlib.nullcontext() as lock:
@@ -113,69 +148,75 @@ def _copied(directory: Path, copy: Path) -> Iterator[None]:
         shutil.rmtree(copy.parent)
 
 
-def _recovered(directory: Path, copy: Path) -> tuple[str, Replica, str]:
-    """The cluster of a log, the replica as it would restart from it, and what is wrong with the
-    log. If it is damaged, the replica has what can be read."""
+def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseException | None]:
+    """Return the cluster of a log, the replica as it would restart from it, and any damage.
+
+    If the log is damaged, the replica has what can be read.
+    """
     logs = sorted(copy.glob("*.wal"))
     if not logs:
         raise UsageError(
             f"{directory} holds no data of a replica. Name the directory with its .wal file; the "
             "`directory` in the replica's TOML file says where that is"
         )
-    header, fields = _first(logs[-1])
+    header, fields = _first_record(logs[-1])
     quorum = Majority((header.node,))
     initial = Replica(header.node, Flexible(quorum, quorum), served=True)
     if fields and fields.isdisjoint((*plan_of(Replica).stable, *plan_of(Replica).lazy)):
         raise UsageError(
             f"{directory} is of a PBFT cluster, where no single replica can be trusted"
         )
+    damage = None
     try:
         wal = Wal(copy, cluster=header.cluster, initial=initial)
     except DataLost as error:
-        found, problem = _readable(logs[-1], initial), str(error.__cause__)
+        replica = _replay_damaged(logs[-1], initial)
+        damage = error.__cause__ or error
     else:
         wal.close()
-        found, problem = wal.actor, ""
-    assert isinstance(found, Replica)
-    return header.cluster, found, problem
+        replica = wal.actor
+    assert isinstance(replica, Replica)
+    return header.cluster, replica, damage
 
 
-def _readable(log: Path, initial: Replica) -> Actor:
+def _replay_damaged(log: Path, initial: Replica) -> Actor:
     """The replica with everything that can be read from a damaged log."""
     image = Image(initial)
-    for body in _whole(log):
+    for body in _intact_records(log):
         image.apply(body)
     return image.restore()
 
 
-def _snapshot(copy: Path) -> tuple[StateMachine, str]:
+def _recover_snapshot(copy: Path) -> tuple[StateMachine, StorageError | None]:
     """The store of the latest snapshot, or what can be read of it, and what is wrong with it."""
     try:
-        return SnapshotStore(copy).load(), ""
+        return SnapshotStore(copy).load(), None
     except StorageError as error:
         try:
-            first, *pieces = _whole(snapshot_files(copy)[-1]) or [b""]
-            head = decode_header(first)
-        except (StorageError, msgspec.DecodeError):  # the rest is useless without the head
+            first, *chunks = _intact_records(snapshot_files(copy)[-1]) or [b""]
+            header = decode_header(first)
+        except (StorageError, msgspec.DecodeError):  # the rest is useless without the header
             raise error from None
-        return StateMachine.restored(head, map(decode_chunk, pieces)), str(error)
+        return StateMachine.restored(header, map(decode_chunk, chunks)), error
 
 
-def _whole(file: Path) -> list[bytes]:
+def _intact_records(file: Path) -> list[bytes]:
     """All intact records of a damaged file, including those after the damage."""
-    data, bodies = file.read_bytes(), list[bytes]()
+    data = file.read_bytes()
+    bodies = []
     header, at = wal_segment.read_header(data)
     while (more := _NOT_ZERO.search(data, at)) is not None:
         at = max(at, more.start() - wal_segment.BODY_AT)  # skip zeros, which may be many
         body, at = next(wal_segment.records(data, header.salt, at), (b"", at + 1))
-        bodies += [body] if body else []
+        if body:
+            bodies.append(body)
     return bodies
 
 
-def _first(log: Path) -> tuple[wal_segment.Header, set[str]]:
+def _first_record(log: Path) -> tuple[wal_segment.Header, set[str]]:
     """The header of a log, and the fields in its first record."""
     data = log.read_bytes()
     header, start = wal_segment.read_header(data)
     for body, _ in wal_segment.records(data, header.salt, start):
-        return header, {field for step in _steps.decode(body) for _, field, *_ in step}
+        return header, {field for step in _STEPS.decode(body) for _, field, *_ in step}
     return header, set()
