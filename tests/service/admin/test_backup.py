@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 from pathlib import Path
 from unittest.mock import AsyncMock
 
@@ -37,7 +38,9 @@ def test_a_backup_that_does_not_fit_leaves_nothing_behind(
     assert [path.name for path in tmp_path.iterdir()] == [folder.name]
 
 
-def test_a_backup_ends_if_the_cluster_does(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_backup_ends_if_the_cluster_does(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
     """Otherwise, backups that cron starts would pile up."""
 
     async def nothing(_: object) -> None:
@@ -49,6 +52,8 @@ def test_a_backup_ends_if_the_cluster_does(tmp_path: Path, monkeypatch: pytest.M
     monkeypatch.setattr("quorate.service.client.async_client.AsyncClient.get", answers)
     nowhere = ["--endpoints", f"127.0.0.1:{free_port()}"]
     assert quorate(["backup", str(tmp_path / "backup"), *nowhere]) == UNAVAILABLE
+    gc.collect()
+    assert "never retrieved" not in caplog.text
 
 
 def test_a_backup_is_a_folder_that_programs_can_use(

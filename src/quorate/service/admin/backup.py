@@ -39,9 +39,12 @@ async def read_store(endpoints: str, timeout_s: float) -> tuple[KeyValues, int]:
     ):
         reading = asyncio.ensure_future(anext(changes))
         # A large store takes long, so this has no timeout. A read notices an outage instead.
-        while not reading.done():
-            await source.get("")
-            await asyncio.wait((reading,), timeout=PROBE_INTERVAL_S)
+        try:
+            while not reading.done():
+                await source.get("")
+                await asyncio.wait((reading,), timeout=PROBE_INTERVAL_S)
+        finally:
+            reading.cancel()  # or asyncio would log its error when the watch is closed
         snapshot = reading.result()
     return [(item.key, item.value) for item in snapshot.items or ()], snapshot.revision
 
