@@ -118,7 +118,7 @@ def test_a_failure_names_the_faults_that_cause_it_and_repeats(
         simulate(hasty, seeds=20)
     text = str(failed.value)
     assert "Connection reset" in text
-    assert len(re.findall(r" \d+: (kill|pause|clock jump)", text.partition("happened")[0])) == 1
+    assert len(re.findall(r" \d+: (crash|pause|clock jump)", text.partition("happened")[0])) == 1
     [again] = re.findall(r"QUORATE_SEED=(\d+:\d+) ", text)
     monkeypatch.setenv("QUORATE_SEED", again)
     with pytest.raises(Failed, match="Connection reset") as repeated:
@@ -186,7 +186,7 @@ def test_a_program_that_blocks_its_loop_is_found(
 
     monkeypatch.setattr("quorate.testing.watchdog.BLOCKED_S", 0.05)
     error = run_seed(scenario, 1).error
-    assert re.match(r"a at 1\.\d+ s: a program blocks its event loop at .*test_sim", str(error))
+    assert re.match(r"a at 1\.\d+ s: a program blocks its event loop at .*test_camp", str(error))
 
 
 def test_a_failure_is_reported_in_time_although_not_all_faults_were_tried(
@@ -331,7 +331,7 @@ def test_an_endless_scenario_is_reported_with_the_place_where_it_waits() -> None
         await world.host("server").run(echo)
 
     line = scenario.__code__.co_firstlineno + 1
-    with pytest.raises(Failed, match=rf"waiting at .*test_simulate\.py:{line}\n"):
+    with pytest.raises(Failed, match=rf"waiting at .*test_campaigns\.py:{line}\n"):
         simulate(scenario, seeds=1)
 
 
