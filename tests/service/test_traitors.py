@@ -17,8 +17,8 @@ from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import OutcomeUnknown
+from quorate.service.api.pbft import CHECKPOINT_INTERVAL
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.pbft import INTERVAL
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members
 from quorate.service.replication.pbft import PbftBackend
@@ -82,7 +82,7 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
 @pytest.mark.slow
 def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path) -> None:
     """The replicas recover from the last checkpoint and from what they accepted after it."""
-    count = INTERVAL + 10
+    count = CHECKPOINT_INTERVAL + 10
     with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster:
         with Client(str(cluster.cluster_file), PATIENT_S) as client:
             for number in range(count):
