@@ -5,15 +5,16 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import random
-from collections.abc import Iterator
+from collections.abc import Callable, Coroutine, Iterator
 from functools import partial
+from typing import Any
 from unittest import mock
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import compaction, corruption
 from quorate.service.store import history
-from quorate.testing import DATA_LOSS_FAULTS, Fault, World, start_service
+from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
 ENDPOINTS = [f"{name}:7001" for name in NAMES]
@@ -155,3 +156,13 @@ SPECIAL = {
     "older": partial(emptied, older=True),
 }
 """Faults that strike several replicas together, used instead of the kinds in quorate.testing."""
+
+
+def beside_replicas(work: Callable[[World], Coroutine[Any, Any, object]], seeds: int) -> None:
+    """Run `work` on a host of its own, beside three replicas."""
+
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        await world.host("client").run(work, world)
+
+    simulate(scenario, seeds=seeds)

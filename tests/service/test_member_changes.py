@@ -1,0 +1,116 @@
+"""Members are added, removed and replaced, on simulated hosts."""
+
+from __future__ import annotations
+
+import asyncio
+from unittest import mock
+
+import pytest
+
+from quorate.service.api.messages import (
+    MemberAction,
+    Reconfigure,
+    Refused,
+)
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import send_request, status
+from quorate.service.config import Members
+from quorate.service.replication import compaction
+from quorate.testing import World, simulate
+from quorate.testing.service import _replica
+from service.members import ADDRESSES, add, change, until
+from service.simulated import ENDPOINTS, start_replicas
+
+
+def test_a_member_with_an_invalid_address_is_refused() -> None:
+    """Once such an address was in the log, every replica would end at each start."""
+
+    async def add() -> int:
+        async with AsyncClient(ENDPOINTS, timeout=10) as client:
+            await client.put("key", "1")
+            leader = (await status(ENDPOINTS[0])).leader
+            request = Reconfigure(MemberAction.ADD, "n4", "host 4:7101", "host:7001")
+            answer = await send_request(f"{leader}:7001", request, 10)
+            assert isinstance(answer, Refused)
+            assert "is not an address" in answer.message
+            return await client.put("key", "2")
+
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        assert await world.host("client").run(add) == 2
+
+    simulate(scenario, seeds=1)
+
+
+def test_a_replica_restored_from_before_its_cluster_grew_does_not_lead_alone() -> None:
+    """A folder may be copied while it grows, and restored when the disk of n1 is lost."""
+
+    async def scenario(world: World) -> None:
+        host = world.host("n1")
+        alone = Members(cluster="simulated", replicas={"n1": ADDRESSES["n1"]})
+        host.run(_replica, host, alone)
+        async with AsyncClient(ENDPOINTS, timeout=10) as client:
+            await client.put("key", "old")
+            await change(MemberAction.ADD, "n2")
+            await asyncio.sleep(1)
+            host.disk.back_up()
+            await add(world, "n2")
+            await add(world, "n3")
+            await client.put("key", "new")
+            host.crash()
+            host.disk.restore()
+            host.restart()
+            async with asyncio.timeout(30):
+                await until("n1", lambda it: it.role == "follower" and len(it.members) == 3)
+            item = await client.get("key")
+            assert item is not None
+            assert item.value == b"new"
+
+    simulate(scenario, seeds=2)
+
+
+def test_a_replica_that_was_away_while_all_others_were_replaced_is_found() -> None:
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        async with AsyncClient(ENDPOINTS, timeout=10) as client:
+            await client.put("key", "value")
+        world.host("n3").crash()
+        for new, old in (("n4", "n1"), ("n5", "n2")):
+            await add(world, new)
+            await change(MemberAction.REMOVE, old)
+            world.host(old).crash()
+        world.host("n3").restart()
+        async with asyncio.timeout(30):
+            await until("n3", lambda it: [*it.members] == ["n3", "n4", "n5"] and it.leader != "")
+
+    simulate(scenario, seeds=1)
+
+
+@pytest.mark.parametrize(("older", "log_bytes"), [(False, 4 << 20), (False, 2000), (True, 4 << 20)])
+def test_a_replica_with_another_disk_is_admitted_by_a_leader_that_it_does_not_know(
+    older: bool, log_bytes: int
+) -> None:
+    """Its file and, if its disk is `older`, its backup were made before n4 was added."""
+
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        host = world.host("n3")
+        async with AsyncClient(ENDPOINTS, timeout=10) as client:
+            await client.put("key", "value")
+            await asyncio.sleep(1)
+            host.disk.back_up()
+            await add(world, "n4")
+            await change(MemberAction.LEAD, "n4")
+            for number in range(40):
+                await client.put("key", f"{number:0100}")
+        host.crash()
+        if older:
+            host.disk.restore()
+        else:
+            host.disk.empty()
+        host.restart()
+        async with asyncio.timeout(30):
+            await until("n3", lambda it: (it.role, it.leader) == ("follower", "n4"))
+
+    with mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes):
+        simulate(scenario, seeds=2)
