@@ -178,7 +178,7 @@ LOST: dict[str, Any] = {
 
 GUARDS = {
     "messages and answers wait until what they promise is forced to disk": Guard(
-        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=5
+        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=0
     ),
     "the disk is told to write": Guard(
         (disk.Disk, "sync", nothing), OUTAGES

@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import pickle
+from pathlib import Path
 
 import pytest
+from msgspec.structs import replace
 
 import quorate
 from quorate import AsyncClient, Code, RequestFailed, ServiceError
+from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
+from quorate.service.config import load_config
 from quorate.service.replication import proposals
+from quorate.service.server.main import serve
 from quorate.testing import World, simulate, start_service
 
 NAMES = ("n1", "n2", "n3")
@@ -51,6 +56,25 @@ def test_an_overload_may_pass(monkeypatch: pytest.MonkeyPatch) -> None:
         async with AsyncClient(start_service(world, NAMES), timeout=1) as client:
             await client.get("key", timeout=10)
             assert await failure(client) == (quorate.Overloaded, Code.OVERLOADED, True)
+
+    simulate(scenario, seeds=1)
+
+
+def test_an_unsupported_call_never_succeeds(tmp_path: Path) -> None:
+    """No single replica of a PBFT cluster serves a client that would simply believe it."""
+    configs = [load_config(path) for path in prepare(tmp_path, 4, 7001, "pbft", signed=False)]
+    replicas = {
+        name: replace(replica, peer=f"{name}:7101", client=f"{name}:7001")
+        for name, replica in configs[0].replicas.items()
+    }
+
+    async def scenario(world: World) -> None:
+        for config in configs:
+            host = world.host(config.node)
+            data = str(host.directory / "data")
+            host.run(serve, replace(config, replicas=replicas, directory=data))
+        async with AsyncClient([replica.client for replica in replicas.values()]) as client:
+            assert await failure(client) == (quorate.Unsupported, Code.UNSUPPORTED, False)
 
     simulate(scenario, seeds=1)
 
