@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import Unsupported as Unsupported
     from quorate.service.api.items import Change as Change
     from quorate.service.api.items import Item as Item
-    from quorate.service.api.messages import WriteResult as WriteResult
+    from quorate.service.api.results import WriteResult as WriteResult
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.fencing.database import create_fence as create_fence
     from quorate.service.client.fencing.database import fence as fence
@@ -74,7 +74,7 @@ _EXPORTS = {
         "Unavailable",
         "Unsupported",
     ),
-    "quorate.service.api.messages": ("WriteResult",),
+    "quorate.service.api.results": ("WriteResult",),
     "quorate.service.api.items": ("Change", "Item"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from quorate.service.api.messages import Result, WriteResult
+from quorate.service.api.messages import Result
+from quorate.service.api.results import WriteResult
 
 DONE = WriteResult(succeeded=True)
 """The result of a command that succeeded without changing a key."""

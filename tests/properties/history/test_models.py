@@ -15,8 +15,8 @@ from quorate.service.api.messages import (
     OpenSession,
     Put,
     Write,
-    WriteResult,
 )
+from quorate.service.api.results import WriteResult
 from quorate.service.store.state_machine import StateMachine
 from quorate.workbench.history import (
     UNKNOWN,

@@ -13,7 +13,7 @@ import msgspec
 
 from quorate.errors import BadMessage
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
-from quorate.service.api.results import WriteResult as WriteResult
+from quorate.service.api.results import WriteResult
 
 VERSION = 2
 FRAME_BYTES_MAX = 4 << 20
@@ -416,7 +416,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         disk_free: Free bytes for its data, or 0 if it refuses large writes for lack of space.
         clients: How many clients are connected.
         clients_max: How many may be.
-        linked: The members to which it is connected, or None if it does not say.
+        linked: The members to which it is connected.
     """
 
     node: str
@@ -439,7 +439,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     disk_free: int = 0
     clients: int = 0
     clients_max: int = 0
-    linked: list[str] | None = None
+    linked: list[str] = []
 
     @property
     def leads(self) -> bool:

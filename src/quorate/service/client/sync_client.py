@@ -7,7 +7,7 @@ from typing import Any, Self, TypeVar
 
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.items import Item
-from quorate.service.api.messages import WriteResult
+from quorate.service.api.results import WriteResult
 from quorate.service.api.values import apply_update, as_bytes
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.loop_thread import LoopThread

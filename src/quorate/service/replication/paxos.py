@@ -7,6 +7,7 @@ import secrets
 import time
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from quorate.errors import DataLost, StorageError
 from quorate.kernel import Actor, Flexible, Majority, Message, NodeId, Output
@@ -131,7 +132,8 @@ class PaxosBackend(Backend):
     @property
     def leads(self) -> bool:
         """Whether this replica may propose values."""
-        return self.replica.state is multi_paxos.ReplicaState.LEADER
+        actor: Any = self.node.actor  # not `self.replica`: this runs several times for each write
+        return actor.state is multi_paxos.ReplicaState.LEADER
 
     @property
     def serves(self) -> bool:

@@ -88,7 +88,7 @@ class Watchers:
         """Send the changes since the last call to the watches that are in sync."""
         machine = self._machine
         previous = self._notified
-        self._notified = machine.revision
+        self._notified = machine.keyspace.revision
         if not self._watches or previous == self._notified:
             return
         changes = machine.keyspace.changes(b"", b"", previous)

@@ -14,7 +14,8 @@ import msgspec
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, RequestFailed
-from quorate.service.api.messages import Result, WriteResult
+from quorate.service.api.messages import Result
+from quorate.service.api.results import WriteResult
 from quorate.service.store.cursor import Chunk, StoredItem
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Lease, Leases

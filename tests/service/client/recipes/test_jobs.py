@@ -17,8 +17,8 @@ import msgspec
 import pytest
 
 from quorate import Item
-from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
+from quorate.service.api.results import WriteResult
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.cron import Schedule
 from quorate.service.client.recipes.jobs import Job, JobRun, Progress, ProgressKey
@@ -232,13 +232,13 @@ class Store:
 
     async def compare_and_set(
         self, key: bytes, expected: bytes | None, value: bytes, timeout: float
-    ) -> messages.WriteResult:
+    ) -> WriteResult:
         if self.away:
             raise Unavailable("no leader")
         if expected != self.value:
-            return messages.WriteResult(False)
+            return WriteResult(False)
         self.value = value
-        return messages.WriteResult(True, 1)
+        return WriteResult(True, 1)
 
 
 @simulate(seeds=1)

@@ -14,7 +14,8 @@ from urllib.parse import quote
 from quorate._util import clock
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.messages import KEY_BYTES_MAX, WriteResult
+from quorate.service.api.messages import KEY_BYTES_MAX
+from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.recipes.store import Store
 

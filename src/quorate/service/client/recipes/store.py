@@ -12,7 +12,7 @@ from typing import Protocol
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.messages import WriteResult
+from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.rpc.watch import Watch
 

@@ -18,7 +18,7 @@ from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.messages import WriteResult
+from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher

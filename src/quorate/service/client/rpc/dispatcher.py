@@ -17,6 +17,7 @@ from msgspec.structs import replace
 from quorate._util.fork import cached_pid
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, IncompatibleVersion, ServiceError, Unavailable
+from quorate.service.api.results import WriteResult
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.leader import RETRY_S, Connector, LinkKeeper
 from quorate.service.client.rpc.session import Session
@@ -161,9 +162,7 @@ class Dispatcher:
 
     # Requests wait in order, and are sent together at the end of a turn of the event loop.
 
-    def write(
-        self, command: messages.Command, timeout_s: float
-    ) -> asyncio.Future[messages.WriteResult]:
+    def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
         """Queue a write, and return the future of its result."""
         deadline = self._schedule(timeout_s)
         return self._session.submit(command, self.loop.create_future(), deadline)

@@ -26,7 +26,7 @@ from quorate.service.api.errors import (
     Unavailable,
     error_for,
 )
-from quorate.service.api.messages import WriteResult
+from quorate.service.api.results import WriteResult
 from quorate.service.client.rpc.connection import Link
 
 COMMANDS_PER_FRAME_MAX = 512
