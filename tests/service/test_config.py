@@ -64,7 +64,6 @@ def test_replicas_may_be_named_after_hosts(tmp_path: Path) -> None:
     assert load_config(tmp_path / "n1.toml").replicas == replicas
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files away")
 def test_a_file_rewritten_by_root_keeps_its_owner(tmp_path: Path) -> None:
     """Otherwise, the replica could no longer read it after `sudo quorate member replace`."""
     path = tmp_path / "n1.toml"
