@@ -116,7 +116,7 @@ def test_an_idle_client_gives_up_its_connections(
             for revision in (1, 2):
                 assert await client.put("k", "v") == revision
                 async with asyncio.timeout(20):
-                    while any(each._connected.keys() - each.peers for each in transports):
+                    while any(each.linked - each.peers for each in transports):
                         await asyncio.sleep(0.005)
 
     run(body())
