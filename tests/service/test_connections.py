@@ -17,8 +17,7 @@ from quorate.service.client.rpc import leader as search
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.connection import Connection, connect
 from quorate.service.server import replica as server
-from quorate.testing import World, run_seed, simulate
-from quorate.testing.service import start_service
+from quorate.testing import World, run_seed, simulate, start_service
 from service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
 
 
