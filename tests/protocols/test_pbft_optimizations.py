@@ -123,7 +123,9 @@ class LeavesOut(Replica):
     """PBFT as published: a replica that is behind in another view waits for a checkpoint."""
 
     def on_fetch(self, ctx: Context, src: NodeId, m: Fetch) -> None:
-        Replica.on_fetch(self, ctx, src, m)
+        if m.seq not in self.checkpoints:
+            return ctx.ignore("no such checkpoint")
+        super().on_fetch(ctx, src, m)
 
 
 # Slow primaries.

@@ -147,7 +147,7 @@ class Session(bayou.Session):
         keep_pace(ctx, timer, len(self.tasks) - self.number, self.pace_ms)
         bayou.Session.on_timer(self, ctx, timer)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         """The timer sees to the next call."""
 
 
@@ -183,7 +183,7 @@ class Client(read_one_write_all.Client):
         keep_pace(ctx, timer, len(self.tasks) - self.number, self.pace_ms)
         read_one_write_all.Client.on_timer(self, ctx, timer)
 
-    def rest(self, ctx: Context) -> None:
+    def pause(self, ctx: Context) -> None:
         """The timer sees to the next call."""
 
 
