@@ -67,8 +67,9 @@ bench-locks: $(READY)
 	bash scripts/lock-peers
 	$(PY) benchmarks/locks.py > benchmarks/results/locks.json
 
+# Runs every claim of the lecture, which takes minutes; QUICK=1 leaves those runs out.
 docs: $(READY)
-	PYTHONPATH=. $(PY) scripts/docs.py
+	PYTHONPATH=. $(PY) scripts/docs.py $(if $(QUICK),--quick)
 
 fmt: $(READY)
 	.venv/bin/ruff check --fix $(CODE)

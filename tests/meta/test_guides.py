@@ -55,6 +55,8 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
         folder = tmp_path / "src" / package.__name__.replace(".", "/")
         monkeypatch.setattr(package, "__path__", [*package.__path__, str(folder)])
 
+    # Two guides may have different files of the same name.
+    request.addfinalizer(lambda: forget(tmp_path.resolve()))
     ports = defaultdict[int, int](free_port)
 
     def follow(block: re.Match[str]) -> str:
@@ -106,7 +108,7 @@ def name_of(node: ast.stmt) -> str:
 
 
 def forget(folder: Path) -> None:
-    """Forget the modules of this folder, because its files are about to change."""
+    """Forget the modules of this folder, so that they are imported again."""
     for name, module in list(sys.modules.items()):
         if Path(getattr(module, "__file__", None) or "/").parent == folder:
             del sys.modules[name]
