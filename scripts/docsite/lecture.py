@@ -70,5 +70,5 @@ def _finding(finding: Finding) -> str:
         body.append(figure(sequence(run)))
     if not body:
         return f"{title}\n{{ .finding }}\n"
-    kind = "failure" if finding.found == "violated" else "success"
+    kind = {"holds": "success", "violated": "failure"}.get(finding.found, "info")
     return f"/// details | {title}\n    type: {kind}\n\n" + "\n".join(body) + "///\n"

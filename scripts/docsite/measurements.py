@@ -255,12 +255,16 @@ def _cost() -> Parts:
             variant = ", ".join(name for name, value in settings.items() if value is True)
             measured[row["protocol"], variant][row["quantity"]] = row["measured"]
 
+    # Some protocols report further quantities; show those that all have.
+    first, *others = measured.values()
+    quantities = [name for name in first if all(name in costs for costs in others)]
+
     def of(commit: bool) -> str:
         rows = [
-            (f"[{find(name).title}](../protocols/{name}.md)", variant, *costs.values())
+            (f"[{find(name).title}](../protocols/{name}.md)", variant, *map(costs.get, quantities))
             for (name, variant), costs in measured.items()
             if (name in commit_protocols) == commit
         ]
-        return table(("protocol", "variant", *next(iter(measured.values()))), rows)
+        return table(("protocol", "variant", *quantities), rows)
 
     return {"commit": of(commit=True), "others": of(commit=False)}

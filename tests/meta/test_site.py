@@ -55,6 +55,12 @@ def pages_outside_the_navigation(site: Path) -> list[str]:
     return [page for page in pages if f'"{page}"' not in navigation]
 
 
+def unrendered(site: Path) -> list[str]:
+    """Pages that show the markup of a table, a placeholder or an attribute list."""
+    markup = re.compile(r"\| ---|\{\{ \w+ \}\}|\{ \.\w+|<p>(///|:::)")
+    return [page.name for page in site.rglob("*.html") if markup.search(page.read_text())]
+
+
 def undocumented(site: Path) -> Iterator[str]:
     """The protocols, claims, commands and public names that the site lacks."""
     for name in names():
@@ -99,6 +105,7 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     """One test, because each worker of pytest-xdist would build the site again."""
     assert list(dead_links(site)) == []
     assert pages_outside_the_navigation(site) == []
+    assert unrendered(site) == []
     assert list(undocumented(site)) == []
 
     page.get_by_role("button", name="Search").first.click()
