@@ -18,8 +18,8 @@ from playwright.sync_api import Browser, sync_playwright
 from quorate.kernel import Header, Trace
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.html import html
-from quorate.workbench.traces.spacetime import build_diagram
 
 STEPS = 100_000
 SETTINGS = {"nodes": 5, "clients": 4, "values": 100_000}

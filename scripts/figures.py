@@ -26,7 +26,7 @@ from docsite.diagrams import FONT, sequence
 from docsite.measurements import load_result
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 
 BLUE = "#4f6bed"
 GREY = "#7d8590"

@@ -14,7 +14,7 @@ from itertools import cycle
 from typing import NamedTuple
 
 from quorate.kernel import Choice, Crash, Start, Timeout, brief, core
-from quorate.workbench.traces.spacetime import Sent, SpaceTime, Step
+from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
 
 ACCENTS = ("#3b82f6", "#d97706", "#a855f7", "#0d9488", "#ec4899", "#8a8f1a", "#64748b")
 GREEN = "#16a34a"

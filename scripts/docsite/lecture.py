@@ -11,7 +11,7 @@ from quorate.protocols import find
 from quorate.workbench.display import world_of
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 
 
 def pages(should_run: Callable[[Claim], bool]) -> dict[str, str]:

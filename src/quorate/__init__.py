@@ -36,12 +36,12 @@ if TYPE_CHECKING:
     from quorate.service.client.fencing.files import fence_file as fence_file
     from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.tokens import fence_headers as fence_headers
-    from quorate.service.client.recipes.atomic import Transaction as Transaction
-    from quorate.service.client.recipes.jobs import JobRun as JobRun
     from quorate.service.client.recipes.lock import Lock as Lock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
     from quorate.service.client.recipes.mirror import Mirror as Mirror
+    from quorate.service.client.recipes.scheduled_job import JobRun as JobRun
+    from quorate.service.client.recipes.transaction import Transaction as Transaction
     from quorate.service.client.rpc.watch import ChangeStream as ChangeStream
     from quorate.service.client.sync_client import Client as Client
     from quorate.service.client.sync_lock import HeldLock as HeldLock
@@ -52,8 +52,8 @@ _EXPORTS = {
     "quorate.service.client.fencing.files": ("fence_file",),
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("fence_headers",),
-    "quorate.service.client.recipes.atomic": ("Transaction",),
-    "quorate.service.client.recipes.jobs": ("JobRun",),
+    "quorate.service.client.recipes.transaction": ("Transaction",),
+    "quorate.service.client.recipes.scheduled_job": ("JobRun",),
     "quorate.service.client.recipes.lock": ("Lock",),
     "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
     "quorate.service.client.recipes.mirror": ("Mirror",),

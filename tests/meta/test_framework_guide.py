@@ -18,7 +18,7 @@ import pytest
 from meta.source import ROOT
 from meta.test_guides import BLOCK
 from quorate import Client
-from quorate.service.client.recipes.jobs import NAMESPACE, Progress
+from quorate.service.client.recipes.scheduled_job import NAMESPACE, Progress
 
 GUIDE = ROOT / "docs/guides/celery-apscheduler-django.md"
 DAY_S = 24 * 3600

@@ -30,7 +30,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service": set(),
     "service.config": set(),
     "service.api": {"service.config"},
-    "service.api.pbft": {*API, *CORE},
+    "service.api.pbft_credentials": {*API, *CORE},
     "service.client": API,
     "service.client.fencing": API,
     "service.client.recipes": {*API, "service.client.rpc"},

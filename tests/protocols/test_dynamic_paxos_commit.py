@@ -29,7 +29,7 @@ from quorate.protocols.dynamic_paxos_commit import (
 )
 from quorate.protocols.paxos_commit import Accept, Promise
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim.scripted import Crash, run_scripted
+from quorate.workbench.sim.fault_script import Crash, run_scripted
 
 TX = Transaction((), Majority(("a1", "a2", "a3")), ("l1", "l2"), "reg")
 SET: Values = (("reg", ("rm1", "rm2")),)

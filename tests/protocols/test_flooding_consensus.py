@@ -25,7 +25,7 @@ from quorate.properties.consensus import Decided, Failed, Proposed
 from quorate.protocols import build_world
 from quorate.protocols.flooding_consensus import Back, Invoke, Node, Patient, Values
 from quorate.workbench.modelcheck import check
-from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, FlpResult, Initial, flp
+from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, FlpResult, Initial, flp
 
 GROUP = Threshold(("n1", "n2", "n3"), 1)
 A, B, C = (frozenset(values) for values in ("a", "b", "c"))

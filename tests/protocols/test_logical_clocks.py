@@ -14,8 +14,8 @@ from quorate.protocols import build_world
 from quorate.protocols.logical_clocks import Node, Word
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
-from quorate.workbench.traces.spacetime import build_diagram
 
 NODES = ("n1", "n2", "n3")
 

@@ -47,7 +47,7 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
 from quorate.workbench.mutants.master_lease import HoldsOn
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.scenario import SENDER, Act, Action
+from quorate.workbench.sim.fault_schedule import SENDER, Act, Action
 
 NODES = ("n1", "n2", "n3")
 QUORUM = Majority(NODES)

@@ -25,7 +25,7 @@ from quorate.protocols.read_one_write_all import (
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.scripted import Partition, run_scripted
+from quorate.workbench.sim.fault_script import Partition, run_scripted
 
 NODES = ("s1", "s2", "s3")
 ALL = frozenset(NODES)

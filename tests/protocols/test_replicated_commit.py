@@ -20,7 +20,7 @@ from quorate.protocols.replicated_commit import (
 )
 from quorate.protocols.two_phase_commit import Commit, Prepared
 from quorate.workbench.modelcheck import check
-from quorate.workbench.sim.scripted import Crash, run_scripted
+from quorate.workbench.sim.fault_script import Crash, run_scripted
 
 RMS = ("rm1", "rm2")
 TX = Transaction(RMS, Majority(("a1", "a2", "a3")), ("l1", "l2"), "tm")

@@ -16,7 +16,7 @@ from quorate.protocols.views import Agree, Join, Log, Wedge, Welcome
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 
 
 def cast(**settings: object) -> Cast:

@@ -17,7 +17,7 @@ from collections import Counter
 from pathlib import Path
 
 from quorate.service.client.sync_client import Client
-from quorate.service.server.embedded import lock_holder
+from quorate.service.server.folder_daemon import lock_holder
 
 HANG_S = 60.0
 

@@ -13,7 +13,7 @@ from quorate.service.api.messages import (
     MemberAction,
 )
 from quorate.service.client.async_client import AsyncClient, channel_of
-from quorate.service.client.recipes.atomic import Transaction
+from quorate.service.client.recipes.transaction import Transaction
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import compaction
 from quorate.testing import World, simulate

@@ -102,7 +102,7 @@ def world_of(header: Header) -> World:
     """The world of a trace, including its traitors."""
     from quorate.kernel import decode_hook, messages_of
     from quorate.workbench.adversary import with_adversaries
-    from quorate.workbench.adversary.traitor import with_traitors
+    from quorate.workbench.adversary.arbitrary_sender import with_traitors
     from quorate.workbench.mutants import build_world
 
     world = build_world(header.protocol, header.world, header.settings, header.mutant)
@@ -118,7 +118,7 @@ def world_of(header: Header) -> World:
 
 def print_diagram(trace: Trace, lines_max: int = 0) -> None:
     """Print a space-time diagram on stdout; with `lines_max`, only its first and last lines."""
-    from quorate.workbench.traces.spacetime import build_diagram
+    from quorate.workbench.traces.diagram_model import build_diagram
     from quorate.workbench.traces.text_diagram import text_diagram
 
     diagram = build_diagram(trace, world_of(trace.header).processes)

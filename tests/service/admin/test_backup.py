@@ -13,7 +13,7 @@ from quorate import Client, Unavailable
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.server import embedded as serving
+from quorate.service.server import folder_daemon as serving
 from service.cluster import free_port
 from service.counting import HANG_S
 

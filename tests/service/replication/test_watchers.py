@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from quorate.service.api import messages
 from quorate.service.client.rpc import watch as watching
 from quorate.service.client.rpc.watch import Watch
-from quorate.service.replication import flow_control
+from quorate.service.replication import answer_queue
 from quorate.service.replication.watchers import Watchers
 from quorate.service.store import history
 from quorate.service.store.state_machine import StateMachine
@@ -64,7 +64,7 @@ def test_a_client_that_does_not_read_takes_no_memory_and_misses_nothing(steps: l
         watchers.abort("")
 
     with mock.patch.object(
-        flow_control, "TIME_SLICE_S", 60
+        answer_queue, "TIME_SLICE_S", 60
     ):  # one turn for all steps, however slow
         asyncio.run(body())
 
@@ -265,7 +265,7 @@ def test_large_values_do_not_fill_the_memory_of_a_slow_reader() -> None:
 def test_a_crowd_of_new_watches_does_not_block_the_leader(monkeypatch: pytest.MonkeyPatch) -> None:
     """Thousands may wait for one lock, and each gets the whole queue. The leader must do other work
     in between."""
-    monkeypatch.setattr(flow_control, "TIME_SLICE_S", 0)
+    monkeypatch.setattr(answer_queue, "TIME_SLICE_S", 0)
 
     async def body() -> None:
         machine = store_of(10)

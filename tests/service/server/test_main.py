@@ -17,7 +17,7 @@ from quorate.runtime.disk import Disk, open_directory
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.config import Config, Members, Replica
 from quorate.service.replication.snapshots import FETCHING_FILE
-from quorate.service.server.embedded import folder_config
+from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.main import run_replica
 from quorate.service.server.replica import Server, loopback_warning
 

@@ -15,7 +15,7 @@ from quorate.workbench.modelcheck import Result, Verdict
 from quorate.workbench.modelcheck import check as search
 from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim import replay
-from quorate.workbench.sim.causal_trace import is_timed
+from quorate.workbench.sim.editable_trace import is_timed
 from samples import one_of_each
 
 pytestmark = pytest.mark.slow

@@ -15,7 +15,7 @@ from quorate.kernel import Actor, Context, World
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
 from quorate.workbench.sim import replay
-from quorate.workbench.studies.flp.theorem import (
+from quorate.workbench.studies.flp.trilemma import (
     BLOCKS,
     DISAGREES,
     NEVER,

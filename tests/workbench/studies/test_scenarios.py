@@ -13,8 +13,8 @@ from quorate.kernel import Crash, Header, Receive, Start, World, core
 from quorate.properties.register import atomic
 from quorate.protocols import build_world, names
 from quorate.workbench.sim import Faults, Run, replay, simulate
+from quorate.workbench.sim.fault_schedule import Act, Action, read_scenario
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.scenario import Act, Action, read_scenario
 from quorate.workbench.studies.scenarios.builtin import (
     BUILTINS,
     DUELS,

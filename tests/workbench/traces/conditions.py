@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Header, Trace, World
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
+from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 
 WORLDS = [
     ("paxos", "main", {}),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorate.kernel import Actor, Context, Message, NodeId, Process, Stable, World
 from quorate.kernel.cost import Cost
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 from workbench.sim.toys import run, world
 
 

@@ -15,8 +15,9 @@ from quorate.errors import UsageError
 from quorate.kernel import Crash, Request, core, messages_of
 from quorate.properties.linearizable import Called, Returned
 from quorate.workbench.history import read_history
-from quorate.workbench.sim import scripted
-from quorate.workbench.sim.scripted import Moment, run_scripted
+from quorate.workbench.sim import fault_script
+from quorate.workbench.sim.fault_script import Moment, run_scripted
+from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import (
     FORMATS,
     REPLAYABLE_SUFFIXES,
@@ -27,7 +28,6 @@ from quorate.workbench.traces.export import (
 from quorate.workbench.traces.jepsen import edn, history, json_lines
 from quorate.workbench.traces.reader import read_trace
 from quorate.workbench.traces.shiviz import shiviz
-from quorate.workbench.traces.spacetime import build_diagram
 from workbench.sim.toys import Counter, Sender, run, world
 from workbench.traces.conditions import diagrams, stormy
 
@@ -203,7 +203,7 @@ def test_an_answer_sent_before_a_crash_within_the_step_counts() -> None:
             ctx.output(Called("read"))
 
     of = world(Sender("s", ("c",)), Asker("c"))
-    crash = scripted.Crash(at=Moment(node="c", event="Ping"), sent=0)
+    crash = fault_script.Crash(at=Moment(node="c", event="Ping"), sent=0)
     operations = history(build_diagram(run_scripted(of, [crash]).trace, of.processes))
     assert [each["type"] for each in operations if each["process"] == 0] == ["invoke", "ok"]
 

@@ -12,8 +12,8 @@ from quorate.kernel import Actor, Crash, Header, Receive, Record, Start, Trace, 
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
 from quorate.workbench.sim.replayer import load_recording
+from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.merge import Departure, merge
-from quorate.workbench.traces.spacetime import build_diagram
 from workbench.sim.toys import Counter, Sender, run, world
 
 

@@ -13,7 +13,7 @@ from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.traces.text_diagram import text_diagram
 from workbench.sim.toys import Counter, Ping, Pong, Sender
 from workbench.traces.conditions import diagrams
-from workbench.traces.test_spacetime import told
+from workbench.traces.test_diagram_model import told
 
 EVERY = diagrams(4)
 

@@ -15,9 +15,9 @@ from quorate.kernel import Crash, Header
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import Faults, simulate
+from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 from workbench.sim.toys import HEADER, Clumsy, Counter, Sender, run, world
 from workbench.traces.conditions import stormy
 

@@ -10,7 +10,7 @@ from typing import Annotated
 import typer
 
 from quorate.cli.service.failures import exit_on_service_error
-from quorate.service.admin.grow import grow
+from quorate.service.admin.folder_migration import grow
 from quorate.service.config import Members, split_endpoints
 
 LOCAL_HOSTS = ["127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"]

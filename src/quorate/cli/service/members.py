@@ -74,7 +74,7 @@ def add_command(
     template = None if like is None else load_config(like)  # fails before anything is changed
     code = _change(endpoints, Reconfigure(MemberAction.ADD, node, peer, client))
     if code == 0 and like is not None and template is not None:
-        from quorate.service.admin.member_files import create_config_file
+        from quorate.service.admin.member_configs import create_config_file
 
         replicas: dict[str, Replica] = {}
         for report in asyncio.run(reports_by_node(replica_endpoints(endpoints))).values():
@@ -112,7 +112,7 @@ def replace_command(
     """
     # Imported here, as in `add`: it loads the runtime, and the other commands start faster without.
     from quorate.runtime.disk import used_mark
-    from quorate.service.admin.member_files import add_replicas, find_config_file, move_data_aside
+    from quorate.service.admin.member_configs import add_replicas, find_config_file, move_data_aside
 
     file = find_config_file(node, directory)
     config = load_config(file)

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from quorate.errors import UsageError
-from quorate.service.api import paths
+from quorate.service.api import folder_layout
 from quorate.service.config import CLUSTER_FILE, locate, resolve_endpoints
 
 Endpoints = Annotated[
@@ -22,8 +22,13 @@ Endpoints = Annotated[
 TimeoutS = Annotated[float, typer.Option("--timeout", min=0.1, help="How many seconds to try.")]
 
 FILES_OF_A_NEW_FOLDER = {
-    ".gitignore", "lost+found", paths.LOCK_FILE, paths.LOG_FILE, paths.SOCKET, paths.HEALTH_SOCKET,
-}  # fmt: skip
+    ".gitignore",
+    "lost+found",
+    folder_layout.LOCK_FILE,
+    folder_layout.LOG_FILE,
+    folder_layout.SOCKET,
+    folder_layout.HEALTH_SOCKET,
+}
 """What a folder may contain before its store is created."""
 
 
@@ -58,4 +63,4 @@ def _is_usable(folder: str, may_create: bool) -> bool:
         return True
     if may_create and FILES_OF_A_NEW_FOLDER.issuperset(names):
         return True
-    return any(name == CLUSTER_FILE or name.startswith(paths.DATA_PREFIX) for name in names)
+    return any(name == CLUSTER_FILE or name.startswith(folder_layout.DATA_PREFIX) for name in names)

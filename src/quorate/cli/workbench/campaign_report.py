@@ -13,7 +13,7 @@ from quorate._util import terminal
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.kernel import Kind, Noted
 from quorate.workbench import display
-from quorate.workbench.lint.rules import find_warnings
+from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.sim import Campaign, Run, Shrunk, Task, campaign
 
 FAILURES_SHOWN = 5

@@ -24,7 +24,7 @@ from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.cost import expected
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import SpaceTime
+from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.text_diagram import text_diagram
 
 

@@ -15,10 +15,10 @@ from quorate.kernel import Header, messages_of
 from quorate.workbench import display
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.replayer import load_recording, replay
+from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge
 from quorate.workbench.traces.reader import read_header, read_trace
-from quorate.workbench.traces.spacetime import build_diagram
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
 

@@ -139,7 +139,9 @@ def _run_many_seeds(
 ) -> int:
     with executor as running, checking_determinism(tasks[0]):
         if covering:
-            from quorate.workbench.studies.coverage import coverage  # explores states, with numpy
+            from quorate.workbench.studies.state_coverage import (
+                coverage,  # explores states, with numpy
+            )
 
             return coverage(tasks[0], number, running, json)
         return run_and_report(tasks, number, running, shrinking is not False, trace, json)

@@ -11,7 +11,7 @@ from pathlib import Path
 from quorate.service.api.errors import RequestFailed, ServiceError
 from quorate.service.api.messages import LEASED_PREFIXES
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.server.embedded import stop_server
+from quorate.service.server.folder_daemon import stop_server
 
 BATCH_SIZE = 500
 PROBE_INTERVAL_S = 1.0

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service.api.paths import data_directories, lock_directory
+from quorate.service.api.folder_layout import data_directories, lock_directory
 from quorate.service.config import (
     CLUSTER_FILE,
     DEFAULT_PORT,

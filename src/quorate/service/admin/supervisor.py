@@ -22,8 +22,8 @@ from typing import Any, BinaryIO, ClassVar, TypeVar
 from quorate._util.clock import now, use_boot_clock
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
+from quorate.service.api.folder_layout import DirectoryLock, lock_directory
 from quorate.service.api.messages import Report
-from quorate.service.api.paths import DirectoryLock, lock_directory
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.config import Config, address, load_config
 

@@ -14,13 +14,18 @@ from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 from quorate.service.api import messages
 from quorate.service.api.items import Item
 from quorate.service.api.values import as_bytes, prefix_end
-from quorate.service.client.recipes.atomic import Transaction, Updater, run_atomically, writable_key
 from quorate.service.client.recipes.group import group_prefix, membership
 from quorate.service.client.recipes.lock import Lock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec, QueueEntry, list_queues
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
-from quorate.service.client.recipes.scheduler import Scheduler, require_async
-from quorate.service.client.rpc.channel import Channel
+from quorate.service.client.recipes.task_runner import TaskRunner, require_async
+from quorate.service.client.recipes.transaction import (
+    Transaction,
+    Updater,
+    run_atomically,
+    writable_key,
+)
+from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.service.client.rpc.watch import NO_REVISION, ChangeStream, Watch
 from quorate.service.config import Members, Where
 
@@ -72,26 +77,26 @@ class AsyncClient:
     """
 
     def __init__(self, endpoints: Where | Members = None, timeout: float = 5.0) -> None:
-        self._channel = Channel(endpoints, timeout)
-        self._updater = Updater(self._channel)
-        self._scheduler = Scheduler(self._channel)
+        self._service = ServiceHandle(endpoints, timeout)
+        self._updater = Updater(self._service)
+        self._runner = TaskRunner(self._service)
 
     def __reduce__(self) -> tuple[type[Self], tuple[Any, float]]:
-        return type(self), (self._channel.location(), self._channel.timeout)
+        return type(self), (self._service.location(), self._service.timeout)
 
     async def __aenter__(self) -> Self:
-        await self._channel.__aenter__()
+        await self._service.__aenter__()
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        await self._channel.__aexit__()
+        await self._service.__aexit__()
 
     async def close(self) -> None:
         """Close the connection.
 
         Pending calls fail. So do later ones, unless the client is entered again with `async with`.
         """
-        await self._channel.close()
+        await self._service.close()
 
     # Keys.
 
@@ -117,8 +122,8 @@ class AsyncClient:
             >>> await client.put("colour", "red") > revision
             True
         """
-        command = messages.Put(writable_key(self._channel, key), as_bytes(value))
-        return (await self._channel.write(command, timeout)).revision
+        command = messages.Put(writable_key(self._service, key), as_bytes(value))
+        return (await self._service.write(command, timeout)).revision
 
     async def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
         """Read a key. The read is linearizable: it sees every write that has completed before.
@@ -143,7 +148,7 @@ class AsyncClient:
             None
         """
         request = messages.Get(as_bytes(key))
-        found = await self._channel.read(request, timeout)
+        found = await self._service.read(request, timeout)
         return None if found is None else Item(request.key, *found)
 
     async def delete(self, key: str | bytes, timeout: float | None = None) -> int:
@@ -168,8 +173,8 @@ class AsyncClient:
             >>> await client.delete("colour")
             0
         """
-        command = messages.Delete(writable_key(self._channel, key))
-        return (await self._channel.write(command, timeout)).revision
+        command = messages.Delete(writable_key(self._service, key))
+        return (await self._service.write(command, timeout)).revision
 
     async def compare_and_set(
         self,
@@ -201,8 +206,8 @@ class AsyncClient:
             >>> bool(await client.compare_and_set("owner", None, "bob"))
             False
         """
-        result = await self._channel.compare_and_set(
-            writable_key(self._channel, key),
+        result = await self._service.compare_and_set(
+            writable_key(self._service, key),
             None if expected is None else as_bytes(expected),
             as_bytes(value),
             timeout,
@@ -250,7 +255,7 @@ class AsyncClient:
         items: list[Item] = []
         while True:
             remaining = limit - len(items) if limit else 0
-            page, more = await self._channel.read(messages.Range(start, end, remaining), timeout)
+            page, more = await self._service.read(messages.Range(start, end, remaining), timeout)
             items += [Item(key, *fields) for key, fields in page]
             if not more or len(items) == limit:
                 return items
@@ -321,7 +326,7 @@ class AsyncClient:
 
         @functools.wraps(function)
         async def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            return await run_atomically(self._channel, lambda t: function(t, *args, **kwargs))
+            return await run_atomically(self._service, lambda t: function(t, *args, **kwargs))
 
         return call
 
@@ -359,17 +364,17 @@ class AsyncClient:
             ...     break
             b'config/colour' b'green'
         """
-        channel = self._channel
+        service = self._service
         start = as_bytes(prefix)
         since = NO_REVISION if since is None else max(NO_REVISION, min(index(since), _NUMBER_MAX))
         store_id = index(store_id or 0) % _STORE_IDS
 
         def begin() -> Watch:
-            watch = channel.begin_watch(start, prefix_end(start), since, store_id)
-            watch.deadline = asyncio.get_running_loop().time() + channel.timeout
+            watch = service.begin_watch(start, prefix_end(start), since, store_id)
+            watch.deadline = asyncio.get_running_loop().time() + service.timeout
             return watch
 
-        return ChangeStream(begin, channel.end_watch)
+        return ChangeStream(begin, service.end_watch)
 
     async def mirror(
         self, prefix: str | bytes, kind: type[T], timeout: float | None = None
@@ -402,7 +407,7 @@ class AsyncClient:
             >>> config.value
             Settings(colour='red', workers=8)
         """
-        return await open_mirror(self._channel, as_bytes(prefix), kind, timeout)
+        return await open_mirror(self._service, as_bytes(prefix), kind, timeout)
 
     # Locks and groups.
 
@@ -431,7 +436,7 @@ class AsyncClient:
             ...     print(lock.held)
             True
         """
-        return Lock(Contender(LockSpec(self._channel, name, ttl, wait)))
+        return Lock(Contender(LockSpec(self._service, name, ttl, wait)))
 
     def semaphore(
         self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
@@ -460,7 +465,7 @@ class AsyncClient:
             ...     print([entry.holds for entry in await client.locks()])
             [True, True]
         """
-        return Lock(Contender(LockSpec(self._channel, name, ttl, wait, permits)))
+        return Lock(Contender(LockSpec(self._service, name, ttl, wait, permits)))
 
     async def locks(self, timeout: float | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
@@ -479,7 +484,7 @@ class AsyncClient:
             ...     print([(entry.lock, entry.holds) for entry in await client.locks()])
             [('invoices', True)]
         """
-        return await list_queues(self._channel, timeout)
+        return await list_queues(self._service, timeout)
 
     def join_group(
         self, group: str, info: Any, ttl: float = 10.0
@@ -504,7 +509,7 @@ class AsyncClient:
             ...     print(await client.members("web"))
             [{'url': 'http://host1:8000'}]
         """
-        return membership(self._channel, group, info, ttl)
+        return membership(self._service, group, info, ttl)
 
     async def members(self, group: str, timeout: float | None = None) -> list[Any]:
         """List the members of a group.
@@ -571,7 +576,7 @@ class AsyncClient:
             raise TypeError('a singleton needs a name: @client.singleton("mailer")')
 
         def decorate(function: SingletonFunction) -> SingletonFunction:
-            self._scheduler.add_singleton(name, function, ttl)
+            self._runner.add_singleton(name, function, ttl)
             return function
 
         return decorate
@@ -626,7 +631,7 @@ class AsyncClient:
             job = name or getattr(function, "__name__", "")
             if not job:  # such as functools.partial
                 raise TypeError(f"{function!r} has no name: give it one with cron(…, name=…)")
-            self._scheduler.add_job(
+            self._runner.add_job(
                 job, schedule, function, ttl=ttl, attempts=attempts, catch_up=catch_up
             )
             return function
@@ -649,9 +654,9 @@ class AsyncClient:
             ...     worker = tasks.create_task(client.run())
             this process sends the mail
         """
-        if self._scheduler.is_empty:
+        if self._runner.is_empty:
             log.warning("nothing to run: this client's `singleton` and `cron` decorate no function")
-        await self._scheduler.run()
+        await self._runner.run()
 
     @contextlib.asynccontextmanager
     async def lifespan(self, app: object = None) -> AsyncIterator[None]:
@@ -668,7 +673,7 @@ class AsyncClient:
             serving requests
         """
         async with self:
-            running = asyncio.create_task(self._scheduler.run())
+            running = asyncio.create_task(self._runner.run())
             try:
                 yield
             finally:
@@ -676,6 +681,6 @@ class AsyncClient:
                 await asyncio.gather(running, return_exceptions=True)
 
 
-def channel_of(client: AsyncClient) -> Channel:
-    """The channel behind a client, for the blocking client, which builds on the same recipes."""
-    return client._channel
+def channel_of(client: AsyncClient) -> ServiceHandle:
+    """The service behind a client, for the blocking client, which builds on the same recipes."""
+    return client._service

@@ -18,11 +18,11 @@ from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError, StoreFull
 from quorate.service.api.messages import MemberRole, Role
 from quorate.service.config import Config
+from quorate.service.replication.answer_queue import AnswerQueue
 from quorate.service.replication.backend import Backend, ProtocolStatus, Requester, not_leader
 from quorate.service.replication.batching import Batcher
 from quorate.service.replication.compaction import Compactor
 from quorate.service.replication.corruption import CorruptionDetector, Digest
-from quorate.service.replication.flow_control import AnswerQueue
 from quorate.service.replication.lease_clock import LeaseClock
 from quorate.service.replication.membership import Membership
 from quorate.service.replication.proposals import Proposals

@@ -19,7 +19,7 @@ from quorate.runtime import Limits
 from quorate.service.api import messages
 from quorate.service.api.errors import InvalidArgument, Overloaded, RequestFailed, Unsupported
 from quorate.service.api.messages import Refused, Role, encode_body
-from quorate.service.api.pbft import Requests, node_credentials, replica_group
+from quorate.service.api.pbft_credentials import Requests, node_credentials, replica_group
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.store.state_machine import StateMachine

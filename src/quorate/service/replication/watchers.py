@@ -9,8 +9,8 @@ from itertools import islice
 from operator import itemgetter
 
 from quorate.service.api import messages
+from quorate.service.replication.answer_queue import TimeSlice
 from quorate.service.replication.backend import Requester, not_leader
-from quorate.service.replication.flow_control import TimeSlice
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
 

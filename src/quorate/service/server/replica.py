@@ -19,7 +19,7 @@ from quorate.runtime.disk import Disk, free_bytes, open_directory
 from quorate.runtime.event_loop import listen
 from quorate.runtime.node import Node
 from quorate.service.api import messages
-from quorate.service.api.paths import SOCKET
+from quorate.service.api.folder_layout import SOCKET
 from quorate.service.config import Config, address, client_address
 from quorate.service.replication.backend import Backend
 from quorate.service.replication.paxos import PaxosBackend

@@ -8,6 +8,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, World, roles_of
+from quorate.workbench.adversary.arbitrary_sender import Traitor, with_traitors
 from quorate.workbench.adversary.delayer import Delayer
 from quorate.workbench.adversary.equivocator import Equivocator
 from quorate.workbench.adversary.mutator import Corruptor, Mutator
@@ -17,7 +18,6 @@ from quorate.workbench.adversary.selective import Selective
 from quorate.workbench.adversary.selfish import Selfish, omitting
 from quorate.workbench.adversary.silent import Silent
 from quorate.workbench.adversary.strategy import Anonymous, Strategy, is_faithful, with_strategy
-from quorate.workbench.adversary.traitor import Traitor, with_traitors
 from quorate.workbench.adversary.twins import Twins
 
 __all__ = [

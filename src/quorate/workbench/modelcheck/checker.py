@@ -10,9 +10,9 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.kernel import Header, Kind, Network, Trace, World, forget, messages_of, noted
-from quorate.workbench.lint.actor_access import restart_on_actor_access
-from quorate.workbench.lint.rules import find_warnings
+from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.lint.shared_state import watch_shared_state
+from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
 from quorate.workbench.modelcheck.python_engine import PythonSearch

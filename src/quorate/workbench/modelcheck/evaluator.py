@@ -7,7 +7,7 @@ from itertools import chain
 from typing import Any, TypeVar, cast
 
 from quorate.kernel import Kind, NodeId, Property, View, grouped, noted, roles_of
-from quorate.workbench.lint.actor_access import HiddenActors, LiveActors
+from quorate.workbench.lint.predicate_dependencies import HiddenActors, LiveActors
 from quorate.workbench.modelcheck.observer_states import Emitted
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.world_model import Model

@@ -17,7 +17,7 @@ from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.search import Limits
 from quorate.workbench.modelcheck.state_vector import Row, Views
 from quorate.workbench.modelcheck.world_model import Envelope, LocalState, Model
-from quorate.workbench.traces.crashes import unheard_steps
+from quorate.workbench.traces.crash_effects import unheard_steps
 
 
 class Visited(NamedTuple):

@@ -55,8 +55,8 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.adversary.traitor import with_traitors
-from quorate.workbench.lint.rules import add_output
+from quorate.workbench.adversary.arbitrary_sender import with_traitors
+from quorate.workbench.lint.world_warnings import add_output
 from quorate.workbench.modelcheck.local_state import (
     Clock,
     Envelope,

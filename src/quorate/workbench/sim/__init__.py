@@ -4,10 +4,10 @@ from quorate.workbench.sim.campaigns import Campaign, Task, campaign
 from quorate.workbench.sim.fault_options import Scheduler, Timing, WhenFull
 from quorate.workbench.sim.fault_summary import faults_in
 from quorate.workbench.sim.faults import Faults
+from quorate.workbench.sim.manual_run import Sandbox
 from quorate.workbench.sim.parallel import executor_for
 from quorate.workbench.sim.partitions import Shape
 from quorate.workbench.sim.replayer import Replay, replay
-from quorate.workbench.sim.sandbox import Sandbox
 from quorate.workbench.sim.shrinker import Shrunk, shrink
 from quorate.workbench.sim.single_run import Run, simulate
 

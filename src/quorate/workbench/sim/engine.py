@@ -63,7 +63,7 @@ from quorate.workbench.sim.node import ENDLESS, SimNode
 from quorate.workbench.sim.pct import PctLinks
 from quorate.workbench.sim.quiescence import changes_nothing
 from quorate.workbench.sim.recorder import TraceRecorder
-from quorate.workbench.sim.routing import ForwardingLinks
+from quorate.workbench.sim.store_and_forward import ForwardingLinks
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.traces.step_descriptions import describe
 

@@ -8,7 +8,7 @@ from quorate.kernel import Header, Trace, World
 from quorate.protocols import Protocol, build_world
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.single_run import simulate
-from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
+from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 
 
 def failure_free_run(

@@ -19,8 +19,8 @@ from quorate.kernel import (
     World,
     core,
 )
-from quorate.workbench.adversary.traitor import with_traitors
-from quorate.workbench.sim.causal_trace import CausalRun, Ref
+from quorate.workbench.adversary.arbitrary_sender import with_traitors
+from quorate.workbench.sim.editable_trace import CausalRun, Ref
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.event_queue import DELIVER
 from quorate.workbench.sim.faults import Faults

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from quorate.kernel import At, Crash, Event, Kind, NodeId, Start, Trace, World, core
-from quorate.workbench.sim.causal_trace import (
+from quorate.workbench.sim.editable_trace import (
     CausalEntry,
     CausalTrace,
     Ref,

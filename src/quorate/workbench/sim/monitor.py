@@ -20,13 +20,13 @@ from quorate.kernel import (
     truth,
     unwrapped,
 )
-from quorate.workbench.lint.actor_access import (
+from quorate.workbench.lint.predicate_dependencies import (
     ActorsRead,
     HiddenActors,
     LiveActors,
     guard_predicates,
 )
-from quorate.workbench.lint.rules import note_repeated_output
+from quorate.workbench.lint.world_warnings import note_repeated_output
 
 WHOLE = ""
 NO_DEADLOCK = "links never wait for each other"

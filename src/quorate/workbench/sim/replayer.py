@@ -16,7 +16,7 @@ from quorate.runtime import recording
 from quorate.runtime.state_codec import Image
 from quorate.workbench.sim.monitor import NO_DEADLOCK
 from quorate.workbench.sim.trace_executor import Execution, Impossible
-from quorate.workbench.traces.crashes import final_crashes, unheard_steps
+from quorate.workbench.traces.crash_effects import final_crashes, unheard_steps
 from quorate.workbench.traces.reader import read_header, read_trace
 
 

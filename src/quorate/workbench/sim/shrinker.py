@@ -29,7 +29,7 @@ from quorate.kernel import Crash, Kind, Property, Record, Trace, World
 from quorate.protocols import settings_of
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.mutants import build_world, world_maker
-from quorate.workbench.sim.causal_trace import (
+from quorate.workbench.sim.editable_trace import (
     CausalEntry,
     CausalRun,
     CausalTrace,

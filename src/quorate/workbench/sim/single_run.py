@@ -8,11 +8,11 @@ import msgspec
 
 from quorate.kernel import Header, Trace, World
 from quorate.workbench.adversary import with_adversaries
-from quorate.workbench.adversary.traitor import with_traitors
+from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.sim.engine import Simulation
+from quorate.workbench.sim.fault_schedule import Act, conduct
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.liveness import settle
-from quorate.workbench.sim.scenario import Act, conduct
 
 STEPS_MAX = 1_000_000
 

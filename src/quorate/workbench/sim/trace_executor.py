@@ -31,8 +31,8 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
+from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.adversary.strategy import is_faithful
-from quorate.workbench.adversary.traitor import with_traitors
 from quorate.workbench.lint.introspection import error_location
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.quiescence import Envelope, arrival, changes_nothing

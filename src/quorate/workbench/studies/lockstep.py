@@ -40,7 +40,7 @@ from quorate.kernel import (
     roles_of,
 )
 from quorate.kernel.values import encode_hook
-from quorate.workbench.lint.actor_access import restart_on_actor_access
+from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.local_state import LocalState

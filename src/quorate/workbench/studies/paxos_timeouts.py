@@ -22,8 +22,8 @@ from quorate._util import terminal
 from quorate.kernel import Header, View, World, always
 from quorate.properties.consensus import Decided
 from quorate.protocols import build_world
+from quorate.workbench.sim.fault_schedule import Act, Action
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.scenario import Act, Action
 from quorate.workbench.sim.single_run import Run, simulate
 from quorate.workbench.studies.plots import log_log
 

@@ -13,8 +13,8 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Crash, brief, core
+from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.logical_clocks import lamport_clocks, vector_clocks
-from quorate.workbench.traces.spacetime import SpaceTime, Step
 
 STEP_US = 1
 """Steps take no time, so each is drawn with a length of one unit of the clock."""

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from quorate.kernel import By, Message, NodeId, Persist, forces, unwrapped
 from quorate.kernel.cost import Cost
+from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.logical_clocks import precedes, vector_clocks
-from quorate.workbench.traces.spacetime import SpaceTime, Step
 
 
 def measure(diagram: SpaceTime, counted: tuple[type[Message], ...] = ()) -> Cost:

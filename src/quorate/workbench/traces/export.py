@@ -8,11 +8,11 @@ from pathlib import Path
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Trace
 from quorate.workbench.traces.chrome import chrome
+from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.html import html
 from quorate.workbench.traces.jepsen import edn, json_lines
 from quorate.workbench.traces.mermaid import mermaid
 from quorate.workbench.traces.shiviz import shiviz
-from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 from quorate.workbench.traces.text_diagram import text_diagram
 
 TEXT_WIDTH = 120

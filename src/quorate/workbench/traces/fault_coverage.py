@@ -26,7 +26,7 @@ from quorate.kernel import (
     roles_of,
     until_send,
 )
-from quorate.workbench.traces.crashes import unheard_steps
+from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.step_descriptions import arrival_of
 
 FAULTS = (

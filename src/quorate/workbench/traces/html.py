@@ -17,7 +17,7 @@ from typing import Any
 import msgspec
 
 from quorate.kernel import Emit, Send, Start, brief, core, unwrapped
-from quorate.workbench.traces.spacetime import SpaceTime, Step
+from quorate.workbench.traces.diagram_model import SpaceTime, Step
 from quorate.workbench.traces.step_descriptions import describe_effect
 
 KINDS = ("start", "restart", "receive", "timeout", "choice", "crash")

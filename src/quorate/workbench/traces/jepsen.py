@@ -15,7 +15,7 @@ from typing import Any
 
 from quorate.kernel import Crash, NodeId, Output, Request, Start, brief, core
 from quorate.properties.linearizable import Called
-from quorate.workbench.traces.spacetime import SpaceTime, Step
+from quorate.workbench.traces.diagram_model import SpaceTime, Step
 
 Operation = dict[str, Any]
 """index, time (ns), type, process, f, value. In EDN, keys and each Keyword are keywords."""

@@ -9,7 +9,7 @@ Mattern, Virtual Time and Global States of Distributed Systems, 1989; Fidge 1988
 
 from __future__ import annotations
 
-from quorate.workbench.traces.spacetime import SpaceTime
+from quorate.workbench.traces.diagram_model import SpaceTime
 
 Clock = tuple[int, ...]
 """For each node of the diagram, how many of its steps can have influenced this one."""

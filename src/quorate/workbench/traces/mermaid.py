@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from quorate.kernel import Crash, Start, Timeout, brief, core
-from quorate.workbench.traces.spacetime import Sent, SpaceTime, Step
+from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
 
 _SPECIAL = {"#": "#35;", ";": "#59;", "%": "#37;", "<": "#lt;", ">": "#gt;"}
 

@@ -11,8 +11,8 @@ from __future__ import annotations
 import msgspec
 
 from quorate.kernel import core
+from quorate.workbench.traces.diagram_model import SpaceTime
 from quorate.workbench.traces.logical_clocks import vector_clocks
-from quorate.workbench.traces.spacetime import SpaceTime
 
 REGEX = r"(?<host>\S+) (?<clock>\{[^}]*\}) t=(?<time>\S+) kind=(?<kind>\S+) (?<event>.*)"
 """The first line of the file, which tells ShiViz how to parse the others."""

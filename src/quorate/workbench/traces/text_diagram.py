@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from quorate.kernel import Choice, Crash, Receive, Start, Timeout, brief, core
-from quorate.workbench.traces.spacetime import Sent, SpaceTime, Step
+from quorate.workbench.traces.diagram_model import Sent, SpaceTime, Step
 
 COLUMN_MAX = 18
 COLUMN_MIN = 4

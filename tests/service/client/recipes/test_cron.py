@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes import jobs
+from quorate.service.client.recipes import scheduled_job
 from quorate.service.client.recipes.cron import FIELDS, Field, Schedule
 
 
@@ -152,7 +152,7 @@ def test_hundreds_of_jobs_can_start_a_new_day_at_once() -> None:
     slots_of = Schedule._slots_of
     with (
         mock.patch.object(Schedule, "_slots_of", autospec=True, side_effect=slots_of) as days,
-        mock.patch.object(jobs, "Job", side_effect=jobs.Job) as made,
+        mock.patch.object(scheduled_job, "Job", side_effect=scheduled_job.Job) as made,
     ):
         for number in range(30):
             client.cron("* * * * *", name=f"job {number}")(mock.AsyncMock())

@@ -13,7 +13,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.channel import Channel
+from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.service.client.rpc.watch import Watch
 from quorate.testing import World, simulate
 from quorate.testing.host import Host
@@ -64,7 +64,7 @@ async def test_giving_up_a_place_in_a_semaphore_does_not_wake_all_waiters(world:
             async with client.semaphore("export", 20):
                 await asyncio.sleep(0.2 + number % 20 / 10)
 
-        with spy(Channel, "begin_watch") as begun:
+        with spy(ServiceHandle, "begin_watch") as begun:
             await asyncio.gather(*map(export, range(60)))
         assert begun.call_count < 200
 
@@ -101,13 +101,13 @@ async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: Worl
 async def test_a_single_attempt_to_acquire_a_lock_fails_when_answers_stop(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        begin = Channel.begin_watch
+        begin = ServiceHandle.begin_watch
 
-        def cut_off(channel: Channel, start: bytes, end: bytes) -> Watch:
+        def cut_off(service: ServiceHandle, start: bytes, end: bytes) -> Watch:
             world.host("scenario").isolate()
-            return begin(channel, start, end)
+            return begin(service, start, end)
 
-        with mock.patch.object(Channel, "begin_watch", cut_off), pytest.raises(Unavailable):
+        with mock.patch.object(ServiceHandle, "begin_watch", cut_off), pytest.raises(Unavailable):
             await asyncio.wait_for(client.lock("a", wait=0).acquire(), 60)
 
 

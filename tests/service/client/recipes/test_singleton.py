@@ -11,7 +11,7 @@ import pytest
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes import supervisor
+from quorate.service.client.recipes import restart_policy
 from quorate.service.client.recipes.lock import Lock
 from quorate.testing import Host, World, simulate
 from service.client.helpers import times_out
@@ -142,7 +142,7 @@ async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backof
             await lock.release()
         lock.check()
 
-    with mock.patch.object(supervisor, "log") as log:
+    with mock.patch.object(restart_policy, "log") as log:
         world.host("w1").run(worker, checks)
         await asyncio.sleep(10)
     assert len(starts) == 2

@@ -10,7 +10,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.wall_clock import WallClock
-from quorate.service.client.rpc.channel import Channel
+from quorate.service.client.rpc.service_handle import ServiceHandle
 
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
@@ -42,7 +42,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
         for number in range(400):
             client.cron("0 3 * * *", name=f"job {number}")(mock.AsyncMock())
         read = mock.AsyncMock(side_effect=Unavailable("enough"))
-        with mock.patch.object(Channel, "get", read):
+        with mock.patch.object(ServiceHandle, "get", read):
             async with client.lifespan():
                 while read.await_count < 400:
                     await asyncio.sleep(0)

@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable
 from quorate.service.api.errors import ServiceError, Unavailable
 from quorate.service.client.recipes.lock import Lock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
-from quorate.service.client.recipes.supervisor import (
+from quorate.service.client.recipes.restart_policy import (
     RETRY_S,
     raise_if_cancelled,
     run_isolated,

@@ -17,7 +17,7 @@ from quorate._version import __version__
 from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.client.rpc import embedded
+from quorate.service.client.rpc import folder_launcher
 from quorate.service.config import Address, check_same_cluster, client_address, resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
@@ -157,7 +157,7 @@ async def connect(
         # The folder may have grown into a cluster.
         host, port = client_address(random.choice(resolve_endpoints(host)))
         if not port:
-            await embedded.ensure_server(host, was_silent)
+            await folder_launcher.ensure_server(host, was_silent)
     link = Connection(receiver)
     loop = asyncio.get_running_loop()
     try:
@@ -165,7 +165,9 @@ async def connect(
             if port:
                 await connect_tcp(link, (host, port), timeout_s)
             else:
-                await loop.create_unix_connection(lambda: link, sock=embedded.open_socket(host))
+                await loop.create_unix_connection(
+                    lambda: link, sock=folder_launcher.open_socket(host)
+                )
             if not await link.greeted:
                 raise ConnectionResetError("the program that listens there is not a replica")
             check_same_cluster(location, link.hello.cluster)

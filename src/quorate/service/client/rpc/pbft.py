@@ -24,7 +24,7 @@ from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
-from quorate.service.api.pbft import Answers, node_credentials, replica_group
+from quorate.service.api.pbft_credentials import Answers, node_credentials, replica_group
 from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.dispatcher import SILENCE_S
 from quorate.service.client.rpc.leader import Connector

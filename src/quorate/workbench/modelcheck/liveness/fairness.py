@@ -20,7 +20,7 @@ import msgspec
 import numpy as np
 
 from quorate.kernel import Header, Property, Trace
-from quorate.workbench.lint.actor_access import ActorsRead
+from quorate.workbench.lint.predicate_dependencies import ActorsRead
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.liveness.ballot_folding import BallotFolding

@@ -15,7 +15,7 @@ import numpy as np
 import numpy.typing as npt
 
 from quorate.kernel import Choice, Receive, Timeout, TraceEvent, View, address, core
-from quorate.workbench.lint.actor_access import HiddenActors
+from quorate.workbench.lint.predicate_dependencies import HiddenActors
 from quorate.workbench.modelcheck.evaluator import view_of
 from quorate.workbench.modelcheck.search import UNEXPLORED, Search
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, RowLayout, RowSet

@@ -28,8 +28,8 @@ from quorate.properties.detection import (
 )
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.fault_options import Timing
+from quorate.workbench.sim.fault_schedule import Act, Action, conduct
 from quorate.workbench.sim.faults import Faults
-from quorate.workbench.sim.scenario import Act, Action, conduct
 from quorate.workbench.studies.detectors.quality import DETECTORS, NODES, STEPS_MAX, Detector
 
 CLASSES = {

@@ -37,7 +37,7 @@ from quorate.workbench import display
 from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.world_model import Envelope, Model
-from quorate.workbench.studies.flp.theorem import Decision, decision_of
+from quorate.workbench.studies.flp.trilemma import Decision, decision_of
 
 RUN_MAX = 300  # steps of a run that shows a reachable decision
 DETOURS_MAX = 400  # states explored in one stage

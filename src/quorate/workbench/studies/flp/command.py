@@ -13,8 +13,8 @@ from quorate.errors import UsageError
 from quorate.kernel import Header, Network, Trace, World
 from quorate.protocols import build_world, worlds_of
 from quorate.workbench import display
-from quorate.workbench.studies.flp import adversary, point_of_no_return, theorem
-from quorate.workbench.studies.flp.theorem import STATES_MAX
+from quorate.workbench.studies.flp import adversary, point_of_no_return, trilemma
+from quorate.workbench.studies.flp.trilemma import STATES_MAX
 
 ONE = "this one"
 
@@ -73,9 +73,9 @@ def flp_command(
         stalled = adversary.stall(first, stages, header=headers[name])
         _print(stalled, adversary.show, stalled.trace, trace, json)
         return 2 if stalled.stuck else 0
-    result = theorem.flp(worlds, network=network, states_max=states_max, headers=headers)
+    result = trilemma.flp(worlds, network=network, states_max=states_max, headers=headers)
     run = result.given_up.trace if result.given_up else None
-    _print(result, theorem.show, run, trace, json)
+    _print(result, trilemma.show, run, trace, json)
     return 0 if result.given_up else 2
 
 

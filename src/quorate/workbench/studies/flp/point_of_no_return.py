@@ -27,7 +27,7 @@ from quorate.workbench.modelcheck.liveness.scc import Lasso
 from quorate.workbench.modelcheck.liveness.state_graph import Int32s, Mask
 from quorate.workbench.modelcheck.search import Limits, Progress
 from quorate.workbench.modelcheck.world_model import Model
-from quorate.workbench.studies.flp.theorem import STATES_MAX, Decision, decision_of
+from quorate.workbench.studies.flp.trilemma import STATES_MAX, Decision, decision_of
 
 
 class Point(msgspec.Struct, frozen=True):

@@ -19,12 +19,12 @@ from quorate.workbench.studies.lecture import (
     coordination,
     failure_detectors,
     flp,
+    group_membership,
     paxos,
     pbft,
     rational_nodes,
     system_models,
     two_generals,
-    view_changes,
 )
 from quorate.workbench.studies.lecture.claim import Claim, Finding, verdict_of
 from quorate.workbench.studies.lecture.outline import HEADINGS
@@ -42,7 +42,7 @@ PARTS = (
     atomic_broadcast,
     byzantine_generals,
     pbft,
-    view_changes,
+    group_membership,
     cap,
 )
 

@@ -7,7 +7,7 @@ from typing import Any
 from quorate.kernel.cost import QUANTITIES, Cost
 from quorate.protocols import find
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.scripted import Crash, Delivery, Moment, Partition
+from quorate.workbench.sim.fault_script import Crash, Delivery, Moment, Partition
 from quorate.workbench.studies.cost import cost_rows
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated

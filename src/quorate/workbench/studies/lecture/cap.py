@@ -7,7 +7,7 @@ import functools
 from quorate.kernel import Network
 from quorate.properties.linearizable import Returned
 from quorate.protocols import build_world
-from quorate.workbench.sim.scripted import Crash, Moment, run_scripted
+from quorate.workbench.sim.fault_script import Crash, Moment, run_scripted
 from quorate.workbench.studies.cap.experiment import (
     DURING,
     Plan,

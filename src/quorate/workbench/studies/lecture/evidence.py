@@ -14,9 +14,9 @@ from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Task, campaign
 from quorate.workbench.sim.campaigns import CHUNK
-from quorate.workbench.sim.causal_trace import violation_kind
-from quorate.workbench.sim.scripted import Fault, run_scripted
-from quorate.workbench.studies.flp.theorem import flp
+from quorate.workbench.sim.editable_trace import violation_kind
+from quorate.workbench.sim.fault_script import Fault, run_scripted
+from quorate.workbench.studies.flp.trilemma import flp
 from quorate.workbench.studies.lecture.claim import Finding
 
 

@@ -10,7 +10,7 @@ from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.studies.detectors.classes import CLASSIFIED, MODELS, NONE, classify
 from quorate.workbench.studies.detectors.quality import DETECTORS as GRADED
 from quorate.workbench.studies.detectors.quality import NODES, PING_MS, WATCHED_MS, grade
-from quorate.workbench.studies.flp.theorem import BLOCKS
+from quorate.workbench.studies.flp.trilemma import BLOCKS
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
 from quorate.workbench.traces.cost import measure

@@ -5,9 +5,9 @@ from __future__ import annotations
 from quorate.kernel import Header, Output
 from quorate.properties.delivery import Delivered
 from quorate.protocols import build_world
-from quorate.workbench.sim.scripted import Crash, Moment, Partition, run_scripted
+from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
 from quorate.workbench.studies.flp.adversary import stall
-from quorate.workbench.studies.flp.theorem import BLOCKS, DISAGREES, NEVER, flp
+from quorate.workbench.studies.flp.trilemma import BLOCKS, DISAGREES, NEVER, flp
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import gives_up, simulated
 

@@ -13,9 +13,9 @@ from quorate.protocols import build_world, find
 from quorate.protocols.paxos import Acceptor
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
-from quorate.workbench.sim.scripted import Crash, Fault, Moment, run_scripted
+from quorate.workbench.sim.fault_script import Crash, Fault, Moment, run_scripted
 from quorate.workbench.studies.flp.point_of_no_return import points_of_no_return
-from quorate.workbench.studies.flp.theorem import NEVER
+from quorate.workbench.studies.flp.trilemma import NEVER
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, gives_up, simulated
 from quorate.workbench.studies.paxos_timeouts import DELAY_MS, sweep

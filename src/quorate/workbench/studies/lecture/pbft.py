@@ -7,7 +7,7 @@ from collections import Counter
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world, find
 from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
-from quorate.workbench.sim.scripted import (
+from quorate.workbench.sim.fault_script import (
     Crash,
     Delivery,
     Fault,

@@ -15,10 +15,10 @@ from quorate.properties.replication import Accepted
 from quorate.protocols import build_world
 from quorate.workbench.adversary import with_adversaries
 from quorate.workbench.sim import Task
-from quorate.workbench.sim.scripted import run_scripted
+from quorate.workbench.sim.fault_script import run_scripted
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import simulated
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 
 SECTION = "Node faults and failures"
 BAR = "Aiyer et al., BAR Fault Tolerance for Cooperative Services, SOSP 2005"

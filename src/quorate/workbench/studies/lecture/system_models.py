@@ -7,13 +7,13 @@ from collections.abc import Mapping
 from quorate.kernel import Header, Receive, Trace, World, core
 from quorate.protocols import build_world, find
 from quorate.workbench.sim import Faults, Task, replay, simulate
+from quorate.workbench.sim.fault_script import Crash, Moment, Partition, run_scripted
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.scripted import Crash, Moment, Partition, run_scripted
 from quorate.workbench.sim.topology import FULL
 from quorate.workbench.studies.cost import expected
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 
 LYNCH = "Lynch, Distributed Algorithms, 1996"
 FLOODING = "flooding_consensus"

@@ -13,8 +13,8 @@ from quorate.properties.bank import balance
 from quorate.properties.register import atomic
 from quorate.protocols.bank import CashMachine
 from quorate.protocols.two_generals import General
+from quorate.workbench.sim.fault_schedule import RECEIVER, SENDER, Act, Action, Scenario
 from quorate.workbench.sim.monitor import NO_DEADLOCK
-from quorate.workbench.sim.scenario import RECEIVER, SENDER, Act, Action, Scenario
 from quorate.workbench.studies.two_generals import report
 
 LEADER: dict[str, tuple[str, str]] = {

@@ -15,9 +15,9 @@ from quorate.kernel import Trace, World, brief
 from quorate.protocols import build_world
 from quorate.workbench import display
 from quorate.workbench.sim import Faults, Run, Task, simulate
-from quorate.workbench.sim.scenario import Scenario, read_scenario
+from quorate.workbench.sim.fault_schedule import Scenario, read_scenario
 from quorate.workbench.studies.scenarios.builtin import find_scenario, scenarios_of
-from quorate.workbench.traces.spacetime import build_diagram
+from quorate.workbench.traces.diagram_model import build_diagram
 
 LIST = "list"
 SEEDS = 100

@@ -7,7 +7,7 @@ import doctest
 import pytest
 
 from quorate.errors import UsageError
-from quorate.workbench.sim import Faults, Sandbox, sandbox, simulate
+from quorate.workbench.sim import Faults, Sandbox, manual_run, simulate
 from workbench.sim.toys import HEADER, Clumsy, Counter, Got, Sender, world
 
 
@@ -17,7 +17,7 @@ def pings(count: int = 30) -> Sandbox:
 
 
 def test_the_examples_give_the_stated_results() -> None:
-    failed, tried = doctest.testmod(sandbox)
+    failed, tried = doctest.testmod(manual_run)
     assert failed == 0
     assert tried > 20
 

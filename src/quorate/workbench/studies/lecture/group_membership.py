@@ -6,11 +6,11 @@ from quorate.kernel import Header
 from quorate.properties.views import Installed
 from quorate.protocols import build_world
 from quorate.workbench.sim import Faults, simulate
-from quorate.workbench.sim.scenario import Act, Action
+from quorate.workbench.sim.fault_schedule import Act, Action
 from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, simulated
 from quorate.workbench.traces.cost import measure
-from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
+from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 
 VIEWS = "views"
 SECTION = "Aside: View Changes"

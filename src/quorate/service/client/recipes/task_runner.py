@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from quorate.service.client.recipes.wall_clock import WallClock
 
 
-class Scheduler:
+class TaskRunner:
     """Collects decorated functions, and runs each when it is this process's turn.
 
     Mistakes are reported when a function is added, not when it is first due, perhaps at night.
@@ -55,7 +55,7 @@ class Scheduler:
     ) -> None:
         """Run `function` on a schedule."""
         # Imported here, so that programs without jobs start faster.
-        from quorate.service.client.recipes.jobs import Job
+        from quorate.service.client.recipes.scheduled_job import Job
         from quorate.service.client.recipes.wall_clock import WallClock
 
         if self._clock is None:

@@ -25,9 +25,9 @@ from quorate.kernel import (
 from quorate.kernel.trace import digest
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import find_mutants
-from quorate.workbench.traces.crashes import unheard_steps
+from quorate.workbench.traces.crash_effects import unheard_steps
+from quorate.workbench.traces.diagram_model import OUTSIDE_MAX, SpaceTime, build_diagram
 from quorate.workbench.traces.logical_clocks import lamport_clocks, precedes, vector_clocks
-from quorate.workbench.traces.spacetime import OUTSIDE_MAX, SpaceTime, build_diagram
 from workbench.sim.toys import HEADER, Clumsy, Counter, Ping, Sender, run, world
 from workbench.traces.conditions import WORLDS, diagrams, stormy
 

@@ -82,7 +82,7 @@ from typing import TypeVar
 
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId, Output, World, roles_of
-from quorate.workbench.adversary.traitor import with_traitors
+from quorate.workbench.adversary.arbitrary_sender import with_traitors
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.node import SimNode

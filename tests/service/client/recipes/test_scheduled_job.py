@@ -21,8 +21,8 @@ from quorate.service.api.errors import Unavailable
 from quorate.service.api.results import WriteResult
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.cron import Schedule
-from quorate.service.client.recipes.jobs import Job, JobRun, Progress, ProgressKey
 from quorate.service.client.recipes.lock_queue import LockSpec
+from quorate.service.client.recipes.scheduled_job import Job, JobRun, Progress, ProgressKey
 from quorate.service.client.recipes.wall_clock import WallClock
 from quorate.service.client.rpc import session
 from quorate.testing import World, simulate

@@ -22,8 +22,7 @@ from quorate.service.api.errors import LockLost, OutcomeUnknown, RequestFailed
 from quorate.service.client.recipes.cron import Schedule
 from quorate.service.client.recipes.lock import Lock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
-from quorate.service.client.recipes.store import Store
-from quorate.service.client.recipes.supervisor import (
+from quorate.service.client.recipes.restart_policy import (
     RETRY_MAX_S,
     RETRY_S,
     log,
@@ -31,6 +30,7 @@ from quorate.service.client.recipes.supervisor import (
     run_isolated,
     supervise,
 )
+from quorate.service.client.recipes.store import Store
 from quorate.service.client.recipes.wall_clock import WallClock
 from quorate.service.client.rpc.backoff import Backoff
 

@@ -12,9 +12,9 @@ from quorate.kernel import Crash, Header, Network, Trace, World
 from quorate.workbench.modelcheck.state_coverage import Reachable
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Faults, Task, simulate
-from quorate.workbench.sim.scenario import Act, Action
+from quorate.workbench.sim.fault_schedule import Act, Action
+from quorate.workbench.traces.diagram_model import SpaceTime, build_diagram
 from quorate.workbench.traces.fault_coverage import FAULTS, SEEN, Pair, pairs_of
-from quorate.workbench.traces.spacetime import SpaceTime, build_diagram
 
 LOSSY = {"drop": "0.2", "duplicate": "0.2", "delay": "0.3"}
 WORLDS = ("paxos", "two_phase_commit", "ben_or", "reliable_link", "two_generals", "paxos_commit")

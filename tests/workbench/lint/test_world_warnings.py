@@ -27,7 +27,7 @@ from quorate.kernel import (
 )
 from quorate.properties.consensus import agreement
 from quorate.protocols import build_world
-from quorate.workbench.lint.rules import find_warnings
+from quorate.workbench.lint.world_warnings import find_warnings
 from quorate.workbench.modelcheck import check
 from quorate.workbench.sim import Faults, simulate
 

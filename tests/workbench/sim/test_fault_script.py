@@ -10,7 +10,7 @@ from quorate.kernel import World
 from quorate.properties.commit import ending
 from quorate.protocols import build_world
 from quorate.protocols.two_phase_commit import INQUIRE_MS
-from quorate.workbench.sim.scripted import (
+from quorate.workbench.sim.fault_script import (
     Crash,
     Delivery,
     Fault,

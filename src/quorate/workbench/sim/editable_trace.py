@@ -38,7 +38,7 @@ from quorate.workbench.sim.trace_executor import (
     Execution,
     Impossible,
 )
-from quorate.workbench.traces.crashes import final_crashes, unheard_steps
+from quorate.workbench.traces.crash_effects import final_crashes, unheard_steps
 from quorate.workbench.traces.step_descriptions import arrival_of, handled, role_of
 
 Ref = tuple[int, NodeId, NodeId, str, int]

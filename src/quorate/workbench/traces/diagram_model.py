@@ -32,7 +32,7 @@ from quorate.kernel import (
     until_send,
     unwrapped,
 )
-from quorate.workbench.traces.crashes import unheard_steps
+from quorate.workbench.traces.crash_effects import unheard_steps
 from quorate.workbench.traces.step_descriptions import (
     Link,
     arrival_of,

@@ -1,8 +1,8 @@
 """A local folder instead of a cluster: how clients reach the process that serves it.
 
 If no process serves the folder, or it hangs, a client starts `python -m
-quorate.service.server.embedded FOLDER`. This prints nothing and serves the folder, unless another
-process does.
+quorate.service.server.folder_daemon FOLDER`. This prints nothing and serves the folder, unless
+another process does.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from quorate._util.threads import THREADS
-from quorate.service.api.paths import SOCKET, lock_directory
+from quorate.service.api.folder_layout import SOCKET, lock_directory
 
 NAME_BYTES_MAX = 96
 """The longest path of a folder. With SOCKET, the address of a Unix socket has at most 103 bytes on
@@ -106,7 +106,7 @@ def start_server(folder: str) -> None:
     paths = [stdlib, os.path.join(stdlib, "lib-dynload"), *paths]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(paths)}
     environment.pop("PYTHONOPTIMIZE", None)  # replicas rely on assertions
-    command = [_python(), "-P", "-m", "quorate.service.server.embedded", folder]
+    command = [_python(), "-P", "-m", "quorate.service.server.folder_daemon", folder]
     try:
         started = subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,

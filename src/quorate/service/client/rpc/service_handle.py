@@ -34,10 +34,10 @@ from quorate.service.config import (
 )
 
 
-class Channel:
+class ServiceHandle:
     """Checks requests and hands them to the dispatcher of the running event loop.
 
-    The dispatcher's tasks and timers do not refer to the channel. So a channel that is no longer
+    The dispatcher's tasks and timers do not refer to the service. So a service that is no longer
     used is garbage-collected, and then stops its dispatcher.
 
     Attributes:
@@ -221,13 +221,13 @@ class Channel:
         return (await self.write(messages.KeepAlive(lease_id))).succeeded
 
     async def revoke(self, lease_id: int, timeout: float) -> None:
-        """End a lease, over a temporary channel if this one is closed."""
+        """End a lease, over a temporary service if this one is closed."""
         command = messages.Revoke(lease_id)
         if not self.closed:
             await self.write(command, timeout)
             return
         # The caller waits `self.timeout` at most, and its program may end then: be done earlier.
-        async with Channel(self._location, self.timeout / 2) as temporary:
+        async with ServiceHandle(self._location, self.timeout / 2) as temporary:
             await temporary.write(command)
 
     def begin_watch(

@@ -22,9 +22,9 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown
-from quorate.service.client.rpc import embedded
-from quorate.service.server import embedded as serving
-from quorate.service.server.embedded import folder_config
+from quorate.service.client.rpc import folder_launcher
+from quorate.service.server import folder_daemon as serving
+from quorate.service.server.folder_daemon import folder_config
 from service.counting import HANG_S, Workers, server_of
 
 pytestmark = pytest.mark.slow
@@ -161,8 +161,8 @@ def test_a_process_forked_while_a_server_started_does_not_block_the_client(
     os.mkfifo(pipe)
     python.write_text(f'#!/bin/sh\ncat "{pipe}" &\nexec "{sys.executable}" "$@"\n')
     python.chmod(0o700)
-    monkeypatch.setattr(embedded, "_python", lambda: str(python))
-    monkeypatch.setattr(embedded, "POLL_S", 0.1)
+    monkeypatch.setattr(folder_launcher, "_python", lambda: str(python))
+    monkeypatch.setattr(folder_launcher, "POLL_S", 0.1)
     try:
         with Client(folder, HANG_S) as client:
             assert client.put("colour", "green") == 1
@@ -178,13 +178,13 @@ def test_why_a_folder_is_not_served_is_reported_although_a_hung_server_listens(
     os.mkfifo(pipe)
     python.write_text(f'#!/bin/sh\ncat "{pipe}"\n')
     python.chmod(0o700)
-    monkeypatch.setattr(embedded, "_python", lambda: str(python))
-    monkeypatch.setattr(embedded, "POLL_S", 0.1)
+    monkeypatch.setattr(folder_launcher, "_python", lambda: str(python))
+    monkeypatch.setattr(folder_launcher, "POLL_S", 0.1)
     monkeypatch.chdir(tmp_path)
     with socket.socket(socket.AF_UNIX) as hangs, ThreadPoolExecutor() as threads:
-        hangs.bind(embedded.SOCKET)
+        hangs.bind(folder_launcher.SOCKET)
         hangs.listen()
-        told = threads.submit(embedded.start_server, ".")
+        told = threads.submit(folder_launcher.start_server, ".")
         silent, _ = hangs.accept()  # the client checks whether the folder is served
         pipe.write_text("it cannot be killed")
         with pytest.raises(OSError, match=r"^it cannot be killed$"):
@@ -249,18 +249,18 @@ def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder
     expect_unavailable(folder, f"`quorate backup NEW --survivor {data}`")
 
 
-@pytest.mark.parametrize("names", [embedded.FD_DIRECTORY, "/none, as on macOS"])
+@pytest.mark.parametrize("names", [folder_launcher.FD_DIRECTORY, "/none, as on macOS"])
 def test_a_folder_may_have_a_long_path(
     names: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = tmp_path / ("long" * 30)
     folder.mkdir()
     monkeypatch.chdir(folder)
-    monkeypatch.setattr(embedded, "FD_DIRECTORY", names)
+    monkeypatch.setattr(folder_launcher, "FD_DIRECTORY", names)
     with socket.socket(socket.AF_UNIX) as server:
-        server.bind(embedded.SOCKET)
+        server.bind(folder_launcher.SOCKET)
         server.listen()
-        embedded.open_socket(str(folder)).close()
+        folder_launcher.open_socket(str(folder)).close()
 
 
 def test_the_name_of_a_folder_need_not_be_valid_text(tmp_path: Path) -> None:

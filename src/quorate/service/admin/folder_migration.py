@@ -10,8 +10,8 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
+from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import MemberAction, Reconfigure, Refused
-from quorate.service.api.paths import LOCK_FILE
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import (
     CLUSTER_FILE,
@@ -23,7 +23,7 @@ from quorate.service.config import (
     client_address,
     save_config,
 )
-from quorate.service.server.embedded import folder_config, kill_server
+from quorate.service.server.folder_daemon import folder_config, kill_server
 
 TIMEOUT_S = 30.0
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from quorate.service.api.messages import Get, OpenSession, Put, Query, Write
-from quorate.service.replication import flow_control
-from quorate.service.replication.flow_control import AnswerQueue
+from quorate.service.replication import answer_queue
+from quorate.service.replication.answer_queue import AnswerQueue
 from quorate.service.store.state_machine import StateMachine
 
 
@@ -32,9 +32,9 @@ class Slow:
 def test_a_large_read_by_a_slow_client_does_not_fill_the_memory(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(flow_control, "FRAME_BYTES", 1000)
-    monkeypatch.setattr(flow_control, "UNSENT_BYTES_MAX", 5000)
-    monkeypatch.setattr(flow_control, "RETRY_S", 0)
+    monkeypatch.setattr(answer_queue, "FRAME_BYTES", 1000)
+    monkeypatch.setattr(answer_queue, "UNSENT_BYTES_MAX", 5000)
+    monkeypatch.setattr(answer_queue, "RETRY_S", 0)
     store, client = StateMachine(), Slow()
     store.write(Write(1, 1, 1, 0, [OpenSession(), Put(b"key", bytes(500))]))
 
@@ -52,7 +52,7 @@ def test_a_large_read_by_a_slow_client_does_not_fill_the_memory(
 
 def test_many_reads_at_once_do_not_block_the_leader(monkeypatch: pytest.MonkeyPatch) -> None:
     """Each may return a page of 10,000 items, so the leader must do other work in between."""
-    monkeypatch.setattr(flow_control, "TIME_SLICE_S", 0)
+    monkeypatch.setattr(answer_queue, "TIME_SLICE_S", 0)
     store, clients = StateMachine(), [Slow() for _ in range(20)]
     store.write(Write(1, 1, 1, 0, [OpenSession(), Put(b"key", b"value")]))
 

@@ -1,4 +1,4 @@
-"""The process that serves a folder: `python -m quorate.service.server.embedded FOLDER`.
+"""The process that serves a folder: `python -m quorate.service.server.folder_daemon FOLDER`.
 
 It is the only replica of a cluster, and listens at the Unix socket FOLDER/socket. A client that
 finds no such process starts one, and several clients may do so at the same time. The process that
@@ -28,7 +28,7 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from quorate.service.api.paths import (
+from quorate.service.api.folder_layout import (
     DATA_PREFIX,
     HEALTH_SOCKET,
     LOCK_FILE,

@@ -12,8 +12,8 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.jobs import JobRun
 from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.scheduled_job import JobRun
 from quorate.testing import World, simulate
 from service.simulated import ENDPOINTS, start_replicas
 

@@ -17,7 +17,7 @@ from quorate.service.api.messages import (
     Written,
 )
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.atomic import Transaction
+from quorate.service.client.recipes.transaction import Transaction
 from service.client.scripted import ScriptedClient, ScriptedReplica
 from service.results import applied
 

@@ -38,7 +38,7 @@ from quorate.kernel import (
     events,
     unwrapped,
 )
-from quorate.workbench.sim.causal_trace import is_timed
+from quorate.workbench.sim.editable_trace import is_timed
 from quorate.workbench.sim.monitor import Monitor
 from quorate.workbench.sim.trace_executor import (
     Envelope,
