@@ -65,9 +65,6 @@ MAY_IMPORT: dict[str, set[str]] = {
 }  # fmt: skip
 """What each part may import, besides itself and EVERYWHERE. The most specific entry applies."""
 
-NOT_CUT_YET = {
-}  # fmt: skip
-
 IMPURE = {
     "asyncio", "datetime", "logging", "os", "random", "secrets", "socket", "threading", "time",
     "uuid",
@@ -117,7 +114,7 @@ def test_each_part_imports_only_what_it_may() -> None:
         offenders += [
             f"{label(path)} imports {other}"
             for other in sorted(own_imports(path))
-            if not any(within(other, each) for each in allowed) and label(path) not in NOT_CUT_YET
+            if not any(within(other, each) for each in allowed)
         ]
     assert offenders == []
 

@@ -56,7 +56,7 @@ def world(network: Network, crashes: int, again: bool, keeps: bool) -> World:
         crashes=crashes,
     )
 """
-PROMISES = {
+PROPERTIES_BY_NAME = {
     "all arrives": "eventually('p', lambda v: says(v, lambda read: {*read} == {1, 2}), True)",
     "in order": "always('p', lambda v: says(v, lambda read: [*read] == sorted(read)), None, True)",
     "once": "always('p', lambda v: says(v, lambda read: len(read) == len({*read})), None, True)",
@@ -65,7 +65,7 @@ PROMISES = {
 
 
 @pytest.mark.parametrize(
-    ("promise", "network", "crashes", "again", "keeps", "holds"),
+    ("checked", "network", "crashes", "again", "keeps", "holds"),
     [
         ("all arrives", "set", 0, False, False, False),
         ("all arrives", "set", 0, True, False, True),
@@ -87,7 +87,7 @@ PROMISES = {
 )
 def test_checker_and_simulator_agree(
     tmp_path: Path,
-    promise: str,
+    checked: str,
     network: str,
     crashes: int,
     again: bool,
@@ -95,7 +95,7 @@ def test_checker_and_simulator_agree(
     holds: bool,
 ) -> None:
     file = tmp_path / "letters.py"
-    file.write_text(WORLDS.replace("PROPERTY", PROMISES[promise]))
+    file.write_text(WORLDS.replace("PROPERTY", PROPERTIES_BY_NAME[checked]))
     settings = {"network": network, "crashes": crashes, "again": again, "keeps": keeps}
     words = [str(file), *(f"--set={name}={value}" for name, value in settings.items())]
     codes = run(["check", *words]), run(["simulate", *words, "--seeds=60", "--no-shrink"])
