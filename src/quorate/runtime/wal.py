@@ -64,19 +64,22 @@ class NoWal:
         self.actor = actor
 
     def append(self, effects: tuple[Effect, ...]) -> bool:
+        """Store nothing, so no fsync is needed."""
         return False
 
     def prepare_sync(self) -> Work:
+        """Return work that does nothing."""
         return self.sync
 
     def sync(self) -> None:
-        pass
+        """Do nothing."""
 
     def rewrite(self, actor: Actor) -> tuple[Work, Work]:
+        """Return work that does nothing."""
         return self.sync, self.sync
 
     def close(self) -> None:
-        pass
+        """Do nothing."""
 
 
 class _Segment(msgspec.Struct):

@@ -18,6 +18,7 @@ ENDPOINTS = {"n1": "a:1", "n2": "b:1", "n3": "c:1"}
 HEALTHY = Report(
     "n1", "orders", "follower", "n2", "", 9, 9, 9, 9, 0, ENDPOINTS,
     members=dict.fromkeys(ENDPOINTS, "voter"), version="1.0", disk_free=1 << 40, clients_max=60_000,
+    linked=[*ENDPOINTS],
 )  # fmt: skip
 
 
