@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+from pathlib import Path
 
 _CLOCK = getattr(time, "CLOCK_BOOTTIME", getattr(time, "CLOCK_MONOTONIC", None))
 
@@ -15,6 +16,19 @@ def now() -> float:
     so it cannot tell whether a lease is still valid.
     """
     return time.monotonic() if _CLOCK is None else time.clock_gettime(_CLOCK)
+
+
+def boot_id() -> str | None:
+    """Identify the boot clock: processes with the same id can compare their readings of `now`.
+
+    Returns None if the system does not tell, as only Linux does.
+    """
+    try:
+        boot = Path("/proc/sys/kernel/random/boot_id").read_text()
+        offsets = Path("/proc/self/timens_offsets")  # a container may have a shifted clock
+        return boot + offsets.read_text() if offsets.exists() else boot
+    except OSError:
+        return None
 
 
 def use_boot_clock(loop: asyncio.AbstractEventLoop) -> None:

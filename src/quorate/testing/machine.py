@@ -29,6 +29,7 @@ class Machine:
         self.address = f"10.0.{number >> 8}.{number & 255}"
         self.now = queue.now
         self.powered = True
+        self.power_losses = 0
         self.running = False  # whether there is a process, paused or not
         # Tells the process that a socket may have become ready.
         self.touch: Callable[[int], None] = lambda fd: None

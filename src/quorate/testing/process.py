@@ -87,6 +87,7 @@ class Process:
         """Lose power. Other hosts are not told, and data not yet synced to disk may be lost."""
         self.queue.note(self.name, "loses power")
         self.machine.powered = False
+        self.machine.power_losses += 1
         self._restart_at = NEVER
         for sock in list(self.sockets.values()):
             sock.vanish()

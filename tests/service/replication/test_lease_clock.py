@@ -1,29 +1,187 @@
-"""A leader writes the time into the log when a lease is due to end."""
+"""Leases never end early, and end within a bound across restarts, reboots and elections."""
 
 from __future__ import annotations
 
 import asyncio
+import itertools
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+import msgspec
+import pytest
 import uvloop
 
+from quorate import AsyncClient
 from quorate.kernel import Ballot
 from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos
 from quorate.service.api import messages
-from service.fakes import (
-    decided,
-    paxos_leader,
-)
+from quorate.service.client.rpc.admin import collect_reports
+from quorate.service.replication import compaction
+from quorate.service.store.log_entry import Entry, Stamp
+from quorate.testing import Host, World, simulate, start_service
+from service.fakes import decided, first_write, paxos_leader
+
+TTL_S = 30.0
+CHECKPOINT_S = 1.0
+ELECTION_S = 1.5  # at most, in these tests
+SEEDS = 2
+
+
+async def leave_a_lock(world: World, ttl_s: float = TTL_S) -> float:
+    """Take a lock on a host that then crashes. Returns the time just before it was requested."""
+    holder = world.host("holder")
+    requested: list[float] = []
+
+    async def hold() -> None:
+        client = AsyncClient(timeout=20)
+        await client.put("ready", "")
+        asked_s = world.now
+        async with client.lock("report", ttl=ttl_s):
+            requested.append(asked_s)
+            await asyncio.sleep(ttl_s)
+
+    holder.restart()
+    holding = holder.run(hold)
+    while not requested:
+        await asyncio.sleep(0.01)
+    holder.crash()
+    holding.cancel()
+    return requested[0]
+
+
+async def is_locked() -> bool:
+    """Only read, so that the cluster stays quiet."""
+    async with AsyncClient(timeout=20) as client:
+        return bool(await client.locks())
+
+
+async def sleep_until(world: World, at_s: float) -> None:
+    assert world.now <= at_s
+    await asyncio.sleep(at_s - world.now)
+
+
+async def leader_among(world: World, endpoints: Sequence[str]) -> Host:
+    while True:
+        for report in await collect_reports(endpoints, 0.1):
+            if report.leads:
+                return world.host(report.node)
+        await asyncio.sleep(0.05)
+
+
+@pytest.mark.parametrize("first_request", ["read", "write"])
+@pytest.mark.parametrize("snapshots", [False, True])
+def test_the_time_counts_in_which_a_single_replica_is_not_running(
+    first_request: str, snapshots: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """This is a folder that is used now and then. The time of day is of no help."""
+    if snapshots:
+        monkeypatch.setattr(compaction.Compactor, "_is_due", lambda _: True)
+
+    async def scenario(world: World) -> None:
+        start_service(world, ["n1"])
+        host = world.host("n1")
+        asked_s = await leave_a_lock(world)
+        for share, jump_s in ((0.3, 1e6), (0.6, 1e6), (0.97, -3e6)):
+            host.crash()
+            host.clocks.jump(jump_s)
+            await sleep_until(world, asked_s + share * TTL_S)
+            host.restart()
+            assert await is_locked()
+        host.crash()
+        await sleep_until(world, asked_s + TTL_S + 0.1)
+        host.restart()
+        if first_request == "read":
+            assert not await is_locked()
+        else:
+            async with AsyncClient() as client, client.lock("report", wait=0):
+                pass
+
+    simulate(scenario, seeds=SEEDS)
+
+
+def test_a_reboot_adds_no_more_than_its_duration_and_one_checkpoint() -> None:
+    reboots = 5
+    down_s = 2.0
+
+    async def scenario(world: World) -> None:
+        start_service(world, ["n1"])
+        host = world.host("n1")
+        asked_s = await leave_a_lock(world)
+        for _ in range(reboots):
+            await asyncio.sleep(3.5)
+            host.lose_power()
+            host.clocks.jump(1e6)
+            await asyncio.sleep(down_s)
+            host.restart()
+        await sleep_until(world, asked_s + TTL_S - 0.1)
+        assert await is_locked()
+        await sleep_until(world, asked_s + TTL_S + reboots * (down_s + CHECKPOINT_S))
+        assert not await is_locked()
+
+    simulate(scenario, seeds=SEEDS)
+
+
+@pytest.mark.parametrize("fault", [Host.crash, Host.lose_power, Host.pause])
+def test_a_lease_ends_in_a_quiet_cluster_whose_leader_keeps_changing(fault: Any) -> None:
+    async def scenario(world: World) -> None:
+        endpoints = start_service(world)
+        asked_s = await leave_a_lock(world, ttl_s=20)
+        for changes in itertools.count():
+            if not await is_locked():
+                assert world.now >= asked_s + 20
+                return
+            assert world.now < asked_s + 20 + min(changes * (ELECTION_S + CHECKPOINT_S), 10)
+            leader = await leader_among(world, endpoints)
+            fault(leader)
+            await asyncio.sleep(ELECTION_S)
+            leader.resume()
+            leader.restart()
+            await asyncio.sleep(1)
+
+    simulate(scenario, seeds=SEEDS)
+
+
+def test_a_new_leader_does_not_make_up_for_time_that_an_earlier_one_lost() -> None:
+    """The others see the store's time fall behind their clocks, while leases are granted by it."""
+
+    async def scenario(world: World) -> None:
+        slow = await leader_among(world, start_service(world))
+        await leave_a_lock(world, ttl_s=1)
+        slow.clocks.drift(0.7)
+        await asyncio.sleep(15)
+        asked_s = await leave_a_lock(world, ttl_s=6)
+        slow.crash()
+        await sleep_until(world, asked_s + 5.9)
+        assert await is_locked()
+
+    simulate(scenario, seeds=SEEDS)
+
+
+def test_the_time_of_an_entry_does_not_count_behind_one_that_its_leader_did_not_know(
+    tmp_path: Path,
+) -> None:
+    """A deposed leader's tick can still be decided, after a lease that its successor granted."""
+
+    async def body() -> None:
+        leader, _ = paxos_leader(tmp_path)
+        grant = Entry(2, 1, 5_000, [first_write(messages.Grant(1_000))], stamp=Stamp(slot=1))
+        tick = Entry(3, 1, 9_000, [], stamp=Stamp(slot=1))
+        for slot, entry in enumerate((grant, tick), 1):
+            leader.on_output("n1", Decided(slot, msgspec.msgpack.encode(entry)))
+        assert leader.machine.now_ms == 5_000
+        assert len(leader.machine.leases) == 1
+
+    asyncio.run(body())
 
 
 def test_a_short_lease_ends_in_time_beside_a_long_one(tmp_path: Path) -> None:
     async def body() -> None:
         leader, _ = paxos_leader(tmp_path)
         leader.on_output("n1", decided(1, messages.Grant(600_000)))
-        leader.on_output("n1", decided(2, messages.Grant(2_000)))
-        assert leader._lease_clock._timer_at < asyncio.get_running_loop().time() + 3
+        leader.on_output("n1", decided(2, messages.Grant(100)))
+        assert leader._lease_clock._timer_at < asyncio.get_running_loop().time() + 0.2
 
     asyncio.run(body())
 

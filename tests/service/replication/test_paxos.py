@@ -19,7 +19,7 @@ from quorate.protocols import multi_paxos, reconfigurable_paxos
 from quorate.protocols.reconfigurable_paxos import Member, value_of
 from quorate.service.api import messages
 from quorate.service.replication import paxos
-from quorate.service.store.log_entry import EntryKind, encode_entry
+from quorate.service.store.log_entry import EntryKind, Stamp, encode_entry
 from quorate.service.store.state_machine import StateMachine
 from service.fakes import (
     FakeClient,
@@ -213,7 +213,7 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
 def test_a_copy_is_another_store_though_its_original_was_a_copy_too(tmp_path: Path) -> None:
     """Before it leads, it may learn from others what has made the original another store."""
     leader, node = restored_leader(tmp_path)
-    leader.on_output("n1", Decided(1, encode_entry(EntryKind.NEW_STORE_ID, 1, 0)))
+    leader.on_output("n1", Decided(1, encode_entry(EntryKind.NEW_STORE_ID, 1, 0, Stamp())))
     leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
     assert [entry.kind for entry in node.entries()] == [EntryKind.NEW_STORE_ID]
     leader.on_output("n1", Decided(2, node.proposed()[0]))

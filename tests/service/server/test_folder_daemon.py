@@ -54,6 +54,26 @@ def add_as_a_new_process(folder: Path) -> None:
     add(Client(folder, HANG_S), 10)
 
 
+def die_with_a_lock(folder: Path, ttl_s: float) -> None:
+    with Client(folder, HANG_S).lock("report", ttl=ttl_s):
+        os._exit(0)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has a boot id")
+def test_a_lock_runs_out_while_no_process_serves_the_folder(folder: Path) -> None:
+    ttl_s = 3.0
+    holder = multiprocessing.get_context("spawn").Process(
+        target=die_with_a_lock, args=(folder, ttl_s)
+    )
+    holder.start()
+    holder.join()
+    assert holder.exitcode == 0
+    serving.stop_server(folder, HANG_S)
+    time.sleep(ttl_s)
+    with Client(folder, HANG_S) as client, client.lock("report", wait=0):
+        pass
+
+
 def test_a_client_without_endpoints_uses_a_folder(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 from quorate import RequestFailed
 from quorate.service.api.messages import PAGE_BYTES, Command, OpenSession, Put, Range, Write
 from quorate.service.store.cursor import Chunk
-from quorate.service.store.log_entry import Entry, EntryKind
+from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.state_machine import StateMachine
 from service.results import DONE
 
@@ -40,7 +40,7 @@ def advance(
     store: StateMachine, now_ms: int, origin: int = 0, kind: EntryKind = EntryKind.TICK
 ) -> None:
     """Apply an entry without writes."""
-    store.apply(Entry(origin, 0, now_ms, [], kind))
+    store.apply(Entry(origin, 0, now_ms, [], kind, Stamp(store.slot)))
 
 
 def paged(store: StateMachine, *where: Any) -> tuple[Chunk, bool]:

@@ -7,13 +7,15 @@ import pytest
 
 from quorate.errors import StorageError
 from quorate.service.api.messages import OpenSession, Write, encode_body
-from quorate.service.store.log_entry import Entry, EntryKind, decode_entry, encode_entry
+from quorate.service.store.log_entry import Entry, EntryKind, Stamp, decode_entry, encode_entry
 
 
 def test_an_entry_is_made_of_the_bytes_that_clients_sent() -> None:
     write = Write(1, 1, 1, 0, [OpenSession()])
-    value = encode_entry(EntryKind.WRITES, 5, 1000, 2, [encode_body(write)])
-    assert decode_entry(value) == Entry(origin=5, number=2, now_ms=1000, batches=[write])
+    value = encode_entry(EntryKind.WRITES, 5, 1000, Stamp(7, 8, 9), 2, [encode_body(write)])
+    assert decode_entry(value) == Entry(
+        origin=5, number=2, now_ms=1000, batches=[write], stamp=Stamp(7, 8, 9)
+    )
 
 
 @pytest.mark.parametrize("fields", [[1, 2, []], [1, 0, 0, [], max(EntryKind) + 1]])

@@ -61,10 +61,10 @@ class PaxosBackend(Backend):
         self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install)
         self._corruption = CorruptionDetector(me, node)
         self._membership = Membership(config, node)
+        self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
 
         # These work only while it leads.
-        self._lease_clock = LeaseClock(machine, lambda: self.leads, self._on_lease_due)
-        self._proposals = Proposals(self.submit, self._lease_clock.now_ms, self._is_restored_copy)
+        self._proposals = Proposals(self.submit, self._lease_clock.read, self._is_restored_copy)
         self._reads = PendingReads(self.submit)
         self._answers = AnswerQueue(machine)
         self._watchers = Watchers(machine)
@@ -98,6 +98,7 @@ class PaxosBackend(Backend):
             raise DataLost(str(error), self.config.node) from error
         except OSError as error:
             raise StorageError(f"cannot read {error.filename}: {error.strerror}") from error
+        self._lease_clock.synchronize()
 
     def start(self) -> None:
         """Join the cluster. Raises DataLost if the log does not continue the snapshot."""
@@ -247,7 +248,12 @@ class PaxosBackend(Backend):
             else:
                 self._reads.request_index(now)
         if self._proposals.ready:
-            if delay_s := self._proposals.delay_s(now):
+            replica = self.replica
+            if self.machine.slot < replica.decided + len(replica.in_flight):
+                # Behind entries that the store has not applied, the time of an entry does not
+                # count. Writes would make the clock start again, and a tick does not.
+                self._proposals.propose_tick()
+            elif delay_s := self._proposals.delay_s(now):
                 delays_s.append(delay_s)
             else:
                 self._proposals.propose_writes(self._quota.entry_bytes_max)
@@ -286,8 +292,10 @@ class PaxosBackend(Backend):
         self._reads.abort(leader)
         self._watchers.abort(leader)
 
-    def _on_lease_due(self) -> None:
+    def _tick(self) -> None:
         self._proposals.propose_tick()
+        if self._stall_check is None:
+            self._check_for_stall()
 
     # Outputs of the protocol.
 
@@ -302,7 +310,6 @@ class PaxosBackend(Backend):
                 self._lease_clock.start()
                 self._proposals.propose_store_id()
             case multi_paxos.SteppedDown():
-                self._lease_clock.stop()
                 self._abort_requests()
                 # The rounds of this term will never end, and must not count as stalled later.
                 self._proposals.batcher = Batcher()
@@ -324,7 +331,7 @@ class PaxosBackend(Backend):
         if value:  # otherwise it is a no-op, with which a new leader filled a gap
             entry = decode_entry(value)
             outcomes = machine.apply(entry)
-            self._lease_clock.catch_up()
+            self._lease_clock.synchronize()
             self._proposals.applied(entry, outcomes)
             if self._proposals.ready:
                 self._flush_soon()
@@ -335,6 +342,8 @@ class PaxosBackend(Backend):
         self._release_reads()
 
     def _release_reads(self) -> None:
+        if self._reads.in_flight and self._lease_clock.has_overdue_leases:
+            return  # a tick is about to end them
         if self._reads.release(self.machine.slot, self._serve_read) and self._reads.ready:
             self._flush_soon()
 
@@ -347,6 +356,7 @@ class PaxosBackend(Backend):
     def _install(self, fetched: StateMachine) -> None:
         """Continue from a newer state that was fetched from another replica."""
         self.machine.install(fetched)
+        self._lease_clock.synchronize()
         self._membership.adopt(fetched.members)
         self._watchers.abort("")
 

@@ -24,7 +24,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import Refused, Result, Write, Written
 from quorate.service.replication.backend import Requester, clock_ms, not_leader
 from quorate.service.replication.batching import Batcher
-from quorate.service.store.log_entry import Entry, EntryKind, encode_entry, new_origin
+from quorate.service.store.log_entry import Entry, EntryKind, Stamp, encode_entry, new_origin
 
 QUEUED_BYTES_MAX = 64 << 20
 COMMAND_BYTES = 100
@@ -46,41 +46,38 @@ class Proposals:
 
     Args:
         submit: Sends a message to the protocol's replica.
-        now_ms: The store's time for a new entry.
+        read_clock: The store's time for a new entry, and how it was measured.
         is_restored_copy: Whether the store was restored from a copy, whose original may be in use.
             It then gets a new id before anything is written.
 
     Attributes:
-        batcher: Times the entries of writes.
+        batcher: Times the entries.
+        in_flight: Whether an entry is being decided.
     """
 
     def __init__(
         self,
         submit: Callable[[Message], None],
-        now_ms: Callable[[], int],
+        read_clock: Callable[[], tuple[int, Stamp]],
         is_restored_copy: Callable[[], bool],
     ) -> None:
         self.batcher = Batcher()
+        self.in_flight = False
         self._submit = submit
-        self._now_ms = now_ms
+        self._read_clock = read_clock
         self._is_restored_copy = is_restored_copy
         self._changed_store_id = False
         self._origin = new_origin()
-        self._number = 0  # of the latest entry of writes
+        self._number = 0  # of the latest entry of writes, or tick
         self._queue: deque[_Pending] = deque()
         self._queued_bytes = 0
-        self._in_flight: list[_Pending] = []  # the writes in that entry
+        self._proposed: list[_Pending] = []  # the writes in that entry
         self._purged_s = -PURGE_INTERVAL_S
 
     @property
-    def in_flight(self) -> bool:
-        """Whether clients wait for an entry to be decided."""
-        return bool(self._in_flight)
-
-    @property
     def ready(self) -> bool:
-        """Whether there are writes to propose, and no earlier ones in flight."""
-        return bool(self._queue) and not self._in_flight
+        """Whether there are writes to propose, and no entry is in flight."""
+        return bool(self._queue) and not self.in_flight
 
     def admit(self, write: Write) -> None:
         """Raise RequestFailed if a write has expired, or too many are queued."""
@@ -113,15 +110,21 @@ class Proposals:
         self._queued_bytes -= size
         if not taken:
             return
-        self.batcher.begin(time.monotonic())
-        self._number += 1
-        self._in_flight = taken
+        self._begin_round(taken)
         self.propose_store_id()  # the news that this replica leads may not have come yet
         self._propose(EntryKind.WRITES, self._number, [pending.encoded for pending in taken])
 
     def propose_tick(self) -> None:
-        """Propose an entry that only advances the store's time."""
-        self._propose(EntryKind.TICK)
+        """Propose an entry that only advances the store's time, unless another is in flight."""
+        if not (self.in_flight or self.batcher.stalled):
+            self._begin_round([])
+            self._propose(EntryKind.TICK, self._number)
+
+    def _begin_round(self, writes: list[_Pending]) -> None:
+        self.batcher.begin(time.monotonic())
+        self.in_flight = True
+        self._number += 1
+        self._proposed = writes
 
     def propose_store_id(self) -> None:
         """Propose a new id for the store if it needs one."""
@@ -129,7 +132,8 @@ class Proposals:
             self._propose(EntryKind.NEW_STORE_ID)
 
     def _propose(self, kind: EntryKind, number: int = 0, batches: Sequence[bytes] = ()) -> None:
-        value = encode_entry(kind, self._origin, self._now_ms(), number, batches)
+        now_ms, stamp = self._read_clock()
+        value = encode_entry(kind, self._origin, now_ms, stamp, number, batches)
         self._submit(multi_paxos.Propose(value))
 
     def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
@@ -138,10 +142,11 @@ class Proposals:
             return  # even its NEW_STORE_ID does not count: it may be older than the copy
         if entry.kind is EntryKind.NEW_STORE_ID:
             self._changed_store_id = True
-        if entry.kind is not EntryKind.WRITES or entry.number != self._number:
+        if not entry.number or entry.number != self._number:
             return
-        answered = self._in_flight  # empty after `abort`
-        self._in_flight = []
+        answered = self._proposed  # empty after `abort`
+        self._proposed = []
+        self.in_flight = False
         for (requester, write, _, _), outcome in zip(answered, outcomes, strict=False):
             if isinstance(outcome, RequestFailed):
                 if outcome.code is Code.OVERLOADED:
@@ -161,11 +166,12 @@ class Proposals:
         """Refuse all writes, and refer their clients to the address `leader`."""
         # Another leader may still decide what this one has proposed.
         unknown = OutcomeUnknown("the leader stepped down")
-        for pending in self._in_flight:
+        for pending in self._proposed:
             pending.requester.send(Refused.of(pending.write, unknown, leader))
         for pending in self._queue:
             pending.requester.send(Refused.of(pending.write, not_leader(), leader))
-        self._in_flight = []
+        self._proposed = []
+        self.in_flight = False
         self._queue.clear()
         self._queued_bytes = 0
 

@@ -197,6 +197,7 @@ async def serve(folder: Path, lock: int) -> None:
     """Serve until there have been no clients for a while, or the folder or its socket is gone."""
     import asyncio
 
+    from quorate._util import clock
     from quorate.service.server.replica import Server
 
     ended: asyncio.Future[BaseException | None] = asyncio.get_running_loop().create_future()
@@ -211,7 +212,8 @@ async def serve(folder: Path, lock: int) -> None:
         await asyncio.wait((ended,), timeout=1)
         if ended.done():
             return
-        if server.connections:
+        # Without a boot id, the next server could not tell how much of a lease has passed.
+        if server.connections or (server.backend.machine.leases and clock.boot_id() is None):
             used_at = time.monotonic()
     await server.stop()
 

@@ -30,6 +30,9 @@ class Leases:
         self.last_id = last_id
         self.next_expiry_ms = self._earliest_expiry_ms()
 
+    def __len__(self) -> int:
+        return len(self._leases)
+
     def __contains__(self, id: int) -> bool:
         return id in self._leases
 

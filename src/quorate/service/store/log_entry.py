@@ -26,11 +26,27 @@ class EntryKind(enum.IntEnum):
     WRITES = 0
     """Applies batches of writes."""
     TICK = 1
-    """Nothing else: a lease is due to end."""
+    """Nothing else: a lease is due to end, or the time has not been written for a while."""
     NEW_STORE_ID = 2
     """Gives the store a new id, because it was restored from a copy."""
     PURGE_SESSIONS = 3
     """Drops the sessions that their clients have closed."""
+
+
+class Stamp(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """How a leader measured the time in an entry.
+
+    Attributes:
+        slot: The slot after the last one that the leader had applied. The time counts only if the
+            entry is decided there. Otherwise it follows entries that the leader did not know, and
+            would shorten the leases that they renewed.
+        clock: Identifies the leader's boot clock.
+        zero_ms: The reading of that clock that corresponds to the store's time 0.
+    """
+
+    slot: int = 0
+    clock: int = 0
+    zero_ms: int = 0
 
 
 class Entry(msgspec.Struct, frozen=True, array_like=True):
@@ -38,11 +54,12 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
 
     Attributes:
         origin: The process that proposed it; see `new_origin`.
-        number: Counts that process's entries of writes, so that it recognizes them when they are
-            decided. 0 in other entries.
+        number: Counts that process's ticks and entries of writes, so that it recognizes them when
+            they are decided. 0 in other entries.
         now_ms: The store's time.
         batches: The writes, as clients sent them.
         kind: What the entry does.
+        stamp: How `now_ms` was measured.
     """
 
     origin: int
@@ -50,6 +67,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
     now_ms: int
     batches: list[Write]
     kind: EntryKind = EntryKind.WRITES
+    stamp: Stamp = Stamp()
 
 
 def new_origin() -> int:
@@ -64,10 +82,15 @@ _decoder = msgspec.msgpack.Decoder(Entry)
 
 
 def encode_entry(
-    kind: EntryKind, origin: int, now_ms: int, number: int = 0, batches: Sequence[bytes] = ()
+    kind: EntryKind,
+    origin: int,
+    now_ms: int,
+    stamp: Stamp,
+    number: int = 0,
+    batches: Sequence[bytes] = (),
 ) -> bytes:
     """The value of the log for an Entry whose batches are already encoded."""
-    return _encoder.encode((origin, number, now_ms, list(map(msgspec.Raw, batches)), kind))
+    return _encoder.encode((origin, number, now_ms, list(map(msgspec.Raw, batches)), kind, stamp))
 
 
 def decode_entry(value: bytes) -> Entry:

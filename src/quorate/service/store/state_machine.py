@@ -1,7 +1,7 @@
 """The replicated state machine: it applies commands to keys, leases and sessions.
 
 Its state depends only on the log: not on clocks, random numbers or the order of hashes. Its time is
-the time that leaders write into the log, and stands still while there is no leader.
+the time that leaders write into the log.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from quorate.service.api.results import WriteResult
 from quorate.service.store.cursor import Chunk, StoredItem
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Lease, Leases
-from quorate.service.store.log_entry import Entry, EntryKind
+from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.sessions import Session, Sessions
 
 STORE_BYTES_MAX = 4 << 30
@@ -40,6 +40,7 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     last_lease_id: int
     leases: list[tuple[int, Lease]]
     store_id: int
+    stamp: Stamp
 
 
 class StateMachine:
@@ -49,6 +50,7 @@ class StateMachine:
         slot: The last slot of the log that was applied. The caller advances it.
         members: The latest members in the log, encoded. They are here to be part of snapshots.
         now_ms: The store's time.
+        stamp: How it was measured, unless leases may have been renewed since.
         store_id: Tells this store from any other, including its restored copies.
         quota_bytes: The size of keys and values beyond which the store may not grow.
     """
@@ -57,6 +59,7 @@ class StateMachine:
         self.slot = 0
         self.members = b""
         self.now_ms = 0
+        self.stamp = Stamp()
         self.store_id = 0
         self.quota_bytes = STORE_BYTES_MAX
         self.keyspace = Keyspace()
@@ -71,7 +74,11 @@ class StateMachine:
     def apply(self, entry: Entry) -> list[list[Result] | RequestFailed]:
         """Apply an entry of the log. Returns the results of each batch, or why it had no effect."""
         self.store_id = self.store_id or entry.origin
-        self.now_ms = max(self.now_ms, entry.now_ms)
+        if entry.stamp.slot == self.slot:
+            self.now_ms = max(self.now_ms, entry.now_ms)
+            self.stamp = entry.stamp
+        elif entry.batches:
+            self.stamp = Stamp()
         if entry.kind is EntryKind.NEW_STORE_ID:
             self._change_store_id(entry.origin)
         elif entry.kind is EntryKind.PURGE_SESSIONS:
@@ -195,6 +202,7 @@ class StateMachine:
             last_lease_id=self.leases.last_id,
             leases=self.leases.snapshot(),
             store_id=self.store_id,
+            stamp=self.stamp,
         )
         with self.keyspace.cursor() as chunks:
             yield header, chunks
@@ -259,6 +267,7 @@ class Restorer:
         machine.slot = header.slot
         machine.members = header.members
         machine.now_ms = header.now_ms
+        machine.stamp = header.stamp
         machine.store_id = header.store_id
         machine.keyspace = Keyspace(
             self._items, revision=header.revision, size_bytes=self._size_bytes, digest=header.digest

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
+from quorate._util import clock
 from quorate.errors import UsageError
 from quorate.testing.process import Process
 from quorate.testing.simulation import Simulation
@@ -29,8 +30,8 @@ def clock_patches(simulation: Simulation) -> Iterator[Patch]:
     def wall(process: Process) -> float:
         return process.wall()
 
-    def by_number(process: Process, clock: int) -> float:
-        return process.wall() if clock == time.CLOCK_REALTIME else process.monotonic()
+    def by_number(process: Process, number: int) -> float:
+        return process.wall() if number == time.CLOCK_REALTIME else process.monotonic()
 
     for name, read in (("monotonic", monotonic), ("perf_counter", monotonic), ("time", wall)):
         yield time, name, dispatch(simulation, getattr(time, name), read)
@@ -49,6 +50,11 @@ def clock_patches(simulation: Simulation) -> Iterator[Patch]:
         simulation, text, lambda process, form, at=None: text(form, at or _at(local, process))
     )
     yield time, "strftime", formatted
+
+    def boot_id(process: Process) -> str:
+        return f"{process.name} {process.machine.power_losses}"
+
+    yield clock, "boot_id", dispatch(simulation, clock.boot_id, boot_id)
 
     def sleep(process: Process, seconds: float) -> None:
         if seconds < 0:

@@ -129,8 +129,7 @@ class Lease:
 
     async def _revoke(self) -> None:
         self._deadline = 0.0
-        # Keep trying for a whole ttl: the store's time stops while there is no leader, so the lease
-        # may outlast an outage.
+        # Keep trying for a whole ttl: the lease may outlast an outage.
         with contextlib.suppress(ServiceError):
             await self._store.revoke(self.id, max(self._ttl_s, self._store.timeout))
 
