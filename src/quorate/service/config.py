@@ -5,7 +5,7 @@ Each replica has a TOML file:
 node = "n1"
 secret = "…"                       # at least 16 characters, the same on every replica
 directory = "data/n1"              # relative to the file
-cluster = "orders"
+cluster = "orders"                 # unique: clients tell clusters apart by their names
 protocol = "multi_paxos"           # the protocol that orders commands
 bootstrap = false                  # the cluster exists: an empty replica must not create it anew
 
@@ -152,16 +152,16 @@ def find_cluster(path: Where) -> Members | None:
     return load_members(Path(file))
 
 
-def check_same_cluster(named: Where, cluster: str) -> None:
-    """Raise UsageError if `named` is the file or folder of another cluster than `cluster`.
-
-    Another cluster may have taken over the ports. Plain addresses match any cluster.
-    """
-    expected = None
+def named_cluster(where: Where) -> str:
+    """The cluster that `where` names, in a `cluster.toml` or as in orders@host1; "" if none."""
+    found = locate(where)
+    if isinstance(found, list):
+        names = (endpoint.rpartition("@")[0] for endpoint in found if not _is_path(endpoint))
+        return next(filter(None, names), "")
     with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
-        expected = find_cluster(named)
-    if expected is not None and expected.cluster != cluster:
-        raise UsageError(f"another cluster answers at the addresses in {named}: {cluster}")
+        if members := find_cluster(found):
+            return members.cluster
+    return ""
 
 
 def resolve_endpoints(where: Where) -> list[str]:
@@ -171,7 +171,8 @@ def resolve_endpoints(where: Where) -> list[str]:
         return list(cluster.clients().values())
     if isinstance(found, str):
         return [found]
-    return [endpoint for endpoint in found if endpoint.strip()]
+    endpoints = (endpoint for endpoint in found if endpoint.strip())
+    return [each if _is_path(each) else each.rpartition("@")[2] for each in endpoints]
 
 
 def client_address(endpoint: str) -> Address:

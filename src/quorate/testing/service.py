@@ -17,7 +17,9 @@ from quorate.testing.world import World
 RESTART_S = 1.0
 
 
-def start_service(world: World, names: Sequence[str] = ("n1", "n2", "n3")) -> list[str]:
+def start_service(
+    world: World, names: Sequence[str] = ("n1", "n2", "n3"), *, cluster: str = "simulated"
+) -> list[str]:
     """Run a Quorate cluster on simulated hosts. A replica that exits is restarted after a second.
 
     $QUORATE is set to the endpoints until the run ends, so `AsyncClient()` finds the cluster.
@@ -25,6 +27,7 @@ def start_service(world: World, names: Sequence[str] = ("n1", "n2", "n3")) -> li
     Args:
         world: The world of the scenario.
         names: The hosts, one for each replica.
+        cluster: The name of the cluster. Give each cluster in a world its own.
 
     Returns:
         The endpoints for clients: port 7001 of each host.
@@ -42,7 +45,7 @@ def start_service(world: World, names: Sequence[str] = ("n1", "n2", "n3")) -> li
         b'green'
     """
     replicas = {name: Replica(f"{name}:7101", f"{name}:7001") for name in names}
-    members = Members(cluster="simulated", replicas=replicas)
+    members = Members(cluster=cluster, replicas=replicas)
     for name in names:
         host = world.host(name)
         host.restart_s = RESTART_S

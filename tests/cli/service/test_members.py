@@ -47,35 +47,24 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    endpoints = dict.fromkeys(NAMES, "127.0.0.1:1")
+    endpoints = {name: f"{name}:7001" for name in NAMES}
     config = Members(cluster="c", replicas={n: Replica(p, p) for n, p in endpoints.items()})
     save_config(config.of("n1", "a secret of all replicas"), tmp_path / "n1.toml")
     log = tmp_path / "n1/000000000001.wal"
     log.parent.mkdir()
     log.touch()
 
-    async def reports(_: list[str]) -> dict[str, Report]:
-        voters, cluster = dict.fromkeys(NAMES, "voter"), "another" if "another" in roles else "c"
-        return {
-            node: Report(
-                node,
-                cluster,
-                role,
-                "",
-                "",
-                1,
-                1,
-                1,
-                1,
-                0,
-                endpoints,
-                members=voters,
-                peers=endpoints,
-            )
-            for node, role in roles.items()
-        }
+    async def status(endpoint: str) -> Report:
+        node = endpoint.partition(":")[0]
+        if node not in roles:
+            raise Unavailable("it is down")
+        cluster = "another" if "another" in roles else "c"
+        report = Report(node, cluster, roles[node], "", "", 1, 1, 1, 1, 0, endpoints)
+        voters = dict.fromkeys(NAMES, "voter")
+        return msgspec.structs.replace(report, members=voters, peers=endpoints)
 
-    monkeypatch.setattr(members, "reports_by_node", reports)
+    monkeypatch.setattr(admin, "status", status)
+    monkeypatch.setattr(admin, "send_request", AsyncMock(side_effect=Unavailable))
     assert run(["member", "replace", "n1", "--dir", str(tmp_path)]) == code
     assert log.exists() is (code != 0)
     assert ("n1 is running" in capsys.readouterr().err) is ("n1" in roles)
@@ -120,7 +109,7 @@ def test_data_are_set_aside_wherever_they_are(
         "n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints, peers=endpoints
     )
 
-    async def reports(_: list[str]) -> dict[str, Report]:
+    async def reports(*_: object) -> dict[str, Report]:
         return {"n2": report}
 
     monkeypatch.setattr(members, "reports_by_node", reports)
@@ -140,7 +129,7 @@ def test_what_prevents_a_new_file_or_a_copy_is_reported(
     (tmp_path / "n1/000000000001.wal").write_bytes(bytes(200))
     report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints)
 
-    async def reports(_: list[str]) -> dict[str, Report]:
+    async def reports(*_: object) -> dict[str, Report]:
         return {"n2": report}
 
     monkeypatch.setattr(members, "reports_by_node", reports)
@@ -221,7 +210,7 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
     leads, asked = ["n1"], []
     voters = dict.fromkeys(NAMES, "voter")
 
-    async def survey_cluster(_: object) -> list[admin.ReplicaStatus]:
+    async def survey_cluster(*_: object) -> list[admin.ReplicaStatus]:
         (node,) = leads
         report = Report(node, "c", "leader", node, "", 1, 1, 1, 1, 0, {}, members=voters)
         return [admin.ReplicaStatus(node, report)]

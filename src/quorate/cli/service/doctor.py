@@ -9,7 +9,7 @@ from quorate._util import terminal
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.service.admin.diagnosis import BrokenLinks, diagnose
 from quorate.service.client.rpc.admin import ReplicaStatus, survey_cluster
-from quorate.service.config import DEFAULT_FOLDER, locate
+from quorate.service.config import DEFAULT_FOLDER, named_cluster
 
 RECONNECT_S = 1.5
 """How long replicas that have just started may take to reach each other."""
@@ -43,4 +43,4 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
 
 
 def _ask_replicas(endpoints: str) -> list[ReplicaStatus]:
-    return asyncio.run(survey_cluster(replica_endpoints(endpoints), locate(endpoints)))
+    return asyncio.run(survey_cluster(replica_endpoints(endpoints), named_cluster(endpoints)))

@@ -16,17 +16,16 @@ from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.errors import UsageError
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
-from quorate.service.api.errors import Code, ServiceError
+from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, Report, Role
 from quorate.service.config import (
     DEFAULT_FOLDER,
     Config,
     Replica,
-    check_same_cluster,
     client_address,
     load_config,
-    locate,
-    split_endpoints,
+    named_cluster,
+    resolve_endpoints,
 )
 
 Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
@@ -34,12 +33,11 @@ Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the membe
 
 def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """List the members, and whether each one votes and answers."""
-    reports = asyncio.run(reports_by_node(replica_endpoints(endpoints)))
+    reports = _reports(endpoints)
     leader = _leader(reports)
     if leader is None:
         terminal.warn(f"quorate: there is no leader at {endpoints}")
         return UNAVAILABLE
-    check_same_cluster(locate(endpoints), leader.cluster)
     rows = [
         {
             "node": node,
@@ -77,7 +75,7 @@ def add_command(
         from quorate.service.admin.member_configs import create_config_file
 
         replicas: dict[str, Replica] = {}
-        for report in asyncio.run(reports_by_node(replica_endpoints(endpoints))).values():
+        for report in _reports(endpoints).values():
             replicas |= _replicas(report)  # the template may lack members
         create_config_file(
             node, {**replicas, **template.replicas, node: Replica(peer, client)}, like
@@ -86,7 +84,10 @@ def add_command(
 
 
 def remove_command(node: Name, endpoints: Endpoints = DEFAULT_FOLDER) -> int:
-    """Remove a member, even the leader. Stop its process afterwards."""
+    """Remove a member, even the leader. Stop its process afterwards.
+
+    This is refused if too few of the other members answer to form a majority.
+    """
     return _change(endpoints, Reconfigure(MemberAction.REMOVE, node))
 
 
@@ -116,7 +117,7 @@ def replace_command(
 
     file = find_config_file(node, directory)
     config = load_config(file)
-    survivor = _check_replaceable(node, config, split_endpoints(endpoints) if endpoints else [])
+    survivor = _check_replaceable(node, config, resolve_endpoints(endpoints) if endpoints else [])
     data = Path(config.directory)
     try:
         if data.exists():
@@ -141,18 +142,23 @@ def _change(endpoints: str, request: Reconfigure) -> int:
         )
     try:
         asyncio.run(reconfigure(endpoints, request))
-    except ServiceError as error:
+    except OutcomeUnknown as error:
         terminal.warn(f"quorate: {error}")
-        return UNKNOWN if error.code is Code.OUTCOME_UNKNOWN else UNAVAILABLE
+        return UNKNOWN
+    except RequestFailed as error:
+        terminal.warn(f"quorate: {error}; nothing was changed")
+        return UNAVAILABLE
     return 0
+
+
+def _reports(endpoints: str) -> dict[str, Report]:
+    return asyncio.run(reports_by_node(replica_endpoints(endpoints), named_cluster(endpoints)))
 
 
 def _check_replaceable(node: str, config: Config, more_endpoints: list[str]) -> Report:
     """Return the status of another member. Raises UsageError if the others need the node's data."""
     others = [endpoint for name, endpoint in config.clients().items() if name != node]
-    answered = asyncio.run(reports_by_node(others + more_endpoints))
-    # Another cluster may use their addresses by now.
-    reports = {name: it for name, it in answered.items() if it.cluster == config.cluster}
+    reports = asyncio.run(reports_by_node(others + more_endpoints, config.cluster))
     own = reports.pop(node, None)
     if own is not None and own.leads:
         raise UsageError(f"{node} is running, and leads: stop it first. Nothing was changed")

@@ -13,14 +13,14 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import survey_cluster
-from quorate.service.config import DEFAULT_FOLDER, locate
+from quorate.service.config import DEFAULT_FOLDER, named_cluster
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
-    answers = asyncio.run(survey_cluster(replica_endpoints(endpoints), locate(endpoints)))
+    answers = asyncio.run(survey_cluster(replica_endpoints(endpoints), named_cluster(endpoints)))
     # These replicas do answer, so "no answer" alone would mislead.
     errors = {
         str(it.error) for it in answers if isinstance(it.error, UsageError | IncompatibleVersion)

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import time
 
 from quorate.errors import UsageError
-from quorate.service.api.errors import Code, RequestFailed, ServiceError, Unavailable
+from quorate.service.api.errors import Code, OutcomeUnknown, RequestFailed, Unavailable
 from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, send_request, survey_cluster
-from quorate.service.config import check_same_cluster, locate, resolve_endpoints
+from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
+from quorate.service.config import named_cluster, resolve_endpoints
 
 CHANGE_TIMEOUT_S = 30.0
 LEADER_TIMEOUT_S = 10.0
@@ -19,64 +19,131 @@ POLL_INTERVAL_S = 1.0
 """The interval between checks for a new leader, while a change waits for the old one's answer."""
 
 
-async def reports_by_node(endpoints: list[str]) -> dict[str, Report]:
-    """Return the status of each replica that answers. Of two with one name, the leader counts."""
-    reports = [answer.report for answer in await survey_cluster(endpoints) if answer.report]
+async def reports_by_node(endpoints: list[str], cluster: str = "") -> dict[str, Report]:
+    """Return the status of each replica that answers. Of two with one name, the leader counts.
+
+    Raises UsageError as `_survey_one_cluster` does.
+    """
+    reports = [it.report for it in await _survey_one_cluster(endpoints, cluster) if it.report]
     return {report.node: report for report in sorted(reports, key=lambda it: it.leads)}
+
+
+async def _survey_one_cluster(endpoints: list[str], cluster: str) -> list[ReplicaStatus]:
+    """Return the answers of the replicas of `cluster`, or of the only cluster if that is "".
+
+    Raises:
+        UsageError: If only other clusters answer, or it is not clear which one is meant.
+    """
+    answers = await survey_cluster(endpoints, cluster)
+    names = sorted({answer.report.cluster for answer in answers if answer.report})
+    if len(names) > 1:
+        raise UsageError(
+            f"these addresses belong to different clusters, {' and '.join(names)}: correct them, "
+            f"or say which one you mean, as in {names[0]}@{endpoints[0]}"
+        )
+    for answer in answers:
+        if not names and isinstance(answer.error, WrongCluster):
+            raise answer.error
+    return [answer for answer in answers if answer.report]
 
 
 async def reconfigure(endpoints: str, request: Reconfigure) -> None:
     """Ask the leader for a change, and the next leader if it steps down or dies meanwhile.
 
     Raises:
-        UsageError: If the leader refuses the change.
-        Unavailable: If there is no leader, and none was asked.
-        ServiceError: With the code OUTCOME_UNKNOWN, if one was asked, but none is left to answer.
+        UsageError: If the change is impossible, or the cluster is the wrong one. Nothing changes.
+        Unavailable: If there is no leader, or too few members answer. Nothing changes.
+        OutcomeUnknown: If the change may have been made, or may yet be.
     """
-    was_sent = False
-    deadline = time.monotonic() + LEADER_TIMEOUT_S
-    while answers := [it for it in await survey_cluster(resolve_endpoints(endpoints)) if it.report]:
-        if found := _find_leader(answers):
-            route, leader = found
-            check_same_cluster(locate(endpoints), leader.cluster)
-            if was_sent and _is_applied(request, leader):
-                return
-            was_sent = True
-            with contextlib.suppress(RequestFailed):
-                reply = await _ask_until_replaced(route, leader, request, endpoints)
+    change = _Change(resolve_endpoints(endpoints), named_cluster(endpoints), request)
+    try:
+        await change.make()
+    except (UsageError, RequestFailed) as error:
+        if change.is_in_doubt:  # a later refusal says nothing about an earlier attempt
+            raise change.outcome_unknown(str(error)) from error
+        raise
+
+
+class _Change:
+    """The attempts to make one change.
+
+    Attributes:
+        is_in_doubt: Whether a leader has been asked, and has not ruled out that it takes effect.
+    """
+
+    def __init__(self, endpoints: list[str], cluster: str, request: Reconfigure) -> None:
+        self.is_in_doubt = False
+        self._endpoints = endpoints
+        self._cluster = cluster
+        self._request = request
+        self._name = f"{request.action} {request.node}"
+
+    def outcome_unknown(self, why: str) -> OutcomeUnknown:
+        """Return the error for a change that is in doubt."""
+        return OutcomeUnknown(
+            f"the outcome of `{self._name}` is unknown, and it may yet take effect ({why}): see "
+            "`quorate member list`"
+        )
+
+    async def make(self) -> None:
+        """Ask one leader after another. Raises as `reconfigure` does, for the last attempt."""
+        deadline = time.monotonic() + LEADER_TIMEOUT_S
+        while answers := await _survey_one_cluster(self._endpoints, self._cluster):
+            self._cluster = next(it.report.cluster for it in answers if it.report)
+            if found := _find_leader(answers):
+                route, leader = found
+                if self.is_in_doubt and _is_applied(self._request, leader):
+                    return
+                reply = await self._ask_until_replaced(route, leader)
                 if reply is None:
+                    self.is_in_doubt = True
                     continue
                 if not isinstance(reply, Refused):
                     return
-                if reply.code is not Code.NOT_LEADER:
-                    raise UsageError(f"{request.action} {request.node}: {reply.message}")
-        if time.monotonic() > deadline:
-            break
-        await asyncio.sleep(0.1)
-    no_leader = f"there is no leader at {endpoints}"
-    if was_sent:
-        change = f"{request.action} {request.node}"
-        raise ServiceError(f"{no_leader}; {change} may yet be made", code=Code.OUTCOME_UNKNOWN)
-    raise Unavailable(f"{no_leader}; nothing was changed")
+                self._handle_refusal(reply, is_late=time.monotonic() > deadline)
+            if time.monotonic() > deadline:
+                break
+            await asyncio.sleep(0.1)
+        raise Unavailable(f"there is no leader at {','.join(self._endpoints)}")
+
+    def _handle_refusal(self, refusal: Refused, is_late: bool) -> None:
+        """Raise the error for a refusal, unless the next leader should be asked."""
+        if refusal.code is Code.OUTCOME_UNKNOWN:
+            self.is_in_doubt = True
+            if is_late:
+                raise self.outcome_unknown(refusal.message)
+        elif refusal.code is Code.UNAVAILABLE:
+            raise Unavailable(f"{self._name}: {refusal.message}")
+        elif refusal.code is not Code.NOT_LEADER:
+            raise UsageError(f"{self._name}: {refusal.message}")
+
+    async def _ask_until_replaced(
+        self, route: ReplicaStatus, leader: Report
+    ) -> Report | Done | Refused | None:
+        """Return the leader's reply, or None if it hangs and another replica has taken over."""
+        asking = asyncio.ensure_future(self._ask(route))
+        while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
+            match _find_leader(await survey_cluster(self._endpoints, self._cluster)):
+                case (_, current) if current.node != leader.node:
+                    asking.cancel()
+                    return None
+        return asking.result()
+
+    async def _ask(self, route: ReplicaStatus) -> Report | Done | Refused:
+        try:
+            return await send_request(
+                route.via or route.endpoint,
+                self._request,
+                CHANGE_TIMEOUT_S,
+                relay=bool(route.via),
+                pin=ClusterPin(cluster=self._cluster),
+            )
+        except Unavailable as error:  # the request may have arrived nevertheless
+            return Refused.of(self._request, OutcomeUnknown(str(error)))
 
 
 def _find_leader(answers: list[ReplicaStatus]) -> tuple[ReplicaStatus, Report] | None:
     return next(((it, it.report) for it in answers if it.report and it.report.leads), None)
-
-
-async def _ask_until_replaced(
-    route: ReplicaStatus, leader: Report, request: Reconfigure, endpoints: str
-) -> Report | Done | Refused | None:
-    """Return the leader's reply, or None if it hangs and another replica has taken over."""
-    asking = asyncio.ensure_future(
-        send_request(route.via or route.endpoint, request, CHANGE_TIMEOUT_S, relay=bool(route.via))
-    )
-    while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
-        match _find_leader(await survey_cluster(resolve_endpoints(endpoints))):
-            case (_, current) if current.node != leader.node:
-                asking.cancel()
-                return None
-    return asking.result()
 
 
 def _is_applied(request: Reconfigure, leader: Report) -> bool:

@@ -57,7 +57,9 @@ class AsyncClient:
     Args:
         endpoints: Where the service is. One of:
 
-            - the addresses of replicas, as a list or separated by commas: `"host1,host2:7001"`;
+            - the addresses of replicas, as a list or separated by commas: `"host1,host2:7001"`.
+              The name of the cluster may come first, as in `"orders@host1,host2"`; otherwise the
+              client stays with the cluster that it reaches first;
             - the path of a `cluster.toml`, which a PBFT cluster requires;
             - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
               machine is started on demand, and serves all clients that use the folder;

@@ -15,6 +15,7 @@ from quorate.service.api.messages import VERSION, Hello, encode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.connection import connect
+from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import LeaderSearch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop
@@ -67,7 +68,7 @@ def test_a_program_that_blocks_its_event_loop_each_turn_can_still_connect() -> N
         async with await asyncio.start_server(greet, "127.0.0.1", 0) as server:
             port = server.sockets[0].getsockname()[1]
             blocking = asyncio.create_task(block())
-            link = await LeaderSearch([("127.0.0.1", port)], []).connect(mock.Mock())
+            link = await LeaderSearch([("127.0.0.1", port)], ClusterPin()).connect(mock.Mock())
             blocking.cancel()
             assert link is not None
             link.close()
@@ -80,7 +81,7 @@ def test_a_program_that_blocks_its_event_loop_each_turn_can_still_connect() -> N
 def test_an_invalid_address_is_reported_and_others_are_tried() -> None:
     async def look() -> None:
         addresses = [("db..example", 7001), ("127.0.0.1", 1)]
-        search = LeaderSearch(addresses, [])
+        search = LeaderSearch(addresses, ClusterPin())
         with mock.patch("quorate.service.client.rpc.leader.connect", side_effect=connect) as tried:
             assert await search.connect(mock.Mock()) is None
             assert str(search.problem).startswith("db..example: ")

@@ -15,7 +15,8 @@ from quorate.errors import QuorateError, UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
-from quorate.service.config import Address, Where, check_same_cluster, client_address
+from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
+from quorate.service.config import Address, client_address
 
 STATUS_TIMEOUT_S = 2.0
 
@@ -54,17 +55,17 @@ async def collect_reports(endpoints: Iterable[str], timeout_s: float) -> list[me
     return [answer for answer in answers if isinstance(answer, messages.Report)]
 
 
-async def survey_cluster(endpoints: Iterable[str], location: Where = None) -> list[ReplicaStatus]:
+async def survey_cluster(endpoints: Iterable[str], cluster: str = "") -> list[ReplicaStatus]:
     """The status of these replicas, and of all others that they know.
 
-    `location` is the file or folder of the cluster, if any: then replicas of other clusters
-    count as not answering. Raises UsageError if an endpoint is not an address.
+    If `cluster` is given, replicas of other clusters count as not answering. Raises UsageError if
+    an endpoint is not an address.
     """
     found: dict[Address, ReplicaStatus] = {}
     reports: list[messages.Report] = []
     unasked = list(endpoints)
     while unasked:
-        answers = await asyncio.gather(*(_probe(endpoint, location) for endpoint in unasked))
+        answers = await asyncio.gather(*(_probe(endpoint, cluster) for endpoint in unasked))
         found |= {client_address(answer.endpoint): answer for answer in answers}
         reports = [answer.report for answer in found.values() if answer.report]
         # Do not ask a replica again under another address: containers have their own.
@@ -84,14 +85,15 @@ async def survey_cluster(endpoints: Iterable[str], location: Where = None) -> li
     return list(found.values())
 
 
-async def _probe(endpoint: str, location: Where) -> ReplicaStatus:
+async def _probe(endpoint: str, cluster: str) -> ReplicaStatus:
     wall_time = time.time()
     began = time.monotonic()
     try:
         report = await status(endpoint)
-        check_same_cluster(location, report.cluster)
     except (RequestFailed, UsageError) as error:
         return ReplicaStatus(endpoint, error=error)
+    if cluster not in ("", report.cluster):
+        return ReplicaStatus(endpoint, error=WrongCluster(endpoint, report.cluster, cluster))
     half_s = (time.monotonic() - began) / 2
     return ReplicaStatus(
         endpoint, report, ahead_s=report.clock - wall_time - half_s, uncertainty_s=half_s
@@ -115,11 +117,13 @@ async def send_request(
     message: messages.Status | messages.Reconfigure,
     timeout_s: float,
     relay: bool = False,
+    pin: ClusterPin | None = None,
 ) -> messages.Report | messages.Done | messages.Refused:
     """Send one request to one replica, and return its answer.
 
     With `relay`, the replica passes the connection on to the leader, which answers. Raises
-    Unavailable or IncompatibleVersion.
+    Unavailable or IncompatibleVersion; and WrongCluster, before anything is sent, if the replica
+    does not belong to the cluster of `pin`.
     """
     loop = asyncio.get_running_loop()
     answer: asyncio.Future[Any] = loop.create_future()
@@ -129,7 +133,7 @@ async def send_request(
             answer.set_result(message)
 
     try:
-        link = await connect(received, client_address(endpoint), timeout_s)
+        link = await connect(received, client_address(endpoint), timeout_s, False, pin)
     except CONNECT_ERRORS as error:
         raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
     try:

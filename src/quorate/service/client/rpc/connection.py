@@ -18,7 +18,8 @@ from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.client.rpc import folder_launcher
-from quorate.service.config import Address, check_same_cluster, client_address, resolve_endpoints
+from quorate.service.client.rpc.identity import ClusterPin
+from quorate.service.config import Address, client_address, resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
@@ -98,13 +99,14 @@ class Connection(asyncio.Protocol):
 
     async def request_relay(self, timeout_s: float) -> bool:
         """Ask the replica to relay this connection to the leader. Returns whether that answers."""
+        cluster = self.hello.cluster  # the leader's address may belong to another one by now
         if self.hello.version != messages.VERSION:
             return False  # the replica accepts nothing from this client
         self.greeted = self._loop.create_future()
         self.write(messages.Hello(relay=True))
         with contextlib.suppress(TimeoutError):
             async with lenient_timeout(timeout_s):
-                return await self.greeted and self.hello.leads
+                return await self.greeted and self.hello.leads and self.hello.cluster == cluster
         return False
 
     @property
@@ -136,7 +138,7 @@ async def connect(
     address: Address,
     timeout_s: float,
     was_silent: bool = False,
-    location: str | list[str] | None = None,
+    pin: ClusterPin | None = None,
 ) -> Connection:
     """Connect to a replica, and wait for its greeting.
 
@@ -146,11 +148,11 @@ async def connect(
             take longer than `timeout_s`.
         timeout_s: The time limit for connection and greeting.
         was_silent: Whether a process seems to serve the folder, but has stopped answering.
-        location: The file or folder by which the user has named the cluster, if any.
+        pin: The cluster to which the replica must belong. None accepts any.
 
     Raises:
         OSError: If it fails, or another of CONNECT_ERRORS.
-        UsageError: If the replica belongs to another cluster than the one at `location`.
+        WrongCluster: If the replica belongs to another cluster.
     """
     host, port = address
     if not port:
@@ -170,7 +172,8 @@ async def connect(
                 )
             if not await link.greeted:
                 raise ConnectionResetError("the program that listens there is not a replica")
-            check_same_cluster(location, link.hello.cluster)
+            if port and pin is not None:  # only a folder's own server listens at its socket
+                pin.check(f"{host}:{port}", link.hello.cluster)
     except BaseException:
         link.abort()
         raise

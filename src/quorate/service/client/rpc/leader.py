@@ -21,6 +21,7 @@ from quorate.service.client.rpc.connection import (
     describe_failure,
     version_mismatch,
 )
+from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.config import Address, client_address
 
 CONNECT_S = 0.5
@@ -78,9 +79,9 @@ class Connector:
 class LeaderSearch(Connector):
     """Asks the replicas of a folder or a Paxos cluster in turn, and follows their hints."""
 
-    def __init__(self, addresses: Sequence[Address], location: str | list[str]) -> None:
+    def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
         self._addresses = addresses
-        self._location = location
+        self._pin = pin
         self._current = addresses[0]
         self._timeout_s = CONNECT_S
         self._asked_at: dict[Address, float] = {}  # a time in the future means: avoid until then
@@ -108,7 +109,7 @@ class LeaderSearch(Connector):
         self._current = address
         self._asked_at[address] = now
         try:
-            link = await connect(receiver, address, self._timeout_s, was_silent, self._location)
+            link = await connect(receiver, address, self._timeout_s, was_silent, self._pin)
         except TimeoutError:
             self._timeout_s = min(2 * self._timeout_s, CONNECT_MAX_S)
             self.avoid()

@@ -22,6 +22,7 @@ from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
+from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.watch import NO_REVISION, Watch
 from quorate.service.config import (
@@ -71,18 +72,22 @@ class ServiceHandle:
         addresses = [client_address(endpoint) for endpoint in self._endpoints]
         if not addresses:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
+        self._pin = ClusterPin(where, cluster.cluster if cluster else "")
         if cluster is not None and cluster.protocol == "pbft":
             from quorate.service.client.rpc import pbft  # slow to import: it runs the protocol
 
             pbft.check_usable(cluster)
             self.new_connector = partial(pbft.PbftConnector, cluster)
         else:
-            self.new_connector = partial(LeaderSearch, addresses, where)
+            self.new_connector = partial(LeaderSearch, addresses, self._pin)
 
     def location(self) -> str | list[str] | Members:
         """The `endpoints` with which a process in any directory reaches the same service."""
         if self._follows_environment:
             self._locate(None)
+        if isinstance(self._location, list) and self._pin.cluster:
+            first, *others = self._endpoints
+            return [f"{self._pin.cluster}@{first}", *others]
         return self._location
 
     @property
@@ -227,7 +232,7 @@ class ServiceHandle:
             await self.write(command, timeout)
             return
         # The caller waits `self.timeout` at most, and its program may end then: be done earlier.
-        async with ServiceHandle(self._location, self.timeout / 2) as temporary:
+        async with ServiceHandle(self.location(), self.timeout / 2) as temporary:
             await temporary.write(command)
 
     def begin_watch(
@@ -245,4 +250,5 @@ class ServiceHandle:
 
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970."""
-        return [report.clock for report in await collect_reports(self._endpoints, timeout)]
+        reports = await collect_reports(self._endpoints, timeout)
+        return [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]

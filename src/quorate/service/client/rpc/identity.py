@@ -1,0 +1,38 @@
+"""Keeps a client with one cluster, although another may come to answer at the same addresses."""
+
+from __future__ import annotations
+
+from quorate.errors import UsageError
+from quorate.service.config import Where, named_cluster
+
+
+class WrongCluster(UsageError):
+    """A replica belongs to another cluster than the one that was expected."""
+
+    def __init__(self, endpoint: str, found: str, expected: str) -> None:
+        super().__init__(f"another cluster answers at {endpoint}: {found}, not {expected}")
+
+
+class ClusterPin:
+    """The cluster that a client belongs to: the one that its location names, or else the first one
+    that it reaches.
+
+    A `cluster.toml` is read again at each check, so a client follows its file to a new cluster.
+
+    Args:
+        location: The endpoints, file or folder that the user has given.
+        cluster: The name of the cluster, if it is known in another way.
+
+    Attributes:
+        cluster: The name of the cluster; "" until the first check.
+    """
+
+    def __init__(self, location: Where = (), cluster: str = "") -> None:
+        self.cluster = cluster
+        self._location = location
+
+    def check(self, endpoint: str, cluster: str) -> None:
+        """Raise WrongCluster unless the replica at `endpoint`, of `cluster`, may be used."""
+        self.cluster = named_cluster(self._location) or self.cluster or cluster
+        if cluster != self.cluster:
+            raise WrongCluster(endpoint, cluster, self.cluster)
