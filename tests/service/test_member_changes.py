@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+from typing import Any
 from unittest import mock
 
 import pytest
 
+from quorate import OutcomeUnknown, Unavailable
+from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import (
     MemberAction,
     Reconfigure,
@@ -16,10 +19,11 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import Members
 from quorate.service.replication import compaction
+from quorate.service.replication.roll_call import RollCall
 from quorate.testing import World, simulate
 from quorate.testing.service import _replica
 from service.members import ADDRESSES, add, change, until
-from service.simulated import ENDPOINTS, start_replicas
+from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
 def test_a_member_with_an_invalid_address_is_refused() -> None:
@@ -114,3 +118,65 @@ def test_a_replica_with_another_disk_is_admitted_by_a_leader_that_it_does_not_kn
 
     with mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes):
         simulate(scenario, seeds=2)
+
+
+async def leader_and_followers(world: World) -> tuple[str, str, str]:
+    start_replicas(world)
+    for name in NAMES:
+        await until(name, lambda it: it.role in ("leader", "follower") and it.leader != "")
+    leader = (await status(ENDPOINTS[0])).leader
+    one, other = (name for name in NAMES if name != leader)
+    return leader, one, other
+
+
+@pytest.mark.parametrize("fault", ["crash", "isolate"])
+def test_a_change_that_needs_a_missing_member_is_refused_at_once_and_for_good(fault: str) -> None:
+    async def scenario(world: World) -> None:
+        leader, healthy, missing = await leader_and_followers(world)
+        host = world.host(missing)
+        getattr(host, fault)()
+        for action, node in (
+            (MemberAction.REMOVE, healthy),
+            (MemberAction.REMOVE, leader),
+            (MemberAction.LEAD, missing),
+        ):
+            began = world.now
+            with pytest.raises(Unavailable, match=missing):
+                await reconfigure(",".join(ENDPOINTS), Reconfigure(action, node))
+            assert world.now - began < 6
+        host.heal()
+        if fault == "crash":
+            host.restart()
+        await asyncio.sleep(30)
+        report = await status(f"{leader}:7001")
+        assert report.leads
+        assert report.members == dict.fromkeys(NAMES, "voter")
+
+    simulate(scenario, seeds=2)
+
+
+@simulate(seeds=2)
+async def test_the_missing_member_itself_can_be_removed(world: World) -> None:
+    leader, _, missing = await leader_and_followers(world)
+    world.host(missing).crash()
+    await reconfigure(",".join(ENDPOINTS), Reconfigure(MemberAction.REMOVE, missing))
+    assert missing not in (await status(f"{leader}:7001")).members
+
+
+@simulate(seeds=2)
+async def test_a_change_that_is_held_up_after_the_roll_call_has_an_unknown_outcome(
+    world: World,
+) -> None:
+    leader, removed, needed = await leader_and_followers(world)
+    take = RollCall.take
+
+    async def take_and_cut(self: RollCall, is_enough: Any) -> set[str]:
+        present = await take(self, is_enough)
+        world.host(needed).isolate()
+        return present
+
+    with mock.patch.object(RollCall, "take", take_and_cut), pytest.raises(OutcomeUnknown):
+        await reconfigure(",".join(ENDPOINTS), Reconfigure(MemberAction.REMOVE, removed))
+    world.host(needed).heal()
+    async with asyncio.timeout(30):  # so a definite error would have been a lie
+        await until(leader, lambda it: removed not in it.members)

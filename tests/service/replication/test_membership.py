@@ -8,11 +8,12 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 
 from benchmarks.speed.recorded_user import User
-from quorate import InvalidArgument, ServiceError
+from quorate import InvalidArgument, OutcomeUnknown
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
@@ -179,10 +180,15 @@ def test_impossible_changes_of_members_are_refused(
     assert quorate(["member", "remove", "n1", *there]) == UNAVAILABLE
 
 
+def everybody_answers() -> Any:
+    """A roll call at which n1 and n2 are present."""
+    return mock.Mock(take=mock.AsyncMock(return_value={"n1", "n2"}))
+
+
 def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
     """A client that was told that the change may still happen asks again, and gets the file."""
     node = fake_node()
-    membership = Membership(config_of(), node)
+    membership = Membership(config_of(), node, everybody_answers())
     members = Member("n1", "a disk"), Member("n2", "", False, "h:3 h:4")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, members)))
 
@@ -190,7 +196,7 @@ def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPat
         asyncio.run(membership.change(request, lambda: "n1"))
 
     monkeypatch.setattr("quorate.service.replication.membership.CHANGE_TIMEOUT_S", -1)
-    with pytest.raises(ServiceError, match="n2 did not take over in time"):
+    with pytest.raises(OutcomeUnknown, match="n2 did not take over in time"):
         change(Reconfigure(MemberAction.LEAD, "n2"))
     change(Reconfigure(MemberAction.ADD, "n2", "h:3", "h:4"))
     with pytest.raises(InvalidArgument, match="n2 is a member already, at h:3 h:4"):
@@ -201,7 +207,7 @@ def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPat
 def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
     """The files of the other replicas still have the old address."""
     node = fake_node()
-    membership = Membership(config_of("n2"), node)
+    membership = Membership(config_of("n2"), node, everybody_answers())
     first = Member("n1", "a disk", True, "0.0.0.0:1 0.0.0.0:2")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, (first,))))
 

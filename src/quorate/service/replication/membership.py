@@ -13,16 +13,11 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.reconfigurable_paxos import Member
 from quorate.runtime import Node
-from quorate.service.api.errors import (
-    Code,
-    InvalidArgument,
-    OutcomeUnknown,
-    ServiceError,
-    error_for,
-)
+from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavailable
 from quorate.service.api.messages import MemberAction, MemberRole, Reconfigure
 from quorate.service.config import Config, Replica, address
 from quorate.service.replication.backend import not_leader
+from quorate.service.replication.roll_call import RollCall
 
 log = logging.getLogger(__name__)
 
@@ -43,9 +38,10 @@ class Membership:
     need its own way to reach the others.
     """
 
-    def __init__(self, config: Config, node: Node) -> None:
+    def __init__(self, config: Config, node: Node, roll_call: RollCall) -> None:
         self._config = config
         self._node = node
+        self._roll_call = roll_call
         self._members = reconfigurable_paxos.Members()
         self._changed = asyncio.Event()
 
@@ -90,15 +86,45 @@ class Membership:
 
         Raises:
             UsageError: If the change is impossible.
-            ServiceError: If this replica stops leading, or the change takes too long.
+            RequestFailed: If too few members answer, or this replica does not lead.
+            OutcomeUnknown: If this replica stops leading, or the change takes too long.
         """
+        self._message_for(request)  # an impossible change is refused without a roll call
+        if self._is_made(request, leader()):
+            return
+        await self._require_members(request)
+        if leader() != self._config.node:
+            raise not_leader()
+        await self._submit_until_made(request, leader)
+
+    async def _require_members(self, request: Reconfigure) -> None:
+        """Raise Unavailable unless the members that a change needs are working."""
+        voters = set(self._members.voters)
+        remaining = voters - {request.node} if request.action is MemberAction.REMOVE else voters
+
+        def obstacle(present: set[NodeId]) -> str | None:
+            if request.action is MemberAction.LEAD and request.node not in present:
+                return f"{request.node} does not answer, or has no vote"
+            for group in (remaining, voters):
+                if 2 * len(group & present) <= len(group):
+                    return (
+                        f"this would leave no working majority of {', '.join(sorted(group))}: "
+                        f"there is no answer from {', '.join(sorted(group - present))}"
+                    )
+            return None
+
+        if problem := obstacle(await self._roll_call.take(lambda it: obstacle(it) is None)):
+            raise Unavailable(problem)
+
+    async def _submit_until_made(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
+        """Hand a change to the protocol. It cannot be taken back, so no later error is definite."""
         message = self._message_for(request)
         deadline = time.monotonic() + CHANGE_TIMEOUT_S
         while not self._is_made(request, leader()):
             # During a transfer of leadership, there is no leader for a moment.
             transferring = request.action is MemberAction.LEAD and not leader()
             if leader() != self._config.node and not transferring:
-                raise not_leader()
+                raise OutcomeUnknown("the leader stepped down")
             if time.monotonic() > deadline:
                 raise _timeout_error(request)
             self._node.submit(self._config.node, message)
@@ -150,10 +176,7 @@ def _role_of(member: Member) -> MemberRole:
     return MemberRole.LEARNER if member.disk else MemberRole.EXPECTED
 
 
-def _timeout_error(request: Reconfigure) -> ServiceError:
+def _timeout_error(request: Reconfigure) -> OutcomeUnknown:
     if request.action is MemberAction.LEAD:
-        return error_for(
-            Code.DEADLINE_EXCEEDED,
-            f"{request.node} did not take over in time: check that it is running, and votes",
-        )
-    return OutcomeUnknown("most members did not answer in time: the change may still be made")
+        return OutcomeUnknown(f"{request.node} did not take over in time")
+    return OutcomeUnknown("most members did not answer in time")

@@ -28,6 +28,7 @@ from quorate.service.replication.membership import Membership
 from quorate.service.replication.proposals import Proposals
 from quorate.service.replication.quota import DiskQuota
 from quorate.service.replication.read_index import PendingReads, Read
+from quorate.service.replication.roll_call import Call, Present, RollCall
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.state_transfer import StateTransfer
 from quorate.service.replication.watchers import Watchers
@@ -46,7 +47,7 @@ class PaxosBackend(Backend):
     """Passes each request to the part that holds it, and each output of the protocol to the part
     that waits for it."""
 
-    host_messages = (FetchRecord, Record, Digest)
+    host_messages = (FetchRecord, Record, Digest, Call, Present)
 
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
@@ -60,8 +61,9 @@ class PaxosBackend(Backend):
         self._compactor = Compactor(me, node, machine, self._snapshots, self._quota)
         self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install)
         self._corruption = CorruptionDetector(me, node)
-        self._membership = Membership(config, node)
         self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
+        self._roll_call = RollCall(me, node, lambda: self.replica.ready)
+        self._membership = Membership(config, node, self._roll_call)
 
         # These work only while it leads.
         self._proposals = Proposals(self.submit, self._lease_clock.read, self._is_restored_copy)
@@ -363,5 +365,7 @@ class PaxosBackend(Backend):
     def on_message(self, peer: NodeId, message: Message) -> None:
         if isinstance(message, Digest):
             self._corruption.compare(peer, message)
+        elif isinstance(message, Call | Present):
+            self._roll_call.on_message(peer, message)
         else:
             self._transfer.on_message(peer, message)
