@@ -9,6 +9,7 @@ from unittest import mock
 
 import pytest
 
+from quorate.service.admin.examination import examine
 from quorate.service.api.messages import (
     MemberAction,
 )
@@ -210,3 +211,31 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
                 return lock.token
 
     beside_replicas(former, seeds=3)
+
+
+@simulate(seeds=3)
+async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world: World) -> None:
+    """A volume that is rolled back in place looks like the original, so its replica votes."""
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS, timeout=20) as client:
+        await client.put("owner", "old")
+        await asyncio.sleep(1)
+        leader = (await status(ENDPOINTS[0])).leader
+        rolled_back, behind = (world.host(name) for name in NAMES if name != leader)
+        files = [path for path in rolled_back.directory.rglob("*") if path.is_file()]
+        volume = {path: path.read_bytes() for path in files}
+        behind.crash()
+        await client.put("owner", "new")
+        await client.put("later", "new")  # so that the leader's disk knows the decision
+    world.host(leader).crash()
+    rolled_back.crash()
+    for path, content in volume.items():
+        path.write_bytes(content)
+    rolled_back.restart()
+    behind.restart()
+    async with AsyncClient(ENDPOINTS, timeout=20) as client:
+        await client.put("other", "write")
+    world.host(leader).restart()
+    await asyncio.sleep(5)
+    findings, _ = await examine(ENDPOINTS)
+    assert any(f"{leader} against" in finding.problem for finding in findings), findings

@@ -284,6 +284,11 @@ class Node:
         return self._wal.size_bytes
 
     @property
+    def synced_log(self) -> tuple[Path, int] | None:
+        """The present file of the log, and how many of its bytes are durable; None without one."""
+        return self._wal.synced
+
+    @property
     def disk_is_full(self) -> bool:
         """Whether only the space reserved for small records is left."""
         return self._wal.full

@@ -57,6 +57,7 @@ class NoWal:
     size_bytes = 0
     room_bytes = 0
     storage = ""
+    synced = None
 
     def __init__(self, actor: Actor) -> None:
         if any(role.stable() or role.lazy() for role in roles_of(actor)):
@@ -148,6 +149,12 @@ class Wal:
     def size_bytes(self) -> int:
         """How many bytes must be read on recovery. A rewrite reduces them."""
         return self._segment.end
+
+    @property
+    def synced(self) -> tuple[Path, int]:
+        """The present file of the log, and how many of its bytes are durable."""
+        segment = self._segment  # read once, because a rewrite in another thread may replace it
+        return self._directory / f"{segment.number:012}{_SUFFIX}", segment.end
 
     @property
     def room_bytes(self) -> int:

@@ -19,6 +19,7 @@ later damage to a synced last record whose body contains a whole sector of zeros
 from __future__ import annotations
 
 import hashlib
+import os
 import re
 import struct
 import zlib
@@ -44,6 +45,7 @@ _EXTENT = struct.Struct(">QI")  # offset of the record, length of its body
 _NOT_ZERO = re.compile(rb"[^\0]")
 _ZEROS = bytes(1 << 16)
 
+_HEADER_BYTES_MAX = 1 << 16
 _DIGEST_BYTES = 16
 _MARK = 0xA5  # not zero: if a write is incomplete, there are still zeros here
 
@@ -105,6 +107,27 @@ def records(data: Data, salt: bytes, start: int) -> Iterator[tuple[bytes, int]]:
     while (body := _body_at(data, salt, offset)) is not None:
         offset = _end(offset, len(body))
         yield body, offset
+
+
+def scan(fd: int) -> Iterator[int]:
+    """Yield the offset of a file's first record, and then the end of each intact one.
+
+    Unlike a mapping, this reads little at a time, and a bad sector raises OSError. Raises
+    StorageError if the header is damaged.
+    """
+    header, offset = read_header(os.pread(fd, _HEADER_BYTES_MAX, 0))
+    while True:
+        yield offset
+        head = os.pread(fd, BODY_AT, offset)
+        if len(head) < BODY_AT:
+            return
+        length, check = _FIELDS.unpack_from(head)
+        if check != _check(header.salt, offset, length):
+            return
+        body = os.pread(fd, length, offset + BODY_AT)
+        if head[_FIELDS.size :] != _digest(header.salt, offset, body):
+            return
+        offset = _end(offset, length)
 
 
 def is_torn(data: Data, salt: bytes, offset: int) -> bool:

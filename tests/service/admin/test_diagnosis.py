@@ -11,7 +11,7 @@ import pytest
 
 from quorate.service.admin.diagnosis import Finding, diagnose
 from quorate.service.api.errors import IncompatibleVersion, Unavailable
-from quorate.service.api.messages import Report
+from quorate.service.api.messages import Report, ScrubStatus
 from quorate.service.client.rpc.admin import ReplicaStatus, status, survey_cluster
 
 ENDPOINTS = {"n1": "a:1", "n2": "b:1", "n3": "c:1"}
@@ -42,6 +42,10 @@ def test_healthy_replicas_have_no_findings() -> None:
         ({"cluster": "bills"}, "different clusters: bills (n3), orders (n1 n2)"),
         ({"version": "0.9"}, "versions differ: 0.9 (n3), 1.0 (n1 n2)"),
         ({"warning": "the state of n3 differs"}, "the state of n3 differs"),
+        ({"digest": 7}, "the replicas differ at slot 9: n3 against n1 n2"),
+        ({"revision": 8}, "the replicas differ at slot 9: n3 against n1 n2"),
+        ({"scrub": ScrubStatus(damaged=["1.wal"])}, "the file 1.wal of n3 is damaged"),
+        ({"scrub": ScrubStatus(repaired=["1.wal"])}, "the file 1.wal of n3 was damaged"),
         ({"disk_free": 5 << 20}, "the disk of n3 has 5 MB left"),
         ({"clients_max": 128, "clients": 3}, "n3 can serve 128 clients, and has 3"),
         ({"clients": 60_000}, "n3 can serve 60000 clients, and has 60000"),
@@ -55,6 +59,13 @@ def test_each_problem_is_reported_alone(wrong: dict[str, Any], problem: str) -> 
     also = msgspec.structs.replace(answers[2], endpoint="localhost:1")  # n3 has two addresses
     (finding,) = diagnose([*answers, also])
     assert problem in finding.problem
+
+
+def test_a_replica_that_is_ahead_of_its_leader_has_another_history() -> None:
+    ahead = replicas(applied=12, digest=7)
+    assert list(diagnose(ahead, earlier=replicas())) == []  # it was asked after the leader
+    (finding,) = diagnose(ahead, earlier=ahead)
+    assert "n3 has applied slot 12, but the log of the leader, n2, ends at 9" in finding.problem
 
 
 def test_removed_members_and_unused_addresses_are_named() -> None:

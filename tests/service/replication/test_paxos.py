@@ -212,10 +212,14 @@ def test_a_copy_is_another_store_before_its_first_write(tmp_path: Path) -> None:
 
 def test_a_copy_is_another_store_though_its_original_was_a_copy_too(tmp_path: Path) -> None:
     """Before it leads, it may learn from others what has made the original another store."""
-    leader, node = restored_leader(tmp_path)
-    leader.on_output("n1", Decided(1, encode_entry(EntryKind.NEW_STORE_ID, 1, 0, Stamp())))
-    leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
-    assert [entry.kind for entry in node.entries()] == [EntryKind.NEW_STORE_ID]
-    leader.on_output("n1", Decided(2, node.proposed()[0]))
-    leader.on_output("n1", multi_paxos.Leading(Ballot(5, "n1")))
-    assert len(node.proposed()) == 1
+
+    async def body() -> None:
+        leader, node = restored_leader(tmp_path)
+        leader.on_output("n1", Decided(1, encode_entry(EntryKind.NEW_STORE_ID, 1, 0, Stamp())))
+        leader.on_output("n1", multi_paxos.Leading(Ballot(3, "n1")))
+        assert [entry.kind for entry in node.entries()] == [EntryKind.NEW_STORE_ID]
+        leader.on_output("n1", Decided(2, node.proposed()[0]))
+        leader.on_output("n1", multi_paxos.Leading(Ballot(5, "n1")))
+        assert len(node.proposed()) == 1
+
+    asyncio.run(body())

@@ -18,6 +18,11 @@ CLIENTS_MIN = 900
 SALVAGE_ADVICE = (
     "if the disks are lost for good, save what is left: see --survivor in `quorate backup --help`"
 )
+DIVERGENCE_ADVICE = (
+    "a volume may have been rolled back, and the odd replica may hold writes that the others have "
+    "lost. Stop it, save its data with `quorate backup FILE --survivor DIRECTORY`, and run "
+    "`quorate member replace` on its host"
+)
 
 
 class Finding(msgspec.Struct, frozen=True):
@@ -31,8 +36,10 @@ class BrokenLinks(Finding, frozen=True):
     """Members do not reach each other, which is normal for a moment after they start."""
 
 
-def diagnose(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
-    """All problems, the worst first."""
+def diagnose(
+    answers: Sequence[ReplicaStatus], earlier: Sequence[ReplicaStatus] = ()
+) -> Iterator[Finding]:
+    """All problems, the worst first. `earlier` is a survey that ended before this one began."""
     mismatches = [
         answer.error for answer in answers if isinstance(answer.error, IncompatibleVersion)
     ]
@@ -70,9 +77,11 @@ def diagnose(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
     if leader is not None:
         yield from _outsiders(leader, reports)
         yield from _broken_links(leader, reports)
+    yield from _divergence(reports, [answer.report for answer in earlier if answer.report])
     yield from _differences(reports)
     yield from _clocks([answer for answer in answers if answer.report])
     for report in reports:
+        yield from _damage(report)
         yield from _resources(report)
 
 
@@ -187,6 +196,44 @@ def _broken_links(leader: Report, reports: Sequence[Report]) -> Iterator[Finding
         )
 
 
+def _divergence(reports: Sequence[Report], earlier: Sequence[Report]) -> Iterator[Finding]:
+    """Replicas with different histories. In a busy store they are rarely at the same slot, but
+    there they compare their digests themselves, and warn."""
+    for cluster, slot in sorted({(report.cluster, report.applied) for report in reports}):
+        peers = [it for it in reports if (it.cluster, it.applied) == (cluster, slot)]
+        states = _nodes_by_value([(f"{it.revision} {it.digest}", it.node) for it in peers])
+        if len(states) > 1:
+            groups = (" ".join(nodes) for nodes in sorted(states.values(), key=len))
+            yield Finding(
+                f"the replicas differ at slot {slot}: {' against '.join(groups)}", DIVERGENCE_ADVICE
+            )
+    # A new leader may still be learning what was decided, so it must have led in both surveys.
+    terms = {(it.cluster, it.ballot) for it in earlier if it.role == Role.LEADER}
+    for leader in reports:
+        if leader.role == Role.LEADER and (leader.cluster, leader.ballot) in terms:
+            for report in earlier:
+                if report.cluster == leader.cluster and report.applied > leader.decided:
+                    yield Finding(
+                        f"the replicas differ: {report.node} has applied slot {report.applied}, "
+                        f"but the log of the leader, {leader.node}, ends at {leader.decided}",
+                        DIVERGENCE_ADVICE,
+                    )
+
+
+def _damage(report: Report) -> Iterator[Finding]:
+    for file in report.scrub.damaged:
+        yield Finding(
+            f"the file {file} of {report.node} is damaged, so it could not start again",
+            "keep it running: it rewrites the file from memory. If this persists, make room on its "
+            "disk, and read its log",
+        )
+    for file in report.scrub.repaired:
+        yield Finding(
+            f"the file {file} of {report.node} was damaged, and has been rewritten from memory",
+            "nothing is lost, but check its disk. This is reported for an hour",
+        )
+
+
 def _differences(reports: Sequence[Report]) -> Iterator[Finding]:
     """Replicas of different clusters, states or versions."""
     clusters = _nodes_by_value([(report.cluster, report.node) for report in reports])
@@ -195,7 +242,7 @@ def _differences(reports: Sequence[Report]) -> Iterator[Finding]:
             f"these are different clusters: {_format_groups(clusters)}", "correct --endpoints"
         )
     for warning in sorted({report.warning for report in reports if report.warning}):
-        yield Finding(warning, "run `quorate member replace` for the wrong one, on its host")
+        yield Finding(warning, DIVERGENCE_ADVICE)
     versions = _nodes_by_value([(report.version, report.node) for report in reports])
     if len(versions) > 1:
         yield Finding(

@@ -235,7 +235,10 @@ class Ping(msgspec.Struct, frozen=True, array_like=True, tag="p", gc=False):
 
 
 class Status(msgspec.Struct, frozen=True, array_like=True, tag="s", gc=False):
-    """Asks for a Report; answered by any replica, leader or not."""
+    """Asks for a Report; answered by any replica, leader or not. With `scrub`, the replica also
+    begins to check its files for damage."""
+
+    scrub: bool = False
 
 
 class MemberAction(enum.StrEnum):
@@ -392,6 +395,20 @@ class MemberRole(enum.StrEnum):
     """It was added, but has not made contact yet."""
 
 
+class ScrubStatus(msgspec.Struct, frozen=True, gc=False):
+    """What a replica has found by reading its files again.
+
+    Attributes:
+        running: Whether it is reading them now.
+        damaged: The files that are damaged, and have not been rewritten yet.
+        repaired: The files that were found damaged in the last hour, and have been replaced.
+    """
+
+    running: bool = False
+    damaged: list[str] = []
+    repaired: list[str] = []
+
+
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     """The answer to Status.
 
@@ -417,6 +434,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         clients: How many clients are connected.
         clients_max: How many may be.
         linked: The members to which it is connected.
+        digest: A checksum of its keys and values at the slot `applied`.
+        scrub: The state of its files.
     """
 
     node: str
@@ -440,6 +459,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     clients: int = 0
     clients_max: int = 0
     linked: list[str] = []
+    digest: int = 0
+    scrub: ScrubStatus = ScrubStatus()
 
     @property
     def leads(self) -> bool:

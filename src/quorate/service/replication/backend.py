@@ -130,6 +130,9 @@ class Backend(abc.ABC):
         """Change the members, and return when the change is decided."""
         raise Unsupported(f"members cannot be changed with {self.config.protocol}")
 
+    def scrub(self) -> None:  # noqa: B027
+        """Begin to check the files for damage, if this backend can."""
+
     # The node.
 
     @abc.abstractmethod
@@ -153,6 +156,10 @@ class Backend(abc.ABC):
     def warning(self) -> str | None:
         """An urgent warning for operators."""
         return None
+
+    def scrub_status(self) -> messages.ScrubStatus:
+        """What the checks of the files have found."""
+        return messages.ScrubStatus()
 
     def leader_address(self) -> str:
         """Where clients should go instead of here; "" if this replica leads or knows no leader."""

@@ -66,9 +66,17 @@ class Compactor:
         self._logged_bytes += size
         self._quota.log_grew(size)
         if not self._saving and self._is_due():
-            self._saving = True
-            self._logged_bytes = 0
-            self._tasks.spawn(self._save())
+            self._begin_saving()
+
+    def repair(self) -> None:
+        """Replace a damaged snapshot now: in a quiet store, no slot may be applied for long."""
+        if not self._saving and self._is_due():
+            self._begin_saving()
+
+    def _begin_saving(self) -> None:
+        self._saving = True
+        self._logged_bytes = 0
+        self._tasks.spawn(self._save())
 
     def _is_due(self) -> bool:
         if self._snapshots.latest_is_damaged:

@@ -29,6 +29,7 @@ from quorate.service.replication.proposals import Proposals
 from quorate.service.replication.quota import DiskQuota
 from quorate.service.replication.read_index import PendingReads, Read
 from quorate.service.replication.roll_call import Call, Present, RollCall
+from quorate.service.replication.scrubbing import Scrubber
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.state_transfer import StateTransfer
 from quorate.service.replication.watchers import Watchers
@@ -59,6 +60,7 @@ class PaxosBackend(Backend):
         self._snapshots = SnapshotStore(Path(config.directory))
         self._quota = DiskQuota(node, machine, self._snapshots)
         self._compactor = Compactor(me, node, machine, self._snapshots, self._quota)
+        self._scrubber = Scrubber(node, self._snapshots, self._compactor)
         self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install)
         self._corruption = CorruptionDetector(me, node)
         self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
@@ -109,8 +111,10 @@ class PaxosBackend(Backend):
         self._disk_is_copy = self.replica.storage not in ("", self.node.storage)
         self.submit(reconfigurable_paxos.Begin(secrets.token_hex(8), self.node.storage))
         self._compactor.start()
+        self._scrubber.start()
 
     async def stop(self) -> None:
+        await self._scrubber.stop()
         await self._compactor.stop()
         await self._transfer.stop()
 
@@ -156,6 +160,9 @@ class PaxosBackend(Backend):
     @property
     def warning(self) -> str | None:
         return self._corruption.warning
+
+    def scrub_status(self) -> messages.ScrubStatus:
+        return self._scrubber.status()
 
     def leader_address(self) -> str:
         if self.leads:
@@ -228,6 +235,9 @@ class PaxosBackend(Backend):
         if not self.leads:
             raise not_leader()
         await self._membership.change(request, lambda: self.replica.leader)
+
+    def scrub(self) -> None:
+        self._scrubber.request()
 
     # Rounds: at most one of reads and one of writes at a time.
 

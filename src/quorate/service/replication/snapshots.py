@@ -148,7 +148,7 @@ class SnapshotReader:
 
     def __init__(self, path: Path) -> None:
         self.slot = int(path.stem)
-        self._path = path
+        self.path = path
         with path.open("rb") as file:
             if not os.fstat(file.fileno()).st_size:
                 raise StorageError(f"{path} is empty: a part of the store is lost here")
@@ -157,6 +157,7 @@ class SnapshotReader:
             header, self._first = wal_segment.read_header(self._data)
         except StorageError as error:
             raise StorageError(f"{path}, {error}: a part of the store is lost here") from error
+        self.size_bytes = len(self._data)
         self._salt = header.salt
         self._fetched_s = -KEEP_FETCHED_S  # when another replica fetched a part of it
         self.is_damaged = False  # set when damage is found
@@ -173,7 +174,7 @@ class SnapshotReader:
             yield body, end
             if not body:
                 return
-        raise StorageError(f"{self._path} is damaged: a part of the store is lost here")
+        raise StorageError(f"{self.path} is damaged: a part of the store is lost here")
 
     def answer(self, offset: int) -> Record:
         """The record at an offset, for another replica. Its slot is 0 if it cannot be read."""
@@ -291,6 +292,11 @@ class SnapshotStore:
         return time.monotonic() < self._fetched_s + CATCH_UP_S
 
     @property
+    def latest(self) -> SnapshotReader | None:
+        """The snapshot from which the replica would restart."""
+        return self._latest
+
+    @property
     def latest_is_damaged(self) -> bool:
         """Whether the latest snapshot turned out to be damaged. The store in memory is intact."""
         return self._latest is not None and self._latest.is_damaged
@@ -299,7 +305,8 @@ class SnapshotStore:
         """Serve the snapshot of `slot` from now on, unless a later one was completed first."""
         path = self._directory / f"{slot:012}{SUFFIX}"
         latest = self._latest
-        if path.exists() and (latest is None or slot > latest.slot):
+        is_repair = latest is not None and latest.is_damaged and slot == latest.slot
+        if path.exists() and (latest is None or slot > latest.slot or is_repair):
             self._latest = SnapshotReader(path)
             self._older = latest
             self._close_older()

@@ -97,6 +97,8 @@ class Handler:
                 case messages.Unwatch():
                     self._backend.unwatch(requester, request.id)
                 case messages.Status():
+                    if request.scrub:
+                        self._backend.scrub()
                     requester.send(self._report())
                 case messages.Reconfigure():
                     self._tasks.spawn(self._reconfigure(request, requester))

@@ -169,6 +169,8 @@ class Server:
             clients=len(self.connections),
             clients_max=self.connections.limit,
             linked=sorted(transport.peers & transport.linked),
+            digest=machine.keyspace.digest,
+            scrub=self.backend.scrub_status(),
         )
 
 

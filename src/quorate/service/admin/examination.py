@@ -1,0 +1,40 @@
+"""Examines a running cluster: has its replicas check their files, and diagnoses their reports."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import time
+
+from quorate.service.admin.diagnosis import BrokenLinks, Finding, diagnose
+from quorate.service.api.errors import RequestFailed
+from quorate.service.api.messages import Report, Status
+from quorate.service.client.rpc.admin import STATUS_TIMEOUT_S, send_request, status, survey_cluster
+
+SCRUB_WAIT_S = 10.0
+"""How long to wait for replicas that check their files. Later findings show in the next run."""
+POLL_INTERVAL_S = 0.1
+RECONNECT_S = 1.5
+"""How long replicas that have just started may take to reach each other."""
+
+
+async def examine(endpoints: list[str], cluster: str = "") -> tuple[list[Finding], list[Report]]:
+    """Return the problems of a cluster, and the status of each replica that answers."""
+    earlier = await survey_cluster(endpoints, cluster)
+    await asyncio.gather(*(_scrub(it.endpoint) for it in earlier if it.report and not it.via))
+    if any(isinstance(finding, BrokenLinks) for finding in diagnose(earlier)):
+        await asyncio.sleep(RECONNECT_S)
+    answers = await survey_cluster(endpoints, cluster)
+    return list(diagnose(answers, earlier)), [it.report for it in answers if it.report]
+
+
+async def _scrub(endpoint: str) -> None:
+    """Let a replica check its files, and wait a while for that and for any repair."""
+    deadline = time.monotonic() + SCRUB_WAIT_S
+    with contextlib.suppress(RequestFailed):  # the next survey reports it
+        await send_request(endpoint, Status(scrub=True), STATUS_TIMEOUT_S)
+        while time.monotonic() < deadline:
+            scrub = (await status(endpoint)).scrub
+            if not (scrub.running or scrub.damaged):
+                return
+            await asyncio.sleep(POLL_INTERVAL_S)

@@ -1,0 +1,135 @@
+"""Reads a replica's files again while it runs, and rewrites damaged ones from memory.
+
+Otherwise damage would show only at the next start. After a power failure, that is when all replicas
+need their files at once, and none has the store in memory any more.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import logging
+import os
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+from quorate._util.tasks import TaskSet
+from quorate.errors import StorageError
+from quorate.runtime import Node, wal_segment
+from quorate.service.api.messages import ScrubStatus
+from quorate.service.replication.compaction import Compactor
+from quorate.service.replication.snapshots import SnapshotStore
+
+log = logging.getLogger(__name__)
+
+INTERVAL_S = 3600.0
+"""The pause between two passes, unless one is asked for."""
+BYTES_PER_S = 16 << 20
+STEP_BYTES = 256 << 10
+"""How much is read between two pauses."""
+REPORT_S = 3600.0
+"""How long damage is reported after it was found, although it has been repaired."""
+
+
+class Scrubber:
+    """Checks the snapshot and the log of one replica, in passes."""
+
+    def __init__(self, node: Node, snapshots: SnapshotStore, compactor: Compactor) -> None:
+        self._node = node
+        self._snapshots = snapshots
+        self._compactor = compactor
+        self._tasks = TaskSet()
+        self._timer: asyncio.TimerHandle | None = None
+        self._is_requested = False
+        self._is_running = False
+        self._found_at: dict[Path, float] = {}  # the damaged files
+
+    def start(self) -> None:
+        """Schedule the next regular pass."""
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = asyncio.get_running_loop().call_later(INTERVAL_S, self.request)
+
+    async def stop(self) -> None:
+        """Abandon a pass, and make no more."""
+        if self._timer is not None:
+            self._timer.cancel()
+        await self._tasks.cancel()
+
+    def request(self) -> None:
+        """Make a pass now, or after the present one."""
+        self._is_requested = True
+        if not self._is_running:
+            self._is_running = True
+            self._tasks.spawn(self._run())
+
+    def status(self) -> ScrubStatus:
+        """What the passes have found."""
+        damaged = []
+        if (snapshot := self._snapshots.latest) is not None and snapshot.is_damaged:
+            damaged.append(snapshot.path)
+        if (synced := self._node.synced_log) is not None and synced[0] in self._found_at:
+            damaged.append(synced[0])
+        since = time.monotonic() - REPORT_S
+        repaired = [path for path, at in self._found_at.items() if at > since]
+        return ScrubStatus(
+            running=self._is_running,
+            damaged=[path.name for path in damaged],
+            repaired=[path.name for path in repaired if path not in damaged],
+        )
+
+    async def _run(self) -> None:
+        while self._is_requested:
+            self._is_requested = False
+            await self._scrub()
+        self._is_running = False
+        self.start()
+
+    async def _scrub(self) -> None:
+        snapshot = self._snapshots.latest
+        if snapshot is not None and await self._is_damaged(snapshot.path, snapshot.size_bytes):
+            snapshot.is_damaged = True
+            self._compactor.repair()
+        synced = self._node.synced_log
+        if synced is not None and await self._is_damaged(*synced):
+            self._node.compact()
+
+    async def _is_damaged(self, path: Path, end: int) -> bool:
+        """Read a file up to `end`, and note if it is damaged."""
+        try:
+            if await _intact_bytes(path, end) >= end:
+                return False
+        except FileNotFoundError:
+            if any(path.parent.glob("*" + path.suffix)):  # a newer file has just replaced it
+                return False
+        except OSError as error:
+            if error.errno != errno.EIO:  # such as too many open files
+                log.warning("cannot check %s: %s", path, error.strerror)
+                return False
+        except StorageError:  # in its header
+            pass
+        log.error("%s is damaged, and is rewritten from memory: check the disk", path)
+        self._found_at[path] = time.monotonic()
+        return True
+
+
+async def _intact_bytes(path: Path, end: int) -> int:
+    """Return how far a file is intact, looking no further than `end`."""
+    with path.open("rb") as file:
+        if hasattr(os, "posix_fadvise"):  # read the disk, not the page cache
+            await asyncio.to_thread(os.posix_fadvise, file.fileno(), 0, end, os.POSIX_FADV_DONTNEED)
+        ends = wal_segment.scan(file.fileno())
+        offset = 0
+        while offset < end:
+            goal = min(offset + STEP_BYTES, end)
+            reached = await asyncio.to_thread(_advance, ends, goal)
+            if reached is None:
+                break
+            await asyncio.sleep((reached - offset) / BYTES_PER_S)
+            offset = reached
+        return offset
+
+
+def _advance(ends: Iterator[int], goal: int) -> int | None:
+    return next((end for end in ends if end >= goal), None)
