@@ -239,3 +239,21 @@ async def test_doctor_reports_a_replica_whose_history_the_others_have_lost(world
     await asyncio.sleep(5)
     findings, _ = await examine(ENDPOINTS)
     assert any(f"{leader} against" in finding.problem for finding in findings), findings
+
+
+@simulate(seeds=1)
+async def test_a_copy_with_only_the_snapshot_is_refused(world: World) -> None:
+    """A new log would begin at slot 1, and the store would skip its writes."""
+    with mock.patch.object(compaction, "LOG_BYTES_MIN", 2_000):
+        start_replicas(world)
+        async with AsyncClient(ENDPOINTS, timeout=20) as client:
+            await client.put("key", 10_000 * "x")
+        await until("n1", lambda it: it.snapshot > 0)
+    host = world.host("n1")
+    host.crash()
+    for path in [*host.directory.rglob("*")]:
+        if path.is_file() and path.suffix != ".state":
+            path.unlink()
+    host.restart()
+    await asyncio.sleep(0.5)
+    assert any("has a snapshot, but its log is gone" in event.what for event in world.events)

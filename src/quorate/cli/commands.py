@@ -90,11 +90,29 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "backup": Command(
             f"{SERVICE}.backup:backup_command",
-            "Copy a store into a new folder.",
+            "Save a store in one file.",
             [
-                "quorate backup ./monday --endpoints host1,host2,host3",
-                "quorate backup ./rescued --survivor quorate-data/n2",
+                "quorate backup monday.backup --endpoints host1,host2,host3",
+                "quorate backup rescued.backup --survivor quorate-data/n2",
             ],
+        ),
+        "verify-backup": Command(
+            f"{SERVICE}.backup:verify_command",
+            "Check that a backup is intact.",
+            ["quorate verify-backup monday.backup"],
+        ),
+        "restore": Command(
+            f"{SERVICE}.backup:restore_command",
+            "Make a folder or a cluster from a backup.",
+            [
+                "quorate restore monday.backup ./restored",
+                "quorate restore monday.backup ./cluster host1 host2 host3",
+            ],
+        ),
+        "raise-tokens": Command(
+            f"{SERVICE}.backup:raise_tokens_command",
+            "Raise fencing tokens after a restore.",
+            ["quorate raise-tokens 902345678901234"],
         ),
         "member list": Command(
             f"{SERVICE}.members:list_command",

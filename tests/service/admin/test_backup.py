@@ -1,85 +1,222 @@
-"""`quorate backup` copies a store into a folder."""
+"""Backups of running stores, and the stores that are restored from them."""
 
 from __future__ import annotations
 
 import asyncio
-import gc
+import itertools
+import json
+import re
 from pathlib import Path
-from unittest.mock import AsyncMock
+from unittest import mock
 
+import msgspec
 import pytest
 
-from quorate import Client, Unavailable
+from quorate import AsyncClient, Client, Fenced, LocalCluster, Unavailable, fence_file
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.service.server import folder_daemon as serving
+from quorate.service.admin.backup import back_up
+from quorate.service.admin.backup_file import BackupWriter, read_backup
+from quorate.service.admin.restore import write_data_directory
+from quorate.service.api.messages import MemberAction, RaiseTokens
+from quorate.service.client.rpc.admin import status
+from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.config import Members, Replica
+from quorate.service.store import cursor
+from quorate.testing import World, simulate
+from quorate.testing.service import _replica
 from service.cluster import free_port
 from service.counting import HANG_S
+from service.members import ADDRESSES, add, change, until
+from service.simulated import ENDPOINTS, NAMES, start_replicas
 
-pytestmark = pytest.mark.slow
-
-
-def test_a_backup_that_does_not_fit_leaves_nothing_behind(
-    folder: Path,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
-) -> None:
-    """The message must not blame the leader's disk, because people would delete data there."""
-    with Client(folder, HANG_S) as client:
-        client.put("colour", "green")
-    write = AsyncMock(side_effect=Unavailable("the disk is full"))
-    monkeypatch.setattr("quorate.service.client.async_client.AsyncClient.put", write)
-    backup = tmp_path / "backup"
-    assert quorate(["backup", str(backup), "--endpoints", str(folder)]) == UNAVAILABLE
-    said = " ".join(capsys.readouterr().err.split())
-    assert f"the copy cannot be written to {tmp_path}: the disk is full" in said
-    assert [path.name for path in tmp_path.iterdir()] == [folder.name]
+KEYS = [f"key {number:02}" for number in range(20)]
 
 
-def test_a_backup_ends_if_the_cluster_does(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
-) -> None:
+def backup_path(world: World, name: str = "backup") -> Path:
+    return world.host("operator").directory / name
+
+
+async def restore_on(world: World, name: str, file: Path) -> None:
+    """Write a restored replica to a host's disk, and do not start it yet."""
+    host = world.host(name)
+    config = members_of(name).of(name, "unused")
+    config = msgspec.structs.replace(config, directory=str(host.directory / "data"))
+    await host.run(write_data_directory, read_backup(file)[1], config)
+
+
+def members_of(name: str) -> Members:
+    return Members(cluster="simulated", replicas={name: Replica(f"{name}:7101", f"{name}:7001")})
+
+
+def start(world: World, name: str) -> None:
+    world.host(name).run(_replica, world.host(name), members_of(name))
+
+
+async def next_token(endpoint: str) -> int:
+    async with AsyncClient(endpoint, timeout=10) as client, client.lock("report") as lock:
+        return lock.token
+
+
+@pytest.mark.parametrize("leader_dies", [False, True])
+def test_a_backup_is_of_one_revision_while_writes_go_on(leader_dies: bool) -> None:
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        written: list[tuple[int, str, bytes]] = []
+        async with AsyncClient(ENDPOINTS, timeout=20) as client:
+
+            async def write(key: str, value: bytes) -> None:
+                written.append((await client.put(key, value), key, value))
+
+            async def keep_writing() -> None:
+                for number in itertools.count():
+                    if saving.done():
+                        return
+                    await write(KEYS[-number % len(KEYS)], b"%d" % number)
+
+            for key in KEYS:
+                await write(key, b"first")
+            leader = world.host((await status(ENDPOINTS[0])).leader)
+            saving = asyncio.create_task(back_up(ENDPOINTS, backup_path(world), 30))
+            writing = asyncio.create_task(keep_writing())
+            while leader_dies and not any(backup_path(world).parent.iterdir()):
+                await asyncio.sleep(0.001)
+            if leader_dies:
+                assert not saving.done()
+                leader.crash()
+            await writing
+        info, store = read_backup(backup_path(world))
+        assert info == await saving
+        assert len(KEYS) <= info.revision < written[-1][0]
+        expected = {key: value for revision, key, value in written if revision <= info.revision}
+        assert {key.decode(): item[0] for key, item in store.keyspace.items()} == expected
+        assert [*backup_path(world).parent.iterdir()] == [backup_path(world)]
+
+    with mock.patch.object(cursor, "CHUNK_ITEMS", 1):
+        simulate(scenario, seeds=2)
+
+
+@simulate(seeds=1)
+async def test_a_deposed_leader_makes_no_stale_backup(world: World) -> None:
+    start_replicas(world)
+    await until("n1", lambda it: it.leader != "")
+    await next_token(ENDPOINTS[0])
+    leader = (await status(ENDPOINTS[0])).leader
+    world.partition([leader], set(NAMES) - {leader})
+    with pytest.raises(Unavailable):
+        await back_up(f"{leader}:7001", backup_path(world), 0.2)
+
+
+@simulate(seeds=1)
+async def test_a_backup_ends_and_leaves_nothing_if_the_cluster_ends(world: World) -> None:
     """Otherwise, backups that cron starts would pile up."""
 
-    async def nothing(_: object) -> None:
-        await asyncio.sleep(HANG_S)
+    def crash_all(*_: object) -> None:
+        for name in NAMES:
+            world.host(name).crash()
 
-    monkeypatch.setattr("quorate.service.client.rpc.watch.Watch.next", nothing)
-    monkeypatch.setattr("quorate.service.admin.backup.PROBE_INTERVAL_S", 0.01)
-    answers = AsyncMock(side_effect=[None, None, Unavailable("no answer in time")])
-    monkeypatch.setattr("quorate.service.client.async_client.AsyncClient.get", answers)
-    nowhere = ["--endpoints", f"127.0.0.1:{free_port()}"]
-    assert quorate(["backup", str(tmp_path / "backup"), *nowhere]) == UNAVAILABLE
-    gc.collect()
-    assert "never retrieved" not in caplog.text
+    start_replicas(world)
+    with mock.patch.object(BackupWriter, "add", crash_all), pytest.raises(Unavailable):
+        await back_up(ENDPOINTS, backup_path(world), 10)
+    assert not any(backup_path(world).parent.iterdir())
 
 
-def test_a_backup_is_a_folder_that_programs_can_use(
+@simulate(seeds=2)
+async def test_a_restored_replica_passes_its_keys_on_but_has_no_locks(world: World) -> None:
+    start(world, "old")
+    async with AsyncClient("old", timeout=10) as client, client.lock("invoices"):
+        await client.put("colour", "green")
+        original = await client.get("colour")
+        await back_up("old", backup_path(world), 10)
+    await restore_on(world, "n1", backup_path(world))
+    start(world, "n1")
+    await until("n1", lambda it: it.leads)
+    for name in ("n2", "n3"):
+        await add(world, name)
+    await change(MemberAction.LEAD, "n2")
+    world.host("n1").crash()
+    async with AsyncClient(ADDRESSES["n2"].client, timeout=10) as client:
+        assert await client.get("colour") == original
+        assert await client.locks() == []
+
+
+@pytest.mark.parametrize("order", [("monday", "tuesday"), ("tuesday", "monday")])
+def test_tokens_rise_in_whichever_order_restored_stores_are_put_to_use(
+    order: tuple[str, str],
+) -> None:
+    async def scenario(world: World) -> None:
+        start(world, "live")
+        tokens = []
+        for day in ("monday", "tuesday"):
+            tokens.append(await next_token("live"))
+            await back_up("live", backup_path(world, day), 10)
+            await asyncio.sleep(5)
+            await restore_on(world, day, backup_path(world, day))
+        tokens.append(await next_token("live"))
+        for day in order:
+            await asyncio.sleep(5)
+            start(world, day)
+            tokens.append(await next_token(day))
+        assert tokens == sorted({*tokens})
+
+    simulate(scenario, seeds=1)
+
+
+@simulate(seeds=1)
+async def test_tokens_that_are_ahead_of_the_clock_rise_after_a_restore(world: World) -> None:
+    start(world, "live")
+    async with ServiceHandle("live", 10) as service:
+        await service.write(RaiseTokens(1 << 52))
+    await back_up("live", backup_path(world), 10)
+    for _ in range(3):
+        latest = await next_token("live")
+    await restore_on(world, "copy", backup_path(world))
+    start(world, "copy")
+    assert await next_token("copy") > latest > 1 << 52
+
+
+@pytest.mark.slow
+def test_a_folder_is_backed_up_and_restored_as_a_cluster(
     folder: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """It contains no locks, because no process would ever release them."""
-    backup, where = tmp_path / "backup", ["--endpoints", str(folder)]
-    with Client(folder, HANG_S) as client, client.lock("invoices"):
-        for number in range(1_200):
-            client.put(f"key{number}", str(number))
-        assert quorate(["backup", str(backup), *where]) == 0
-        assert "has 1,200 keys, as of revision 1201" in capsys.readouterr().out
-    with (backup / "lock").open("r+") as lock:
-        assert not serving.lock_holder(
-            lock.fileno()
-        )  # it would remove files while `tar` reads them
-    with Client(backup, HANG_S) as copy:
-        assert {item.key: item.value for item in copy.range("")} == {
-            f"key{number}".encode(): str(number).encode() for number in range(1_200)
-        }
-        assert copy.locks() == []
-    assert quorate(["backup", str(backup), *where]) == BAD_ARGUMENTS
-    assert "name a new folder" in capsys.readouterr().err
-    assert quorate(["doctor", "--endpoints", str(backup)]) == 0
-    assert quorate(["grow", str(backup), f"127.0.0.1:{free_port()}"]) == 0
-    assert {path.name for path in tmp_path.iterdir()} == {"backup", folder.name}
+    backup = str(tmp_path / "backup")
+    cluster = tmp_path / "cluster"
+    items = {f"key{number}".encode(): 200_000 * (b"%d" % number) for number in range(3)}
+    with Client(folder, HANG_S) as client, client.lock("invoices") as former:
+        for key, value in items.items():
+            client.put(key, value)
+        assert quorate(["backup", backup, "--endpoints", str(folder), "--json"]) == 0
+        assert json.loads(capsys.readouterr().out)["revision"] == 4
+        token = former.token
+    assert quorate(["backup", backup, "--endpoints", str(folder)]) == BAD_ARGUMENTS
+    assert quorate(["restore", backup, str(folder)]) == BAD_ARGUMENTS
+    assert " ".join(capsys.readouterr().err.split()).count("exists already") == 2
+    port = free_port(2)
+    hosts = [f"127.0.0.1:{port}", f"127.0.0.1:{port + 1}"]
+    assert quorate(["restore", backup, str(cluster), *hosts]) == 0
+    with LocalCluster(cluster) as restored, restored.client(HANG_S) as client:
+        assert {item.key: item.value for item in client.range("")} == items
+        with client.lock("invoices") as lock:
+            assert lock.token > token
+
+
+@pytest.mark.slow
+def test_the_command_in_the_error_of_a_fence_lets_new_holders_in(
+    folder: Path, tmp_path: Path
+) -> None:
+    report = tmp_path / "report.csv"
+    from_the_future = mock.Mock(token=1 << 52)
+    with fence_file(report, from_the_future):
+        pass
+    with Client(folder, HANG_S) as client:
+        with pytest.raises(Fenced) as caught, client.lock("a") as lock, fence_file(report, lock):
+            pass
+        (command,) = re.findall("`quorate (.*)`", str(caught.value))
+        assert quorate([*command.split(), "--endpoints", str(folder)]) == 0
+        with client.lock("a") as lock, fence_file(report, lock):
+            assert lock.token < 1 << 63
+    assert quorate(["raise-tokens", str(1 << 63), "--endpoints", str(folder)]) == BAD_ARGUMENTS
 
 
 def test_a_failed_backup_is_reported_like_other_failed_commands(

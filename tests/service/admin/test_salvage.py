@@ -91,13 +91,14 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
         for writer in writers:
             writer.join()
         disk = tmp_path / "data" / last
-        command = ["backup", str(saved), "--survivor", str(disk)]
+        command = ["backup", str(tmp_path / "backup"), "--survivor", str(disk)]
         assert run(command) == BAD_ARGUMENTS
         assert "still running" in " ".join(capsys.readouterr().err.split())
     before = contents(disk)
     assert run(command) == 0
     assert "only the lost replicas had are missing" in " ".join(capsys.readouterr().err.split())
     assert contents(disk) == before
+    assert run(["restore", str(tmp_path / "backup"), str(saved)]) == 0
     with Client(saved, HANG_S) as client:
         assert {*acknowledged} <= {item.key.decode() for item in client.range("")}
 
@@ -131,7 +132,7 @@ def test_the_later_vote_of_two_disks_counts(tmp_path: Path) -> None:
     one = replica("n1", {1: (1, change), 2: (1, put(1, b"k", b"old")), 5: (3, put(3, b"l", b""))})
     two = replica("n2", {2: (2, put(2, b"k", b"new")), 3: (2, b"")})
     disks = [disk(tmp_path / each.me, each) for each in (one, two)]
-    machine, lacking, damaged = salvage(disks, tmp_path / "scratch")
+    machine, lacking, damaged, _ = salvage(disks, tmp_path / "scratch")
     assert [(key, item[0]) for key, item in machine.keyspace.items()] == [
         (b"k", b"new"),
         (b"l", b""),
@@ -174,7 +175,7 @@ def test_the_readable_part_of_a_damaged_log_is_saved(cut: bool, tmp_path: Path) 
         data = bytearray(log.read_bytes())
         data[ends[1] - 9] ^= 1
         log.write_bytes(data)
-    machine, lacking, (damaged,) = salvage([tmp_path / "n1"], tmp_path / "scratch")
+    machine, lacking, (damaged,), _ = salvage([tmp_path / "n1"], tmp_path / "scratch")
     assert [key for key, _ in machine.keyspace.items()] == [b"1", b"2" if cut else b"3"]
     assert lacking == (not cut)
     assert f"{tmp_path / 'n1'} is damaged: offset {ends[cut]}" in damaged
@@ -195,7 +196,7 @@ def test_the_readable_part_of_a_damaged_snapshot_is_saved(
     (path,) = snapshot_files(directory)
     whole = path.read_bytes()
     path.write_bytes(whole.replace(b"second", b"SECOND", 1))
-    machine, _, (damaged,) = salvage([directory], tmp_path / "scratch")
+    machine, _, (damaged,), _ = salvage([directory], tmp_path / "scratch")
     assert [key for key, _ in machine.keyspace.items()] == [b"first", b"later", b"third"]
     assert f"{path} is damaged" in damaged
     _, head = wal_segment.read_header(whole)

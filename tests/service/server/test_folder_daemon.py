@@ -237,7 +237,7 @@ def test_a_server_that_sorts_millions_of_keys_is_not_taken_for_a_hung_one(
 
 
 def test_a_renamed_folder_keeps_its_data_when_its_server_dies(folder: Path) -> None:
-    """Every backup was renamed, because it has another name until it is complete."""
+    """A restored folder is renamed, because it has another name until it is complete."""
     with Client(folder, HANG_S) as client:
         client.put("colour", "green")
         present = folder.rename(folder.with_name("renamed"))
@@ -266,7 +266,7 @@ def test_the_error_for_a_damaged_folder_says_how_to_save_what_is_readable(folder
     data = folder / "folder-12345678"
     data.mkdir(parents=True)
     (data / "000000000001.wal").touch()
-    expect_unavailable(folder, f"`quorate backup NEW --survivor {data}`")
+    expect_unavailable(folder, f"`quorate backup FILE --survivor {data}`")
 
 
 @pytest.mark.parametrize("names", [folder_launcher.FD_DIRECTORY, "/none, as on macOS"])
@@ -296,7 +296,24 @@ def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
     serving.stop_server(folder, HANG_S)
     (log,) = folder.glob("*/*.wal")
     log.write_bytes(b"")
-    expect_unavailable(folder, "`quorate backup` made")
+    expect_unavailable(folder, "`quorate restore` a backup")
+
+
+@pytest.mark.parametrize("lost", ["folder-????????", "folder-*/*.wal"])
+def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
+    lost: str, folder: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with Client(folder, HANG_S) as client:
+        client.put("colour", "green")
+    serving.stop_server(folder, HANG_S)
+    for path in [*folder.glob(lost)]:
+        path.rename(folder.parent / path.name)
+    expect_unavailable(folder, "`quorate restore`")
+    backup = folder.with_name("backup")
+    assert quorate(["backup", str(backup), "--endpoints", str(folder), "--timeout", "0.1"]) != 0
+    assert quorate(["grow", str(folder)]) != 0
+    assert " ".join(capsys.readouterr().err.split()).count("`quorate restore`") == 2
+    assert not backup.exists()
 
 
 def test_a_folder_with_two_stores_is_refused(tmp_path: Path) -> None:

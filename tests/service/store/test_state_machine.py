@@ -8,7 +8,6 @@ from hypothesis import strategies as st
 
 from quorate import Code, InvalidArgument
 from quorate.service.api.messages import (
-    STORE_ID_RANDOM_BITS,
     Command,
     CompareAndSet,
     Delete,
@@ -21,6 +20,7 @@ from quorate.service.api.messages import (
     Revoke,
     Write,
 )
+from quorate.service.api.store_ids import RANDOM_BITS, TOKEN_MARGIN, fencing_token
 from quorate.service.store import cursor, state_machine
 from quorate.service.store.log_entry import EntryKind
 from quorate.service.store.state_machine import StateMachine
@@ -98,13 +98,13 @@ def test_a_batch_that_would_break_the_store_is_refused(batch: Write) -> None:
 
 def test_a_store_that_was_copied_has_a_later_number_also_if_the_clock_was_set_back() -> None:
     store = StateMachine()
-    advance(store, 1, 5 << STORE_ID_RANDOM_BITS)
+    advance(store, 1, 5 << RANDOM_BITS)
     assert write(store, 1, OpenSession(), Grant(1000)) == [
         DONE,
-        granted((5 << STORE_ID_RANDOM_BITS) + 1),
+        granted((5 << RANDOM_BITS) + 1),
     ]
-    advance(store, 1, 4 << STORE_ID_RANDOM_BITS, EntryKind.NEW_STORE_ID)
-    assert store.store_id == (6 << STORE_ID_RANDOM_BITS) + 1
+    advance(store, 1, 4 << RANDOM_BITS, EntryKind.NEW_STORE_ID)
+    assert fencing_token(store.store_id, 0) == fencing_token(5 << RANDOM_BITS, TOKEN_MARGIN)
     assert write(store, 3, Grant(1000)) == [granted(store.store_id + 1)]
 
 

@@ -1,67 +1,143 @@
-"""`quorate backup`: copies a store, or what is left of it, into a new folder."""
+"""Backups: `quorate backup`, `verify-backup`, `restore` and `raise-tokens`."""
 
 from __future__ import annotations
 
 import asyncio
+import secrets
+import time
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from quorate._util.terminal import warn
+from quorate._util import terminal
 from quorate.cli.service.failures import exit_on_service_error
+from quorate.cli.service.grow import grow_command
 from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.errors import UsageError
-from quorate.service.admin.backup import KeyValues, read_store, staging_folder, write_store
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.admin.backup import back_up, save_store
+from quorate.service.admin.backup_file import BackupInfo, read_backup
+from quorate.service.admin.folder_migration import replicas_on
+from quorate.service.admin.restore import restore
+from quorate.service.admin.salvage import salvage
+from quorate.service.api.messages import RaiseTokens
+from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.config import DEFAULT_FOLDER, split_endpoints
+
+BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup.")]
 
 
 def backup_command(
-    folder: Annotated[Path, typer.Argument(metavar="FOLDER", help="The new folder.")],
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="The new file.")],
     endpoints: Endpoints = DEFAULT_FOLDER,
     survivor: Annotated[
         list[Path] | None,
         typer.Option(
             metavar="DIRECTORY",
-            help="Copy the data on this disk instead, from a replica that is not running. Use it "
-            "only if most disks are lost for good. Repeatable.",
+            help="Save the data on this disk instead, from a replica that is not running. Use it "
+            "if most disks are lost for good. Repeatable.",
         ),
     ] = None,
     timeout: TimeoutS = 60.0,
+    json: terminal.Json = False,
 ) -> None:
-    """Copy a snapshot of a store into a new folder.
+    """Save a store, as it is at one revision, in a file with a checksum.
 
-    Programs can use the folder, and `quorate grow` turns it into a cluster. Locks and members of
-    groups are not copied.
+    The store keeps serving meanwhile. The file appears only when it is complete, and only you can
+    read it. `quorate restore` makes a folder or a cluster from it.
     """
-    if folder.exists():
-        raise UsageError(f"{folder} exists already: name a new folder")
-    if not folder.parent.is_dir():
-        raise UsageError(f"there is no directory {folder.parent}")
-    with exit_on_service_error(endpoints), staging_folder(folder) as staging:
-        if survivor:
-            items, revision = _salvage(survivor, staging)
-        else:
-            require_store(endpoints)
-            items, revision = asyncio.run(read_store(endpoints, timeout))
-        count = write_store(items, staging, timeout)
-    print(f"{folder} has {count:,} keys, as of revision {revision}")
+    if file.exists():
+        raise UsageError(f"{file} exists already: name a new file")
+    if not file.parent.is_dir():
+        raise UsageError(f"there is no directory {file.parent}")
+    if survivor:
+        info = _salvage(survivor, file)
+    else:
+        require_store(endpoints)
+        with exit_on_service_error(endpoints):
+            info = asyncio.run(back_up(endpoints, file, timeout))
+    _print(f"{file} has", info, json)
 
 
-def _salvage(directories: list[Path], scratch: Path) -> tuple[KeyValues, int]:
-    """Return the data on the last disks and its revision, and warn of what it may lack."""
-    from quorate.service.admin.salvage import salvage
+def verify_command(file: BackupFile, json: terminal.Json = False) -> int:
+    """Check a backup's checksum, and load it as a restore would. Exit code 1 if that fails."""
+    try:
+        info, _ = read_backup(file)
+    except UsageError as error:
+        terminal.warn(f"quorate: {error}")
+        return 1
+    _print(f"{file} is intact, and has", info, json)
+    return 0
 
-    store, missing, damage = salvage(directories, scratch)
-    warn(
+
+def restore_command(
+    file: BackupFile,
+    folder: Annotated[Path, typer.Argument(metavar="FOLDER", help="The new folder.")] = Path(
+        DEFAULT_FOLDER
+    ),
+    hosts: Annotated[
+        list[str] | None,
+        typer.Argument(
+            metavar="HOST…",
+            help="Make a cluster with a replica on each host, this machine first.",
+            show_default=False,
+        ),
+    ] = None,
+) -> None:
+    """Make a new folder from a backup; with hosts, a new cluster, as `quorate grow` does.
+
+    Locks and members of groups are not restored. Stop the former cluster first: the new one does
+    not know who holds its locks.
+    """
+    replicas_on(split_endpoints(" ".join(hosts)) if hosts else [])  # fails before anything is made
+    _print(f"{folder} is restored from", asyncio.run(restore(file, folder)))
+    if hosts:
+        grow_command(folder, hosts)
+
+
+def raise_tokens_command(
+    token: Annotated[
+        int, typer.Argument(metavar="TOKEN", min=0, help="The highest token that a fence has seen.")
+    ],
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+) -> None:
+    """Make all later fencing tokens higher than TOKEN, by a margin of a billion.
+
+    Use this if fences refuse every new holder after a restore. Present holders keep their tokens
+    until they acquire their locks again. Tokens never fall, so it is safe to repeat this.
+    """
+
+    async def write() -> None:
+        async with ServiceHandle(endpoints, timeout) as service:
+            await service.write(RaiseTokens(token))
+
+    require_store(endpoints)
+    with exit_on_service_error(endpoints):
+        asyncio.run(write())
+    print(f"from now on, tokens are higher than {token}")
+
+
+def _print(subject: str, info: BackupInfo, json: bool = False) -> None:
+    if json:
+        terminal.print_json(info)
+        return
+    made = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(info.created))
+    print(f"{subject} {info.keys:,} keys, as of revision {info.revision} ({info.cluster}, {made})")
+
+
+def _salvage(directories: list[Path], file: Path) -> BackupInfo:
+    """Save the data on the last disks, and warn of what it may lack."""
+    found = salvage(directories, file.with_name(f".{file.name}.{secrets.token_hex(4)}.logs"))
+    terminal.warn(
         "Later writes that only the lost replicas had are missing. Writes that were never "
         "acknowledged may be included."
     )
-    for problem in damage:
-        warn(f"{problem}. The copy has everything that could be read.")
-    if missing:
-        warn(
-            f"{missing:,} entries within the log are also missing, and with them some later "
+    for problem in found.damage:
+        terminal.warn(f"{problem}. The backup has everything that could be read.")
+    if found.missing:
+        terminal.warn(
+            f"{found.missing:,} entries within the log are also missing, and with them some later "
             "changes: another disk may have them."
         )
-    return [(key, item[0]) for key, item in store.keyspace.items()], store.revision
+    return save_store(found.store, found.cluster, file)

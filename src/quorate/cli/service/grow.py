@@ -11,6 +11,7 @@ import typer
 
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.service.admin.folder_migration import grow
+from quorate.service.api.folder_layout import data_directories
 from quorate.service.config import Members, split_endpoints
 
 LOCAL_HOSTS = ["127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"]
@@ -34,10 +35,11 @@ def grow_command(
     Replicas listen on port 7001 for clients, and on 7101 for each other. With HOST:PORT, these are
     PORT and PORT + 100.
     """
-    if not folder.exists():
-        print(f"{folder} is new, so the cluster begins empty.")
+    is_new = not data_directories(folder)
     with exit_on_service_error(str(folder.absolute())):
         members = asyncio.run(grow(folder, split_endpoints(" ".join(hosts or LOCAL_HOSTS))))
+    if is_new:
+        print(f"{folder} is new, so the cluster begins empty.")
     if hosts:
         _print_next_steps(folder, members)
     else:

@@ -1,73 +1,122 @@
-"""Copies a store into a new folder."""
+"""Saves a store in a backup file: from a running cluster, or from memory."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-import shutil
+import time
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
-from quorate.service.api.errors import RequestFailed, ServiceError
-from quorate.service.api.messages import LEASED_PREFIXES
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.server.folder_daemon import stop_server
+from quorate.errors import UsageError
+from quorate.service.admin.backup_file import BackupInfo, BackupWriter
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, Unavailable, Unsupported
+from quorate.service.client.rpc.connection import Link
+from quorate.service.client.rpc.identity import ClusterPin
+from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
+from quorate.service.config import Where, client_address, find_cluster, locate, resolve_endpoints
+from quorate.service.replication.snapshot_streams import snapshot_parts
+from quorate.service.store.state_machine import StateMachine
 
-BATCH_SIZE = 500
-PROBE_INTERVAL_S = 1.0
+SILENCE_S = 10.0
+"""How long a replica may take for one answer before the backup begins again at another."""
 
-KeyValues = list[tuple[bytes, bytes]]
+
+async def back_up(endpoints: Where, file: Path, timeout_s: float) -> BackupInfo:
+    """Save a running store at one revision, which includes every write acknowledged before.
+
+    Args:
+        endpoints: The cluster or folder.
+        file: The backup. It appears only when it is complete.
+        timeout_s: How long to begin new attempts. One that makes progress may take any time.
+
+    Raises:
+        RequestFailed: If no leader has sent a whole snapshot.
+        UsageError: If the file cannot be written.
+    """
+    location = locate(endpoints)
+    if (members := find_cluster(location)) is not None and members.protocol == "pbft":
+        raise Unsupported("pbft has no backups: no single replica can be trusted")
+    addresses = [client_address(endpoint) for endpoint in resolve_endpoints(location)]
+    search = LeaderSearch(addresses, ClusterPin(location))
+    deadline = time.monotonic() + timeout_s
+    while time.monotonic() < deadline:
+        inbox = _Inbox()
+        if (link := await search.connect(inbox.receive)) is not None:
+            try:
+                return await _download(link, inbox, file)
+            except _Interrupted:
+                search.avoid()
+            finally:
+                link.abort()
+        await asyncio.sleep(RETRY_S)
+    raise Unavailable(": ".join(filter(None, ("no answer in time", search.problem))))
+
+
+def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:
+    """Save a store that is in memory. Raises UsageError if the file cannot be written."""
+    info = BackupInfo(cluster, store.revision, len(store.keyspace), time.time())
+    with _writing(file, info) as writer:
+        for part in snapshot_parts(store):
+            if part.body:
+                writer.add(part.body)
+    return info
+
+
+class _Interrupted(Exception):
+    """The replica has gone, is silent, or does not lead."""
+
+
+class _Inbox:
+    """The answers on a link over which one request is sent at a time."""
+
+    def __init__(self) -> None:
+        self._answer: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
+
+    def receive(self, _: Link, message: Any) -> None:
+        if not self._answer.done():
+            self._answer.set_result(message)
+
+    async def ask(self, link: Link, request: messages.Request) -> Any:
+        self._answer = asyncio.get_running_loop().create_future()
+        link.write(request)
+        lost = asyncio.ensure_future(link.lost.wait())
+        try:
+            await asyncio.wait(
+                (self._answer, lost), timeout=SILENCE_S, return_when=asyncio.FIRST_COMPLETED
+            )
+        finally:
+            lost.cancel()
+        if not self._answer.done():
+            raise _Interrupted
+        answer = self._answer.result()
+        if not isinstance(answer, messages.Refused):
+            return answer
+        if answer.code in (Code.NOT_LEADER, Code.OVERLOADED):
+            raise _Interrupted
+        raise answer.error()
+
+
+async def _download(link: Link, inbox: _Inbox, file: Path) -> BackupInfo:
+    # After a linearizable read, this replica has applied every write that was acknowledged.
+    await inbox.ask(link, messages.Query(1, [messages.Get(b"")]))
+    part: messages.SnapshotPart = await inbox.ask(link, messages.ReadSnapshot())
+    info = BackupInfo(link.hello.cluster, part.revision, part.keys, time.time())
+    with _writing(file, info) as writer:
+        while part.body:
+            writer.add(part.body)
+            part = await inbox.ask(link, messages.ReadSnapshot())
+    return info
 
 
 @contextlib.contextmanager
-def staging_folder(folder: Path) -> Iterator[Path]:
-    """Yield another path to write to, and rename it to `folder` if the block succeeds."""
-    staging = folder.with_name(f"{folder.name}.unfinished")
-    shutil.rmtree(staging, ignore_errors=True)
+def _writing(file: Path, info: BackupInfo) -> Iterator[BackupWriter]:
+    """Yield a writer, and finish the backup if the block succeeds."""
     try:
-        yield staging
-        staging.rename(folder)
-    finally:
-        shutil.rmtree(staging, ignore_errors=True)  # the copy may have filled the disk
-
-
-async def read_store(endpoints: str, timeout_s: float) -> tuple[KeyValues, int]:
-    """Return a snapshot of a store, and its revision. Raises Unavailable."""
-    async with (
-        AsyncClient(endpoints, timeout_s) as source,
-        contextlib.aclosing(source.watch()) as changes,
-    ):
-        reading = asyncio.ensure_future(anext(changes))
-        # A large store takes long, so this has no timeout. A read notices an outage instead.
-        try:
-            while not reading.done():
-                await source.get("")
-                await asyncio.wait((reading,), timeout=PROBE_INTERVAL_S)
-        finally:
-            reading.cancel()  # or asyncio would log its error when the watch is closed
-        snapshot = reading.result()
-    return [(item.key, item.value) for item in snapshot.items or ()], snapshot.revision
-
-
-def write_store(items: KeyValues, folder: Path, timeout_s: float) -> int:
-    """Create a folder with these items, and return how many it has. Raises RequestFailed.
-
-    Locks and members of groups are left out, because no process would ever release them.
-    """
-    items = [(key, value) for key, value in items if not key.startswith(LEASED_PREFIXES)]
-    try:
-        asyncio.run(_put_all(items, folder, timeout_s))
-    except ServiceError as error:
-        message = f"the copy cannot be written to {folder.parent}: {error}"
-        raise RequestFailed(message, code=error.code) from error
-    # The server might still remove parts of its log while a program such as `tar` reads them.
-    stop_server(folder, timeout_s)
-    return len(items)
-
-
-async def _put_all(items: KeyValues, folder: Path, timeout_s: float) -> None:
-    async with AsyncClient(folder, timeout_s) as copy:
-        for start in range(0, len(items), BATCH_SIZE):
-            batch = items[start : start + BATCH_SIZE]
-            await asyncio.gather(*(copy.put(key, value) for key, value in batch))
-        await copy.get("")  # creates the folder even if there are no items
+        with contextlib.closing(BackupWriter(file, info)) as writer:
+            yield writer
+            writer.finish()
+    except OSError as error:
+        raise UsageError(f"cannot write the backup to {file.parent}: {error.strerror}") from error

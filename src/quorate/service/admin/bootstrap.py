@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service.api.folder_layout import data_directories, lock_directory
+from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
     CLUSTER_FILE,
     DEFAULT_PORT,
@@ -105,7 +105,7 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings) -> list[Path]:
 
 
 def _create(directory: Path, settings: _Settings) -> list[Path]:
-    if data_directories(directory):
+    if data_directories(directory) or missing_data(directory):
         raise UsageError(
             f"programs use {directory} without a cluster: `quorate grow "
             f"{shlex.quote(str(directory))}` turns it into a cluster, and keeps its data"

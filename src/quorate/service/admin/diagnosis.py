@@ -105,7 +105,7 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
             f"the cluster has not begun: so far, there is only {', '.join(joining)}",
             "start all replicas: a new cluster needs them all. If it was made from a folder, start "
             "n1 in that folder, where the data is. If all are running, compare the `peer` "
-            "addresses and `secret` in their files. If all disks are empty: `quorate grow` a "
+            "addresses and `secret` in their files. If all disks are empty: `quorate restore` a "
             "backup",
         )
     elif len(up) < needed:

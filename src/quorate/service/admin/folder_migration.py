@@ -41,7 +41,7 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
     """
     folder = folder.absolute()
     _check_folder(folder)
-    replicas = _replicas_on(hosts)
+    replicas = replicas_on(hosts)
     while not (report := await status(str(folder), TIMEOUT_S)).members:  # it has just started
         await asyncio.sleep(0.05)
     for change in _changes(report.endpoints, replicas):
@@ -65,6 +65,9 @@ def _check_folder(folder: Path) -> None:
             f"{folder} is a cluster already: see {folder / CLUSTER_FILE}. If its hosts are "
             "wrong and no replica has run yet, move the TOML files away and run this again"
         )
+    if folder.is_file():
+        raise UsageError(f"{folder} is a file. If it is a backup, use `quorate restore`")
+    folder_config(folder)  # raises UsageError if it has lost its data
     names = {path.name for path in folder.iterdir()} if folder.exists() else set()
     if LOCK_FILE not in names and names - {"lost+found"}:  # a new disk has that
         raise UsageError(
@@ -72,7 +75,8 @@ def _check_folder(folder: Path) -> None:
         )
 
 
-def _replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
+def replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
+    """Return the addresses of one replica on each host. Raises UsageError."""
     replicas = {
         f"n{number}": Replica(f"{host}:{port + PEER_PORT_OFFSET}", f"{host}:{port}")
         for number, (host, port) in enumerate(map(client_address, hosts), 1)

@@ -37,11 +37,13 @@ class Salvaged(NamedTuple):
         store: Everything readable that the replicas knew to be decided, or had accepted.
         missing: The number of slots within the log that none of them has.
         damage: A description of each damaged file.
+        cluster: The name of the cluster.
     """
 
     store: StateMachine
     missing: int
     damage: list[str]
+    cluster: str
 
 
 class _Survivor(NamedTuple):
@@ -75,7 +77,7 @@ def salvage(directories: Sequence[Path], scratch: Path) -> Salvaged:
     if len(clusters) > 1:
         raise UsageError(f"the data is of different clusters: {', '.join(sorted(clusters))}")
     missing = _apply_votes(store, votes)
-    return Salvaged(store, missing, damage)
+    return Salvaged(store, missing, damage, clusters.pop())
 
 
 def _read_directory(directory: Path, copy: Path) -> _Survivor:

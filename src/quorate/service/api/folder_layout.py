@@ -18,6 +18,7 @@ LOG_FILE = "log"
 """The file that receives the server's output."""
 DATA_PREFIX = "folder-"
 """The start of the data directory's name, which is also the name of the cluster."""
+_DATA_PATTERN = DATA_PREFIX + 8 * "[0-9a-f]"
 
 LOCK_ATTEMPTS = 100
 LOCK_RETRY_S = 0.02
@@ -25,7 +26,14 @@ LOCK_RETRY_S = 0.02
 
 def data_directories(folder: Path) -> list[Path]:
     """Return the stores in a folder. A folder that is in use has exactly one."""
-    return sorted(path for path in folder.glob(DATA_PREFIX + 8 * "[0-9a-f]") if path.is_dir())
+    return sorted(path for path in folder.glob(_DATA_PATTERN) if path.is_dir())
+
+
+def missing_data(folder: Path) -> Path | None:
+    """Return the data directory that a folder once had, if it has none now. A directory that has
+    been used leaves a mark beside it."""
+    marks = sorted(folder.glob(f"{_DATA_PATTERN}.used"))
+    return marks[0].with_suffix("") if marks and not data_directories(folder) else None
 
 
 class DirectoryLock:

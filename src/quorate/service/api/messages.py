@@ -14,6 +14,7 @@ import msgspec
 from quorate.errors import BadMessage
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
 from quorate.service.api.results import WriteResult
+from quorate.service.api.store_ids import RAISED_TOKEN_MAX
 
 VERSION = 2
 FRAME_BYTES_MAX = 4 << 20
@@ -34,8 +35,6 @@ RESERVED_PREFIX = b"quorate/"
 that deletes keys to make room may need a lock for that."""
 LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
 """The prefixes of keys that must be bound to a lease; otherwise a lock might never become free."""
-STORE_ID_RANDOM_BITS = 22
-"""The random bits at the end of a store's id, after the millisecond in which it began."""
 
 
 class StrictStruct(
@@ -116,9 +115,15 @@ class Transaction(StrictStruct, frozen=True, array_like=True, tag=11, gc=False):
     store_id: int = 0
 
 
+class RaiseTokens(StrictStruct, frozen=True, array_like=True, tag=20, gc=False):
+    """Make all later fencing tokens greater than `above`. The store gets a new id for that."""
+
+    above: int
+
+
 Command = (
     Put | Delete | CompareAndSet | OpenSession | CloseSession | NoOp
-    | Grant | KeepAlive | Revoke | PutLeased | Transaction
+    | Grant | KeepAlive | Revoke | PutLeased | Transaction | RaiseTokens
 )  # fmt: skip
 _KEYED = Put, Delete, CompareAndSet, PutLeased
 
@@ -155,6 +160,8 @@ def validate(command: Command) -> None:
             validate(write)
     elif isinstance(command, Grant) and not 0 < command.ttl_ms <= LEASE_MS_MAX:
         raise InvalidArgument(f"a lease lasts 1 to {LEASE_MS_MAX} ms, not {command.ttl_ms}")
+    elif isinstance(command, RaiseTokens) and not 0 <= command.above <= RAISED_TOKEN_MAX:
+        raise InvalidArgument(f"a token is 0 to {RAISED_TOKEN_MAX}, not {command.above}")
 
 
 def validate_bound(length: int) -> None:
@@ -239,6 +246,11 @@ class Status(msgspec.Struct, frozen=True, array_like=True, tag="s", gc=False):
     begins to check its files for damage."""
 
     scrub: bool = False
+
+
+class ReadSnapshot(msgspec.Struct, frozen=True, array_like=True, tag="b", gc=False):
+    """Asks for the next SnapshotPart. The first request on a connection fixes the state that all
+    parts are of: whatever the replica has applied by then."""
 
 
 class MemberAction(enum.StrEnum):
@@ -337,7 +349,7 @@ class Refused(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
                 return Refused(RequestKind.WATCH, request.id, code, message, leader)
             case Reconfigure():
                 return Refused(RequestKind.RECONFIGURE, 0, code, message, leader)
-            case Status():
+            case Status() | ReadSnapshot():
                 return Refused(RequestKind.FRAME, 0, code, message, leader)
 
     @staticmethod
@@ -361,6 +373,15 @@ class Changes(msgspec.Struct, frozen=True, array_like=True, tag="V", gc=False):
     events: list[tuple[bytes, Any, int]]
     more: bool = False
     store_id: int = 0
+
+
+class SnapshotPart(msgspec.Struct, frozen=True, array_like=True, tag="B", gc=False):
+    """A record of a snapshot of the store, which has `keys` keys at `revision`. An empty `body`
+    ends the snapshot."""
+
+    body: bytes
+    revision: int
+    keys: int
 
 
 class Pong(msgspec.Struct, frozen=True, array_like=True, tag="P", gc=False):
@@ -468,10 +489,10 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         return self.role in (Role.LEADER, Role.PRIMARY)
 
 
-Request = Write | Query | Watch | Unwatch | Status | Reconfigure
+Request = Write | Query | Watch | Unwatch | Status | Reconfigure | ReadSnapshot
 """What a client may ask of the service, over any wire protocol."""
 FromClient = Hello | Ping | Request
-FromServer = Hello | Written | Answer | Changes | Refused | Pong | Done | Report
+FromServer = Hello | Written | Answer | Changes | Refused | Pong | Done | Report | SnapshotPart
 
 _encoder = msgspec.msgpack.Encoder()
 encode_body = _encoder.encode

@@ -123,6 +123,10 @@ class Backend(abc.ABC):
     def unwatch(self, requester: Requester, id: int) -> None:  # noqa: B027
         """End a watch."""
 
+    def read_snapshot(self, requester: Requester) -> None:
+        """Send the next part of a snapshot."""
+        raise Unsupported(f"{self.config.protocol} has no backups")
+
     def forget(self, requester: Requester) -> None:  # noqa: B027
         """Drop the reads and watches of a client that has gone."""
 

@@ -30,6 +30,7 @@ from quorate.service.replication.quota import DiskQuota
 from quorate.service.replication.read_index import PendingReads, Read
 from quorate.service.replication.roll_call import Call, Present, RollCall
 from quorate.service.replication.scrubbing import Scrubber
+from quorate.service.replication.snapshot_streams import SnapshotStreams
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.state_transfer import StateTransfer
 from quorate.service.replication.watchers import Watchers
@@ -62,6 +63,7 @@ class PaxosBackend(Backend):
         self._compactor = Compactor(me, node, machine, self._snapshots, self._quota)
         self._scrubber = Scrubber(node, self._snapshots, self._compactor)
         self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install)
+        self._streams = SnapshotStreams(machine)
         self._corruption = CorruptionDetector(me, node)
         self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
         self._roll_call = RollCall(me, node, lambda: self.replica.ready)
@@ -102,6 +104,9 @@ class PaxosBackend(Backend):
             raise DataLost(str(error), self.config.node) from error
         except OSError as error:
             raise StorageError(f"cannot read {error.filename}: {error.strerror}") from error
+        directory = Path(self.config.directory)
+        if self.machine.slot and not any(directory.glob("*.wal")):  # a new log would begin at 1
+            raise DataLost(f"{directory} has a snapshot, but its log is gone", self.config.node)
         self._lease_clock.synchronize()
 
     def start(self) -> None:
@@ -226,7 +231,11 @@ class PaxosBackend(Backend):
         self._watchers.remove(requester, id)
         self._reads.cancel_watch(requester, id)
 
+    def read_snapshot(self, requester: Requester) -> None:
+        self._streams.send_next(requester)
+
     def forget(self, requester: Requester) -> None:
+        self._streams.forget(requester)
         self._watchers.forget(requester)
         self._answers.forget(requester)
         self._reads.forget(requester)

@@ -35,6 +35,7 @@ from quorate.service.api.folder_layout import (
     LOG_FILE,
     SOCKET,
     data_directories,
+    missing_data,
 )
 
 # All other imports are in the functions: most of these processes find the folder served, and exit.
@@ -170,12 +171,17 @@ def start_health_thread() -> None:
 
 
 def folder_config(folder: Path) -> Config:
-    """The replica that serves a folder. Raises UsageError if it holds more than one store."""
+    """The replica that serves a folder. Raises UsageError if it has lost its store, or has two."""
     import secrets
 
     from quorate.errors import UsageError
     from quorate.service.config import Config, Replica
 
+    if (missing := missing_data(folder)) is not None:
+        raise UsageError(
+            f"{folder} has lost its data, as after an incomplete copy: bring back {missing.name}, "
+            "or move the folder away, and then use `quorate restore` or begin with an empty store"
+        )
     found = [path.name for path in data_directories(folder)]
     if len(found) > 1:
         raise UsageError(
@@ -255,8 +261,8 @@ def _run_server(folder: Path, lock: int) -> None:
     except DataLost as error:
         data = shlex.quote(str(folder / folder_config(Path.cwd()).directory))
         sys.exit(
-            f"{error.problem}. There is no other copy: use one that `quorate backup` made, or save "
-            f"what can be read by `quorate backup NEW --survivor {data}`, or move {folder} away, "
+            f"{error.problem}. There is no other copy: `quorate restore` a backup, or save "
+            f"what can be read by `quorate backup FILE --survivor {data}`, or move {folder} away, "
             "and begin with an empty store"
         )
     except (QuorateError, OSError) as error:

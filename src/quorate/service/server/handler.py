@@ -100,6 +100,8 @@ class Handler:
                     if request.scrub:
                         self._backend.scrub()
                     requester.send(self._report())
+                case messages.ReadSnapshot():
+                    self._backend.read_snapshot(requester)
                 case messages.Reconfigure():
                     self._tasks.spawn(self._reconfigure(request, requester))
         except ServiceError as error:

@@ -10,7 +10,8 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate.errors import StorageError
-from quorate.service.api.messages import STORE_ID_RANDOM_BITS, Write
+from quorate.service.api.messages import Write
+from quorate.service.api.store_ids import RANDOM_BITS
 
 _EPOCH_S = 1_577_836_800
 """The start of 2020. Counting from there, 40 bits of milliseconds last until 2054."""
@@ -74,7 +75,7 @@ def new_origin() -> int:
     """A number that no other process has, which begins with the time. The first one in a log
     becomes the id of the store."""
     began_ms = max(int(1000 * (time.time() - _EPOCH_S)), 0) % (1 << 40)
-    return (began_ms << STORE_ID_RANDOM_BITS) + secrets.randbits(STORE_ID_RANDOM_BITS)
+    return (began_ms << RANDOM_BITS) + secrets.randbits(RANDOM_BITS)
 
 
 _encoder = msgspec.msgpack.Encoder()

@@ -12,7 +12,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api import messages
+from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, RequestFailed
 from quorate.service.api.messages import Result
 from quorate.service.api.results import WriteResult
@@ -94,10 +94,21 @@ class StateMachine:
         return outcomes
 
     def _change_store_id(self, origin: int) -> None:
-        # Ids begin with the time. The new one is greater even if the clock was set back.
-        least = max(self.store_id, self.leases.last_id) + (1 << messages.STORE_ID_RANDOM_BITS)
-        self.store_id = max(least, origin)
-        self.leases.last_id = self.store_id
+        self._set_store_id(store_ids.id_of_copy(self.store_id, self.revision, origin))
+
+    def _set_store_id(self, store_id: int) -> None:
+        self.store_id = store_id
+        self.leases.last_id = max(self.leases.last_id, store_id)
+
+    def start_afresh(self, origin: int) -> None:
+        """Turn a backup into a store of its own. It keeps the keys, but ends the sessions, locks
+        and group memberships, whose owners have gone on without it."""
+        self._change_store_id(origin)
+        self.sessions = Sessions()
+        self.stamp = Stamp()  # other leases go on with the time that they had left
+        for lease_id, lease in self.leases.snapshot():
+            if any(key.startswith(messages.LEASED_PREFIXES) for key in lease.keys):
+                self._execute(messages.Revoke(lease_id))
 
     def write(self, batch: messages.Write, owner: str = "") -> list[Result]:
         """Apply a valid batch of commands, each at most once, and return their results.
@@ -183,6 +194,10 @@ class StateMachine:
             self.leases.attach(command.key, command.lease)
         return result
 
+    def _raise_tokens(self, command: messages.RaiseTokens) -> Result:
+        self._set_store_id(store_ids.id_above(self.store_id, command.above))
+        return _SUCCEEDED
+
     def _succeeded_since(self, revision: int) -> Result:
         """The result of a command that may have changed keys since `revision`."""
         return WriteResult(True, self.revision) if self.revision > revision else _SUCCEEDED
@@ -240,6 +255,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.KeepAlive: StateMachine._keep_alive,
     messages.Revoke: StateMachine._revoke,
     messages.PutLeased: StateMachine._put_leased,
+    messages.RaiseTokens: StateMachine._raise_tokens,
     # These three matter only to the session, which has dealt with them.
     messages.OpenSession: lambda *_: _SUCCEEDED,
     messages.CloseSession: lambda *_: _SUCCEEDED,

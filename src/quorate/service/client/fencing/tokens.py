@@ -53,8 +53,12 @@ def require_token(lock: Fenceable) -> None:
 
 
 def stale_token_error(lock: Fenceable, latest: int) -> Fenced:
-    """The error for a former holder."""
-    return Fenced(f"lock {lock.name!r}: token {lock.token} is older than {latest}, seen before")
+    """The error for a former holder, or for a store whose tokens have fallen back."""
+    return Fenced(
+        f"lock {lock.name!r}: token {lock.token} is older than {latest}, seen before. If every new "
+        "holder is refused since the store was restored or replaced, run "
+        f"`quorate raise-tokens {latest}`"
+    )
 
 
 def storage_name(name: str) -> str:

@@ -22,7 +22,8 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, Unavailable
-from quorate.service.api.messages import LEASE_MS_MAX, STORE_ID_RANDOM_BITS
+from quorate.service.api.messages import LEASE_MS_MAX
+from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import prefix_end, seconds
 from quorate.service.client.recipes.lease import Lease, key_prefix
 from quorate.service.client.recipes.store import Store, unavailable_after, watching
@@ -30,8 +31,6 @@ from quorate.service.client.rpc.watch import Watch
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
-TOKEN_BITS_PER_MS = 12
-"""A store's tokens begin 4,096 higher for each millisecond by which it is younger than another."""
 
 
 class Holder(msgspec.Struct, frozen=True):
@@ -250,16 +249,6 @@ class Contender:
 
     def _not_free(self) -> TimeoutError:
         return TimeoutError(f"lock {self.spec.name!r} is not free after {self.spec.wait_s} s")
-
-
-def fencing_token(store_id: int, revision: int) -> int:
-    """The token for a key that was created at `revision`.
-
-    A new or restored store numbers its revisions anew, so tokens start from the time at which the
-    store began, which is part of its id.
-    """
-    began_ms = store_id >> STORE_ID_RANDOM_BITS
-    return (began_ms << TOKEN_BITS_PER_MS) + revision
 
 
 async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:

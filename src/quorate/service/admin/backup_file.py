@@ -1,0 +1,133 @@
+"""The format of a backup: one file, which is either complete or refused.
+
+    magic 8 | record: BackupInfo | records: a snapshot of the store | empty record | SHA-256
+
+A record is its length in 4 bytes, big-endian, followed by msgpack. The checksum covers all that
+precedes it.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import secrets
+from collections.abc import Iterator
+from pathlib import Path
+from typing import BinaryIO
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.runtime.disk import Disk, write_all
+from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
+
+FORMAT = 1
+MAGIC = b"QRTEBAK\n"
+LENGTH_BYTES = 4
+CHECKSUM_BYTES = 32
+BLOCK_BYTES = 1 << 20
+
+
+class BackupInfo(msgspec.Struct, frozen=True):
+    """What a backup holds.
+
+    Attributes:
+        cluster: The name of the cluster that it was made of.
+        revision: The revision of the store.
+        keys: How many keys it has, including those of locks and groups.
+        created: When it was made, in seconds since 1970.
+        format: The version of the file format.
+    """
+
+    cluster: str
+    revision: int
+    keys: int
+    created: float
+    format: int = FORMAT
+
+
+class BackupWriter:
+    """Writes a backup under a temporary name. Only its owner can read it. Raises OSError."""
+
+    def __init__(self, path: Path, info: BackupInfo) -> None:
+        self._path = path
+        self._temporary = path.with_name(f".{path.name}.{secrets.token_hex(4)}.unfinished")
+        self._disk = Disk()
+        self._checksum = hashlib.sha256()
+        self._end = 0
+        self._pending = MAGIC + _record(msgspec.msgpack.encode(info))
+        flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC
+        self._fd = os.open(self._temporary, flags, 0o600)
+
+    def add(self, body: bytes) -> None:
+        """Add a record of the snapshot."""
+        self._write(self._pending + _record(body))
+        self._pending = b""
+
+    def finish(self) -> None:
+        """Make the backup durable, and give it its name."""
+        self.add(b"")
+        self._write(self._checksum.digest())
+        self._disk.sync(self._fd)
+        os.rename(self._temporary, self._path)
+        self._disk.sync_directory(self._path.parent)
+
+    def close(self) -> None:
+        """Close the file, and remove it unless it was finished."""
+        os.close(self._fd)
+        self._temporary.unlink(missing_ok=True)
+
+    def _write(self, data: bytes) -> None:
+        write_all(self._disk, self._fd, data, self._end)
+        self._checksum.update(data)
+        self._end += len(data)
+
+
+def _record(body: bytes) -> bytes:
+    return len(body).to_bytes(LENGTH_BYTES, "big") + body
+
+
+def read_backup(path: Path) -> tuple[BackupInfo, StateMachine]:
+    """Return the description of a backup, and its store.
+
+    Raises:
+        UsageError: If the file cannot be read, is no backup, or is damaged or incomplete.
+    """
+    try:
+        with path.open("rb") as file:
+            _check(path, file)
+            file.seek(len(MAGIC))
+            records = _records(file)
+            info = msgspec.msgpack.decode(next(records), type=BackupInfo)
+            if info.format != FORMAT:
+                raise msgspec.ValidationError(f"its format is {info.format}, not {FORMAT}")
+            header = decode_header(next(records))
+            return info, StateMachine.restored(header, map(decode_chunk, records))
+    except OSError as error:
+        raise UsageError(f"cannot read the backup {path}: {error.strerror}") from error
+    except msgspec.ValidationError as error:
+        raise UsageError(
+            f"{path} is intact, but another version of Quorate wrote it: restore it with that "
+            f"version ({error})"
+        ) from error
+
+
+def _check(path: Path, file: BinaryIO) -> None:
+    """Raise UsageError unless a file is a whole backup. Nothing is decoded before this."""
+    if not MAGIC.startswith(file.read(len(MAGIC))):
+        raise UsageError(f"{path} is not a backup: name a file that `quorate backup` has made")
+    file.seek(0)
+    checksum = hashlib.sha256()
+    covered = os.fstat(file.fileno()).st_size - CHECKSUM_BYTES
+    for offset in range(0, covered, BLOCK_BYTES):
+        checksum.update(file.read(min(BLOCK_BYTES, covered - offset)))
+    if covered <= 0 or file.read() != checksum.digest():
+        raise UsageError(
+            f"{path} is damaged or incomplete: its checksum does not match. Copy it again, or use "
+            "another backup"
+        )
+
+
+def _records(file: BinaryIO) -> Iterator[bytes]:
+    while length := int.from_bytes(file.read(LENGTH_BYTES), "big"):
+        yield file.read(length)

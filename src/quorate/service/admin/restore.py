@@ -1,0 +1,88 @@
+"""Makes a new store from a backup."""
+
+from __future__ import annotations
+
+import contextlib
+import secrets
+import shutil
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from quorate.errors import StorageError, UsageError
+from quorate.protocols.multi_paxos import Snapshot
+from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
+from quorate.runtime.disk import Disk
+from quorate.runtime.wal import Wal
+from quorate.service.admin.backup_file import BackupInfo, read_backup
+from quorate.service.api.folder_layout import LOCK_FILE
+from quorate.service.config import Config
+from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.server.folder_daemon import folder_config
+from quorate.service.server.replica import initial_state
+from quorate.service.store.log_entry import new_origin
+from quorate.service.store.state_machine import StateMachine
+
+
+async def restore(file: Path, folder: Path) -> BackupInfo:
+    """Create a folder with the store of a backup. The folder appears only when it is complete.
+
+    Raises:
+        UsageError: If the backup is unusable, or the folder exists or cannot be written.
+    """
+    if folder.exists():
+        raise UsageError(
+            f"{folder} exists already: name a new folder, or stop the programs that use this one "
+            "and move it away"
+        )
+    info, store = read_backup(file)
+    staging = folder.with_name(f".{folder.name}.{secrets.token_hex(4)}.unfinished")
+    try:
+        staging.mkdir(mode=0o700)
+        (staging / ".gitignore").write_text("*\n")
+        (staging / LOCK_FILE).touch(mode=0o600)
+        config = folder_config(staging)
+        config = replace(config, directory=str(staging / config.directory))
+        await write_data_directory(store, config)
+        Disk().sync_directory(staging)
+        staging.rename(folder)
+        Disk().sync_directory(folder.parent)
+    except (OSError, StorageError) as error:
+        cause = error if isinstance(error, OSError) else error.__cause__
+        why = cause.strerror if isinstance(cause, OSError) else error
+        raise UsageError(f"cannot create {folder}: {why}") from error
+    finally:
+        shutil.rmtree(staging, ignore_errors=True)
+    return info
+
+
+async def write_data_directory(store: StateMachine, config: Config) -> None:
+    """Write the files of a replica that is the only member of a new cluster, and has this store.
+
+    Raises:
+        OSError: If the snapshot cannot be written.
+        StorageError: If the log cannot be written.
+    """
+    replica = initial_state(config)
+    assert isinstance(replica, Replica)
+    disk = secrets.token_hex(8)
+    store.start_afresh(new_origin())
+    store.members = value_of(Members(1, (Member(config.node, disk, address=replica.address),)))
+    store.slot = 1  # not 0: members that join must fetch the snapshot, and not only the log
+    restored = replace(
+        replica,
+        snapshot=Snapshot(store.slot, store.members),
+        decided=store.slot,
+        disk=disk,
+        incarnation=disk,
+        # The replica takes its files for a copy, and renews the store's id when it first leads.
+        # So tokens follow the order in which restored folders are put to use.
+        storage="restored",
+    )
+    directory = Path(config.directory)
+    with contextlib.closing(Wal(directory, cluster=config.cluster, initial=replica)) as wal:
+        for work in wal.rewrite(restored):
+            work()
+        if wal.full:  # then the rewrite was skipped
+            raise StorageError("the disk is full")
+        await SnapshotStore(directory).save(store, urgent=lambda: True)

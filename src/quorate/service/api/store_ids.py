@@ -1,0 +1,49 @@
+"""The ids of stores, and the fencing tokens that follow from them.
+
+An id is a time in milliseconds, followed by random bits. A token is that time, scaled, plus a
+revision. So tokens rise with the revisions of one store, and from one store to a later one, even if
+the later one knows nothing of the other: they only have to stay behind the clock, which they do up
+to four million revisions a second. Ids have 63 bits and tokens 53, so a double holds a token.
+"""
+
+from __future__ import annotations
+
+RANDOM_BITS = 22
+"""The random bits at the end of an id."""
+TOKEN_BITS_PER_MS = 12
+"""A store's tokens begin 4,096 higher for each millisecond in its id."""
+TOKEN_MARGIN = 1 << 30
+"""How far tokens leap where the clock is of no help, to get past those that are not known here."""
+RAISED_TOKEN_MAX = 3 << 51
+"""The highest token above which tokens can be raised. It leaves room for later restores."""
+
+
+def fencing_token(store_id: int, revision: int) -> int:
+    """The token for a key that was created at `revision`."""
+    return (store_id >> RANDOM_BITS << TOKEN_BITS_PER_MS) + revision
+
+
+def id_of_copy(store_id: int, revision: int, origin: int) -> int:
+    """The id for a restored copy of a store, whose tokens go on from the present time.
+
+    Args:
+        store_id: The id of the original.
+        revision: The revision of the copy.
+        origin: The id that a new store would get now.
+    """
+    former_ms = store_id >> RANDOM_BITS
+    # Without the subtraction, a newer backup would start ahead of an older one restored after it.
+    began_ms = (origin >> RANDOM_BITS) - (revision >> TOKEN_BITS_PER_MS)
+    if began_ms < former_ms:  # this clock is behind the one that the original went by
+        began_ms = former_ms + (TOKEN_MARGIN >> TOKEN_BITS_PER_MS)
+    return _with_time(origin, max(began_ms, former_ms + 1))
+
+
+def id_above(store_id: int, token: int) -> int:
+    """An id whose tokens are well above `token`; `store_id` itself if its tokens are."""
+    began_ms = ((token + TOKEN_MARGIN) >> TOKEN_BITS_PER_MS) + 1
+    return max(store_id, _with_time(store_id, began_ms))
+
+
+def _with_time(store_id: int, began_ms: int) -> int:
+    return (began_ms << RANDOM_BITS) + store_id % (1 << RANDOM_BITS)
