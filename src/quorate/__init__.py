@@ -16,19 +16,25 @@ if TYPE_CHECKING:
     from quorate.errors import UsageError as UsageError
     from quorate.service.admin.local_cluster import LocalCluster as LocalCluster
     from quorate.service.api.errors import Code as Code
+    from quorate.service.api.errors import Compacted as Compacted
     from quorate.service.api.errors import Fenced as Fenced
     from quorate.service.api.errors import IncompatibleVersion as IncompatibleVersion
     from quorate.service.api.errors import InvalidArgument as InvalidArgument
+    from quorate.service.api.errors import LeaseExpired as LeaseExpired
     from quorate.service.api.errors import LockLost as LockLost
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
     from quorate.service.api.errors import Overloaded as Overloaded
     from quorate.service.api.errors import RequestFailed as RequestFailed
+    from quorate.service.api.errors import ResultTruncated as ResultTruncated
     from quorate.service.api.errors import ServiceError as ServiceError
     from quorate.service.api.errors import StoreFull as StoreFull
     from quorate.service.api.errors import Unavailable as Unavailable
     from quorate.service.api.errors import Unsupported as Unsupported
+    from quorate.service.api.errors import WrongStore as WrongStore
     from quorate.service.api.items import Change as Change
     from quorate.service.api.items import Item as Item
+    from quorate.service.api.results import RangeResult as RangeResult
+    from quorate.service.api.results import StoreInfo as StoreInfo
     from quorate.service.api.results import WriteResult as WriteResult
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.fencing.database import create_fence as create_fence
@@ -62,19 +68,23 @@ _EXPORTS = {
     "quorate.service.client.sync_lock": ("HeldLock",),
     "quorate.service.api.errors": (
         "Code",
+        "Compacted",
         "Fenced",
         "IncompatibleVersion",
         "InvalidArgument",
+        "LeaseExpired",
         "LockLost",
         "OutcomeUnknown",
         "Overloaded",
         "RequestFailed",
+        "ResultTruncated",
         "ServiceError",
         "StoreFull",
         "Unavailable",
         "Unsupported",
+        "WrongStore",
     ),
-    "quorate.service.api.results": ("WriteResult",),
+    "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),
     "quorate.service.api.items": ("Change", "Item"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),

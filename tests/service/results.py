@@ -6,21 +6,29 @@ from quorate.service.api.messages import Result
 from quorate.service.api.results import WriteResult
 
 DONE = WriteResult(succeeded=True)
-"""The result of a command that succeeded without changing a key."""
-UNMET = WriteResult(succeeded=False)
-"""The result of a command whose condition did not hold."""
+"""The result of opening or closing a session."""
 
 
 def changed(revision: int) -> WriteResult:
-    """The result of a command that changed a key."""
+    """The result of a put, or of another command that succeeded with the store at `revision`."""
     return WriteResult(succeeded=True, revision=revision)
 
 
-def granted(lease: int) -> WriteResult:
+def deleted(revision: int, count: int = 1) -> WriteResult:
+    """The result of a delete that found keys."""
+    return WriteResult(succeeded=True, revision=revision, deleted=count)
+
+
+def unmet(revision: int) -> WriteResult:
+    """The result of a command whose condition did not hold, with the store at `revision`."""
+    return WriteResult(succeeded=False, revision=revision)
+
+
+def granted(lease: int, revision: int = 0) -> WriteResult:
     """The result of a Grant."""
-    return WriteResult(succeeded=True, lease=lease)
+    return WriteResult(succeeded=True, revision=revision, lease=lease)
 
 
 def applied(*revisions: int) -> list[Result]:
-    """The results of commands that all succeeded, with these revisions (0: no key changed)."""
+    """The results of commands that all succeeded, with these revisions."""
     return [changed(revision) for revision in revisions]

@@ -9,12 +9,12 @@ import pytest
 
 from quorate.properties.history.models import MODELS
 from quorate.service.api.messages import (
-    CompareAndSet,
     Delete,
     Get,
     OpenSession,
     Put,
     Write,
+    compare_and_set,
 )
 from quorate.service.api.results import WriteResult
 from quorate.service.store.state_machine import StateMachine
@@ -114,15 +114,16 @@ def test_the_model_of_keys_with_revisions_matches_the_service() -> None:
             (
                 "cas",
                 (key, old, value),
-                CompareAndSet(key.encode(), old and old.encode(), value.encode()),
+                compare_and_set(key.encode(), old and old.encode(), value.encode()),
             ),
         ]
         name, argument, command = draw.choice(calls)
         [result] = machine.write(Write(0, number, number, 0, [command]))
         assert isinstance(result, WriteResult)
+        revision = result.revision if result.succeeded else 0
         for near in (-1, 1):
-            assert model.step(state, name, argument, result.revision + near) is None
-        state = model.step(state, name, argument, result.revision)
+            assert model.step(state, name, argument, revision + near) is None
+        state = model.step(state, name, argument, revision)
         assert state == model.step(state, "get", key, item(machine, key))
         assert model.step(state, "get", key, ("z", 1, 1, 1)) is None
     assert state.revision == machine.revision > 100
@@ -135,8 +136,8 @@ def test_a_store_may_have_keys_of_several_kinds() -> None:
 
 def item(machine: StateMachine, key: str) -> Any:
     found = machine.read(Get(key.encode()))
-    assert not isinstance(found, list)
-    return found and (found[0].decode(), *found[1:])
+    assert found is None or isinstance(found, tuple)
+    return found and (found[0].decode(), *found[1:4])
 
 
 class Counter(Model):

@@ -146,7 +146,7 @@ def test_what_was_written_after_a_store_was_brought_back_from_a_copy_is_saved(
     tmp_path: Path,
 ) -> None:
     """An atomic function names the store that it has read."""
-    change = messages.Transaction([], [messages.Put(b"k", b"v")], 7 << 40)
+    change = messages.Txn([], [messages.Put(b"k", b"v")], [], 7 << 40)
     entries = (
         Entry(1, 1, 0, []),
         Entry(7 << 40, 0, 0, [], EntryKind.NEW_STORE_ID),

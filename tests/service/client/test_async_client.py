@@ -6,8 +6,10 @@ import asyncio
 from collections.abc import Callable, Coroutine
 from typing import Any
 
+import msgspec
 import pytest
 
+from quorate import Item, RangeResult
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.api.messages import (
@@ -18,14 +20,20 @@ from quorate.service.api.messages import (
 from service.client.scripted import ScriptedClient
 
 
+def as_received(result: RangeResult) -> Any:
+    return msgspec.msgpack.decode(msgspec.msgpack.encode(result))
+
+
 def test_a_long_range_is_read_page_by_page_up_to_the_limit() -> None:
-    item = (b"", 1, 1, 1)
+    def page_of(*keys: bytes) -> Any:
+        items = tuple(Item(key, b"", 1, 1, 1) for key in keys)
+        return as_received(RangeResult(items, more=True, revision=1))
 
     async def body() -> None:
         async with ScriptedClient() as client:
             found = asyncio.ensure_future(client.range("a", "z", limit=3))
             replica = await client.next_replica()
-            pages = [([(b"b", item), (b"c", item)], True), ([(b"d", item)], True)]
+            pages = [page_of(b"b", b"c"), page_of(b"d")]
             for page, expected in zip(
                 pages, (Range(b"a", b"z", 3), Range(b"c\0", b"z", 1)), strict=True
             ):
@@ -44,7 +52,7 @@ def test_no_limit_may_be_written_as_none() -> None:
             replica = await client.next_replica()
             query = await replica.asked.get()
             assert query.reads == [Range(b"a", b"z", 0)]
-            replica.answer(Answer(query.id, 0, 1, [([], False)]))
+            replica.answer(Answer(query.id, 0, 1, [as_received(RangeResult(()))]))
             assert await found == []
 
     asyncio.run(asyncio.wait_for(body(), 20))

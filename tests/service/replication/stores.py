@@ -19,7 +19,8 @@ def change(store: StateMachine) -> None:
     """Apply the next command of the log, which overwrites every item."""
     store.slot += 1
     puts = [Put(b"%02d" % number, b"%d" % store.slot) for number in range(ITEMS)]
-    store.write(Write(1, 1 + store.slot * 100, 1, 0, [OpenSession(), *puts]))
+    first = 1 + store.slot * 100
+    store.write(Write(1, first, first, 0, [OpenSession(), *puts]))
 
 
 def store_at(slot: int) -> StateMachine:

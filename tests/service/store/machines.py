@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorate import RequestFailed
+from quorate import Item, RequestFailed
 from quorate.service.api.messages import PAGE_BYTES, Command, OpenSession, Put, Range, Write
-from quorate.service.store.cursor import Chunk
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.state_machine import StateMachine
 from service.results import DONE
@@ -43,18 +42,18 @@ def advance(
     store.apply(Entry(origin, 0, now_ms, [], kind, Stamp(store.slot)))
 
 
-def paged(store: StateMachine, *where: Any) -> tuple[Chunk, bool]:
+def paged(store: StateMachine, *where: Any) -> tuple[list[Item], bool]:
     """A page of a range, and whether more pages follow."""
     return store.keyspace.page(Range(*where), PAGE_BYTES)
 
 
-def page(store: StateMachine, start: bytes = b"", end: bytes = b"", limit: int = 0) -> Chunk:
+def page(store: StateMachine, start: bytes = b"", end: bytes = b"", limit: int = 0) -> list[Item]:
     """The first page of a range."""
     return paged(store, start, end, limit)[0]
 
 
-def keys(items: Chunk) -> list[bytes]:
-    return [key for key, _ in items]
+def keys(items: list[Item]) -> list[bytes]:
+    return [item.key for item in items]
 
 
 def store_of(count: int) -> StateMachine:

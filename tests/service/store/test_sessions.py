@@ -79,7 +79,7 @@ def test_a_late_command_does_not_reopen_a_closed_session() -> None:
     write(store, 3, CloseSession(), floor=3)
     write(store, 1, OpenSession(), Put(b"a", b"new"), session=ME + 1)
     write(store, 1, *late)
-    assert store.read(Get(b"a")) == (b"new", 1, 2, 2)
+    assert store.read(Get(b"a")) == (b"new", 1, 2, 2, 0)
 
 
 def test_the_session_unused_for_longest_is_removed_when_there_are_too_many(

@@ -9,22 +9,21 @@ from hypothesis import strategies as st
 from quorate import Code, InvalidArgument
 from quorate.service.api.messages import (
     Command,
-    CompareAndSet,
     Delete,
     Get,
     Grant,
     KeepAlive,
     OpenSession,
     Put,
-    PutLeased,
     Revoke,
     Write,
+    compare_and_set,
 )
 from quorate.service.api.store_ids import RANDOM_BITS, TOKEN_MARGIN, fencing_token
 from quorate.service.store import cursor, state_machine
 from quorate.service.store.log_entry import EntryKind
 from quorate.service.store.state_machine import StateMachine
-from service.results import DONE, UNMET, changed, granted
+from service.results import changed, deleted, unmet
 from service.store.machines import ME, advance, keys, opened, page, write
 
 # Commands.
@@ -33,37 +32,38 @@ from service.store.machines import ME, advance, keys, opened, page, write
 def test_each_change_has_the_next_revision() -> None:
     store = opened()
     asked = (Put(b"a", b"1"), Put(b"a", b"2"), Delete(b"b"), Delete(b"a"))
-    assert write(store, 2, *asked) == [changed(1), changed(2), UNMET, changed(3)]
+    assert write(store, 2, *asked) == [changed(1), changed(2), unmet(2), deleted(3)]
     assert store.read(Get(b"a")) is None
 
 
 def test_an_item_tells_when_it_was_made_and_changed() -> None:
     store = opened()
     write(store, 2, Put(b"x", b"0"), Put(b"a", b"1"), Put(b"a", b"2"))
-    assert store.read(Get(b"a")) == (b"2", 2, 3, 2)
+    assert store.read(Get(b"a")) == (b"2", 2, 3, 2, 0)
 
 
 def test_compare_and_set_writes_only_over_the_expected_value() -> None:
     store = opened()
     asked = (
-        CompareAndSet(b"k", None, b"1"),
-        CompareAndSet(b"k", None, b"2"),
-        CompareAndSet(b"k", b"0", b"2"),
-        CompareAndSet(b"k", b"1", b"2"),
+        compare_and_set(b"k", None, b"1"),
+        compare_and_set(b"k", None, b"2"),
+        compare_and_set(b"k", b"0", b"2"),
+        compare_and_set(b"k", b"1", b"2"),
     )
-    assert write(store, 2, *asked) == [changed(1), UNMET, UNMET, changed(2)]
-    assert store.read(Get(b"k")) == (b"2", 1, 2, 2)
+    found = [(result.succeeded, result.revision) for result in write(store, 2, *asked)]
+    assert found == [(True, 1), (False, 1), (False, 1), (True, 2)]
+    assert store.read(Get(b"k")) == (b"2", 1, 2, 2, 0)
 
 
 def test_a_full_store_takes_only_deletions(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(state_machine, "STORE_BYTES_MAX", 10)
     store = opened()
-    asked = (Put(b"a", bytes(10)), Put(b"b", b""), CompareAndSet(b"b", None, b""), Delete(b"a"))
+    asked = (Put(b"a", bytes(10)), Put(b"b", b""), compare_and_set(b"b", None, b""), Delete(b"a"))
     assert write(store, 2, *asked, Put(b"b", b"")) == [
         changed(1),
         Code.STORE_FULL,
         Code.STORE_FULL,
-        changed(2),
+        deleted(2),
         changed(3),
     ]
 
@@ -72,12 +72,10 @@ def test_locks_work_while_the_store_is_full(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(state_machine, "STORE_BYTES_MAX", 10)
     store = opened()
     lease = write(store, 2, Put(b"a", bytes(10)), Grant(1000))[1].lease
-    lock, job = PutLeased(b"quorate/locks/a/1", b"", lease), b"quorate/cron/clear"
-    assert write(store, 4, lock, CompareAndSet(job, None, b"{}"), Put(b"b", b"")) == [
-        changed(2),
-        changed(3),
-        Code.STORE_FULL,
-    ]
+    lock, job = Put(b"quorate/locks/a/1", b"", lease), b"quorate/cron/clear"
+    *own, other = write(store, 4, lock, compare_and_set(job, None, b"{}"), Put(b"b", b""))
+    assert [result.revision for result in own] == [2, 3]
+    assert other is Code.STORE_FULL
 
 
 @pytest.mark.parametrize(
@@ -99,13 +97,10 @@ def test_a_batch_that_would_break_the_store_is_refused(batch: Write) -> None:
 def test_a_store_that_was_copied_has_a_later_number_also_if_the_clock_was_set_back() -> None:
     store = StateMachine()
     advance(store, 1, 5 << RANDOM_BITS)
-    assert write(store, 1, OpenSession(), Grant(1000)) == [
-        DONE,
-        granted((5 << RANDOM_BITS) + 1),
-    ]
+    assert write(store, 1, OpenSession(), Grant(1000))[1].lease == (5 << RANDOM_BITS) + 1
     advance(store, 1, 4 << RANDOM_BITS, EntryKind.NEW_STORE_ID)
     assert fencing_token(store.store_id, 0) == fencing_token(5 << RANDOM_BITS, TOKEN_MARGIN)
-    assert write(store, 3, Grant(1000)) == [granted(store.store_id + 1)]
+    assert write(store, 3, Grant(1000))[0].lease == store.store_id + 1
 
 
 # Snapshots.
@@ -116,13 +111,13 @@ LEASES = st.integers(1, 3)
 PLAIN = st.one_of(
     st.builds(Put, KEYS, VALUES),
     st.builds(Delete, KEYS),
-    st.builds(CompareAndSet, KEYS, st.one_of(st.none(), VALUES), VALUES),
+    st.builds(compare_and_set, KEYS, st.one_of(st.none(), VALUES), VALUES),
 )
 LEASED = st.one_of(
     st.builds(Grant, st.integers(1, 9)),
     st.builds(KeepAlive, LEASES),
     st.builds(Revoke, LEASES),
-    st.builds(PutLeased, KEYS, VALUES, LEASES),
+    st.builds(Put, KEYS, VALUES, LEASES),
 )
 COMMANDS = st.lists(st.one_of(PLAIN, LEASED), max_size=10)
 
@@ -168,20 +163,6 @@ def test_a_restored_store_goes_on_as_the_old_one_would(
 def test_size_and_digest_are_those_of_the_items(commands: list[Command]) -> None:
     store = opened()
     write(store, 2, OpenSession(), *commands)
-    assert store.keyspace.size_bytes == sum(len(key) + len(item[0]) for key, item in page(store))
+    assert store.keyspace.size_bytes == sum(len(item.key) + len(item.value) for item in page(store))
     write(store, 100, OpenSession(), *(Delete(key) for key in keys(page(store))))
     assert (store.keyspace.size_bytes, store.keyspace.digest) == (0, 0)
-
-
-@given(st.lists(PLAIN, max_size=30))
-def test_the_store_is_a_dictionary(commands: list[Put | Delete | CompareAndSet]) -> None:
-    store = opened()
-    plain: dict[bytes, bytes] = {}
-    for number, command in enumerate(commands, 2):
-        held = plain.get(command.key)
-        if isinstance(command, Delete):
-            plain.pop(command.key, None)
-        elif not isinstance(command, CompareAndSet) or command.expected == held:
-            plain[command.key] = command.value
-        write(store, number, command)
-    assert [(key, item[0]) for key, item in page(store)] == sorted(plain.items())

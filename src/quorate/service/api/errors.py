@@ -8,6 +8,10 @@ ServiceError
         Unsupported
         InvalidArgument
         IncompatibleVersion
+        Compacted
+        LeaseExpired
+        WrongStore
+    ResultTruncated         the write has happened
     OutcomeUnknown          the write may have happened
     LockLost
     Fenced
@@ -42,6 +46,12 @@ class Code(enum.IntEnum):
         ABANDONED: The caller gave the write up before it was applied, and it never will be.
         LOCK_LOST: The lease of a lock ran out.
         FENCED: A later holder of the lock has used the resource.
+        COMPACTED: The revision is older than the store's history.
+        FUTURE_REVISION: The store has not reached the revision.
+        LEASE_EXPIRED: The lease has ended, or never existed.
+        WRONG_STORE: The request was meant for another store.
+        TOO_MANY_KEYS: The command would touch too many keys, or bind too many to one lease.
+        RESULT_TRUNCATED: The write was applied, but items are missing from its result.
     """
 
     NOT_LEADER = 1
@@ -57,6 +67,12 @@ class Code(enum.IntEnum):
     ABANDONED = 11
     LOCK_LOST = 12
     FENCED = 13
+    COMPACTED = 14
+    FUTURE_REVISION = 15
+    LEASE_EXPIRED = 16
+    WRONG_STORE = 17
+    TOO_MANY_KEYS = 18
+    RESULT_TRUNCATED = 19
 
 
 class ServiceError(QuorateError):
@@ -146,6 +162,48 @@ class IncompatibleVersion(RequestFailed):
         self.advice = advice
 
 
+class Compacted(RequestFailed):
+    """The revision is older than the store's history, so it can no longer be read."""
+
+    code = Code.COMPACTED
+
+
+class LeaseExpired(RequestFailed):
+    """The lease has run out or was revoked, and its keys are gone."""
+
+    code = Code.LEASE_EXPIRED
+
+
+class WrongStore(RequestFailed):
+    """Another store has answered: the expected one was replaced, or restored from a backup."""
+
+    code = Code.WRONG_STORE
+
+
+class ResultTruncated(ServiceError):
+    """The write was applied, but items that it was to return are missing. Do not repeat it.
+
+    A result holds about 1 MiB of items. It may also lose them if it has to be sent a second time
+    while the store holds many other large results.
+
+    Args:
+        message: What is missing.
+        result: What is known.
+
+    Attributes:
+        result: The result, whose `succeeded` and `revision` are valid.
+    """
+
+    code = Code.RESULT_TRUNCATED
+
+    def __init__(self, message: str, result: WriteResult) -> None:
+        super().__init__(message)
+        self.result = result
+
+    def __reduce__(self) -> tuple[type[ResultTruncated], tuple[str, WriteResult]]:
+        return ResultTruncated, (str(self), self.result)
+
+
 async def _cannot_resolve(_: float | None) -> WriteResult | None:
     raise OutcomeUnknown("only the process that wrote it can find out")
 
@@ -215,12 +273,31 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         OutcomeUnknown,
         LockLost,
         Fenced,
+        Compacted,
+        LeaseExpired,
+        WrongStore,
     )
 }
+_MESSAGES = {
+    Code.STORE_FULL: "the store is full: delete something first, or raise its quota",
+    Code.ABANDONED: "it was given up",
+    Code.COMPACTED: "that revision has been compacted: the store's history no longer reaches it",
+    Code.FUTURE_REVISION: "the store has not reached that revision",
+    Code.LEASE_EXPIRED: "the lease has ended",
+    Code.WRONG_STORE: "this is another store: the expected one was replaced or restored",
+    Code.TOO_MANY_KEYS: (
+        "one command may touch, and one lease may have, at most 10,000 keys: work in parts, for "
+        "example by deleting with a limit"
+    ),
+}
+"""The messages for the codes that the store returns in place of a result."""
 
 
-def error_for(code: Code, message: str) -> ServiceError:
+def error_for(code: Code, message: str = "") -> ServiceError:
     """The exception for a code. Causes that pass by themselves are all `Unavailable`."""
+    message = message or _MESSAGES.get(code, "")
+    if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS):
+        return InvalidArgument(message, code=code)
     if code in _CLASSES:
         return _CLASSES[code](message)
     return Unavailable(message, code=code)

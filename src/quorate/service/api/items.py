@@ -14,6 +14,7 @@ class Item(NamedTuple):
         create_revision: The revision that created the key.
         mod_revision: The revision that last changed it.
         version: 1 when the key is created, and one more after each change.
+        lease: The id of the lease with which the key ends, or 0.
     """
 
     key: bytes
@@ -21,6 +22,7 @@ class Item(NamedTuple):
     create_revision: int
     mod_revision: int
     version: int
+    lease: int = 0
 
 
 class Change(NamedTuple):

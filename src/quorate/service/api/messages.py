@@ -1,12 +1,13 @@
 """The protocol between clients and replicas: frames of msgpack, each after its length in 4 bytes.
 
 Writes are numbered within a session and are sent in batches. A batch goes into the log as the bytes
-that the client sent, and is decoded only when it is applied. Version 2.
+that the client sent, and is decoded only when it is applied. Version 3.
 """
 
 from __future__ import annotations
 
 import enum
+from collections.abc import Iterator
 from typing import Any
 
 import msgspec
@@ -16,17 +17,29 @@ from quorate.service.api.errors import Code, InvalidArgument, ServiceError, erro
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_ids import RAISED_TOKEN_MAX
 
-VERSION = 2
+VERSION = 3
 FRAME_BYTES_MAX = 4 << 20
 KEY_BYTES_MAX = 4 << 10
 VALUE_BYTES_MAX = 512 << 10
-TRANSACTION_BYTES_MAX = 1 << 20
-LEASE_MS_MAX = 86_400_000
+TRANSACTION_BYTES_MAX = (1 << 20) + (16 << 10)
+"""Enough to compare a key with one value of the greatest size, and set it to another."""
+TRANSACTION_DEPTH_MAX = 8
+KEYS_MAX = 10_000
+"""The most keys that one command may touch, and that one lease may have. Replicas answer nobody
+while they apply a command."""
+OPERATIONS_MAX = 2 * KEYS_MAX
+"""The most commands, comparisons and operations in a Write, and the most reads in a Query."""
+LEASE_MS_MAX = 3650 * 86_400_000
+QUOTA_BYTES_MAX = 1 << 50
+HISTORY_CHANGES_MAX = 250_000
+"""The longest history that can be set. A read of the past scans all changes since."""
+SEQUENCE_DIGITS = 16
+"""The length of the suffix that a sequential Put adds to its key."""
 COMMAND_NUMBER_MAX = 1 << 62
 PAGE_MAX = 10_000
 """The most items in a page of a range."""
 PAGE_BYTES = 1 << 20
-"""About the most bytes in a page of a range."""
+"""About the most bytes in a page of a range, and in the items of a command's result."""
 LENGTH_BYTES = 4
 """The size of the length that precedes each frame."""
 
@@ -38,31 +51,137 @@ LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
 
 
 class StrictStruct(
-    msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True
+    msgspec.Struct,
+    frozen=True,
+    array_like=True,
+    gc=False,
+    forbid_unknown_fields=True,
+    omit_defaults=True,
 ):
     """The base of structures in the log. Unknown fields are refused: if they were deeply nested,
     some replicas could read them, and others could not."""
 
 
 class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
-    """Set `key` to `value`."""
+    """Set `key` to `value`.
+
+    Attributes:
+        key: The key.
+        value: The value.
+        lease: The lease with which the key ends; 0 for none.
+        ttl_ms: Instead of `lease`: grant a lease for the key, which ends with its last key.
+        previous: Return the item that is replaced.
+        sequential: Append the new revision to the key; see `sequential_key`. The keys with one
+            prefix then sort in the order of their creation.
+    """
 
     key: bytes
     value: bytes
+    lease: int = 0
+    ttl_ms: int = 0
+    previous: bool = False
+    sequential: bool = False
+
+
+def sequential_key(prefix: bytes, revision: int) -> bytes:
+    """The key that a sequential Put of `prefix` has created at `revision`."""
+    return b"%s%0*x" % (prefix, SEQUENCE_DIGITS, revision)
 
 
 class Delete(StrictStruct, frozen=True, array_like=True, tag=2, gc=False):
-    """Remove `key`. Succeeds if there was such a key."""
+    """Remove a key or a range of keys. Succeeds if there was one.
+
+    Attributes:
+        key: The key, or the start of the range.
+        end: None for one key. Otherwise the key after the range, or b"" for no end.
+        previous: Return the items that are removed.
+        limit: Remove only this many, the first ones; 0 for all.
+    """
 
     key: bytes
+    end: bytes | None = None
+    previous: bool = False
+    limit: int = 0
 
 
-class CompareAndSet(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):
-    """Set `key` to `value` if it holds `expected` (None: if it is absent)."""
+class Range(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):
+    """Read a page of a range, in a Query or a Txn. The result is a RangeResult.
+
+    Attributes:
+        start: The first key.
+        end: The key after the range, or b"" for no end.
+        limit: The most items; 0 for as many as fit.
+        revision: Read the store as it was then; None for now.
+        reverse: Begin with the last key.
+        count_only: Return the number of keys, and no items.
+    """
+
+    start: bytes
+    end: bytes
+    limit: int = 0
+    revision: int | None = None
+    reverse: bool = False
+    count_only: bool = False
+
+
+class Target(enum.IntEnum):
+    """The field of an item that is compared. The numbers are its positions in a stored item."""
+
+    VALUE = 0
+    CREATE_REVISION = 1
+    MOD_REVISION = 2
+    VERSION = 3
+    LEASE = 4
+
+
+class Relation(enum.IntEnum):
+    """How a field must relate to the operand of a comparison."""
+
+    EQUAL = 0
+    NOT_EQUAL = 1
+    LESS = 2
+    GREATER = 3
+    LESS_OR_EQUAL = 4
+    GREATER_OR_EQUAL = 5
+
+
+class Compare(StrictStruct, frozen=True, array_like=True, gc=False):
+    """A condition on a key, or on every key of a range (`end` is as in Delete).
+
+    If there is no such key, any comparison of the value is false, and the other fields are 0.
+    """
 
     key: bytes
-    expected: bytes | None
-    value: bytes
+    target: Target
+    relation: Relation
+    operand: int | bytes
+    end: bytes | None = None
+
+
+class Txn(StrictStruct, frozen=True, array_like=True, tag=11, gc=False):
+    """Apply the operations in `success` if all comparisons hold, otherwise those in `failure`.
+
+    All comparisons, also nested ones, see the store as it was before the command. Operations see
+    the effects of earlier ones, and all changes have one revision. If `store_id` is not 0, any
+    other store refuses the command with Code.WRONG_STORE.
+    """
+
+    compares: list[Compare]
+    success: list[Put | Delete | Range | Txn]
+    failure: list[Put | Delete | Range | Txn] = []
+    store_id: int = 0
+
+
+Operation = Put | Delete | Range | Txn
+
+
+def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
+    """The command that sets `key` to `value` if it holds `expected` (None: if it is absent)."""
+    if expected is None:
+        compare = Compare(key, Target.VERSION, Relation.EQUAL, 0)
+    else:
+        compare = Compare(key, Target.VALUE, Relation.EQUAL, expected)
+    return Txn([compare], [Put(key, value)])
 
 
 class OpenSession(StrictStruct, frozen=True, array_like=True, tag=4, gc=False):
@@ -79,9 +198,13 @@ class NoOp(StrictStruct, frozen=True, array_like=True, tag=6, gc=False):
 
 
 class Grant(StrictStruct, frozen=True, array_like=True, tag=7, gc=False):
-    """Begin a lease of `ttl_ms`. The result has its number, which was never used before."""
+    """Begin a lease of `ttl_ms`. The result has its id, which was never used before.
+
+    With `ends_with_keys`, it ends when it loses its last key, so that its holder learns of that.
+    """
 
     ttl_ms: int
+    ends_with_keys: bool = False
 
 
 class KeepAlive(StrictStruct, frozen=True, array_like=True, tag=8, gc=False):
@@ -96,23 +219,25 @@ class Revoke(StrictStruct, frozen=True, array_like=True, tag=9, gc=False):
     lease: int
 
 
-class PutLeased(StrictStruct, frozen=True, array_like=True, tag=10, gc=False):
-    """Set `key` to `value` until the lease ends. Succeeds unless it has ended."""
+class TimeToLive(StrictStruct, frozen=True, array_like=True, tag=12, gc=False):
+    """Ask how long a lease has left. Succeeds unless it has ended. This goes through the log
+    because the store's time is only as recent as the latest entry."""
 
-    key: bytes
-    value: bytes
     lease: int
 
 
-class Transaction(StrictStruct, frozen=True, array_like=True, tag=11, gc=False):
-    """Apply all `writes` if no key in `reads` has changed.
+class Compact(StrictStruct, frozen=True, array_like=True, tag=13, gc=False):
+    """Forget the history before `revision`, which can still be read."""
 
-    Each read is a key and the revision of its last change (0: it was absent). They were made in
-    the store `store_id` (0: in this one)."""
+    revision: int
 
-    reads: list[tuple[bytes, int]]
-    writes: list[Put | Delete]
-    store_id: int = 0
+
+class SetLimits(StrictStruct, frozen=True, array_like=True, tag=14, gc=False):
+    """Change the limits of the store that are not None; see StoreInfo."""
+
+    quota_bytes: int | None = None
+    history_changes: int | None = None
+    history_bytes: int | None = None
 
 
 class RaiseTokens(StrictStruct, frozen=True, array_like=True, tag=20, gc=False):
@@ -122,46 +247,119 @@ class RaiseTokens(StrictStruct, frozen=True, array_like=True, tag=20, gc=False):
 
 
 Command = (
-    Put | Delete | CompareAndSet | OpenSession | CloseSession | NoOp
-    | Grant | KeepAlive | Revoke | PutLeased | Transaction | RaiseTokens
+    Put | Delete | Txn | OpenSession | CloseSession | NoOp
+    | Grant | KeepAlive | Revoke | TimeToLive | Compact | SetLimits | RaiseTokens
 )  # fmt: skip
-_KEYED = Put, Delete, CompareAndSet, PutLeased
-
 
 Result = WriteResult | Code
-"""The result of a command, or why it was not applied and never will be: STORE_FULL or ABANDONED."""
+"""The result of a command, or why it had no effect. Code.OVERLOADED means that its entry of the log
+had done enough work, and that it may be sent again. Any other code is final."""
+
+
+def parts_of(command: Command | Range) -> Iterator[Command | Range | Compare]:
+    """A command, and the comparisons and operations within it, in both branches."""
+    yield command
+    if isinstance(command, Txn):
+        yield from command.compares
+        for operation in (*command.success, *command.failure):
+            yield from parts_of(operation)
 
 
 def may_grow_store(command: Command) -> bool:
     """Whether a command may let the store grow."""
-    if isinstance(command, Transaction):
-        return any(map(may_grow_store, command.writes))
-    return isinstance(command, Put | CompareAndSet | PutLeased)
+    return any(isinstance(part, Put) for part in parts_of(command))
 
 
-def validate(command: Command) -> None:
-    """Raise InvalidArgument if no store would accept a command."""
-    if isinstance(command, _KEYED):
-        if not 0 < len(command.key) <= KEY_BYTES_MAX:
-            raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {len(command.key)}")
-        if command.key.startswith(LEASED_PREFIXES) and type(command) in (Put, CompareAndSet):
-            raise InvalidArgument(
-                f"keys that begin like {command.key[:16]!r} are reserved for locks and groups"
-            )
-        longest = 0 if isinstance(command, Delete) else len(command.value)
-        if isinstance(command, CompareAndSet) and command.expected:
-            longest = max(longest, len(command.expected))
-        if longest > VALUE_BYTES_MAX:
-            raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {longest}")
-    elif isinstance(command, Transaction):
-        if encoded_size(command) > TRANSACTION_BYTES_MAX:
-            raise InvalidArgument(f"a transaction has at most {TRANSACTION_BYTES_MAX} bytes")
-        for write in command.writes:
-            validate(write)
-    elif isinstance(command, Grant) and not 0 < command.ttl_ms <= LEASE_MS_MAX:
-        raise InvalidArgument(f"a lease lasts 1 to {LEASE_MS_MAX} ms, not {command.ttl_ms}")
-    elif isinstance(command, RaiseTokens) and not 0 <= command.above <= RAISED_TOKEN_MAX:
-        raise InvalidArgument(f"a token is 0 to {RAISED_TOKEN_MAX}, not {command.above}")
+def may_grant_lease(command: Command) -> bool:
+    """Whether a command may begin a lease."""
+    return any(isinstance(part, Grant | Put) and part.ttl_ms for part in parts_of(command))
+
+
+def validate(command: Command | Range, depth: int = 0) -> None:
+    """Raise InvalidArgument if no store would accept a command, within `depth` transactions."""
+    match command:
+        case Put():
+            _validate_put(command)
+        case Delete():
+            _validate_keys(command.key, command.end)
+            _validate_number("a limit", command.limit)
+        case Range():
+            _validate_keys(command.start, command.end)
+            _validate_number("a limit", command.limit)
+            _validate_number("a revision", command.revision)
+        case Txn():
+            _validate_txn(command, depth)
+        case Grant():
+            _validate_ttl(command.ttl_ms)
+        case Compact():
+            _validate_number("a revision", command.revision)
+        case RaiseTokens() if not 0 <= command.above <= RAISED_TOKEN_MAX:
+            raise InvalidArgument(f"a token is 0 to {RAISED_TOKEN_MAX}, not {command.above}")
+        case SetLimits():
+            _validate_number("the quota", command.quota_bytes, QUOTA_BYTES_MAX)
+            _validate_number("the history's length", command.history_changes, HISTORY_CHANGES_MAX)
+            _validate_number("the history's size", command.history_bytes, QUOTA_BYTES_MAX)
+
+
+def _validate_put(put: Put) -> None:
+    length = len(put.key) + SEQUENCE_DIGITS if put.sequential else len(put.key)
+    if not 0 < length <= KEY_BYTES_MAX:
+        raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {length}")
+    if len(put.value) > VALUE_BYTES_MAX:
+        raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {len(put.value)}")
+    if put.ttl_ms:
+        _validate_ttl(put.ttl_ms)
+        if put.lease:
+            raise InvalidArgument("a key has either a lease or a time to live, not both")
+    elif not put.lease and put.key.startswith(LEASED_PREFIXES):
+        raise InvalidArgument(
+            f"keys that begin like {put.key[:16]!r} are reserved for locks and groups"
+        )
+
+
+def _validate_txn(txn: Txn, depth: int) -> None:
+    if depth >= TRANSACTION_DEPTH_MAX:
+        raise InvalidArgument(f"transactions are nested at most {TRANSACTION_DEPTH_MAX} deep")
+    for compare in txn.compares:
+        if compare.end is None:
+            validate_bound(len(compare.key))  # like a read, it may name a key that cannot exist
+        else:
+            _validate_keys(compare.key, compare.end)
+        if isinstance(compare.operand, bytes) != (compare.target is Target.VALUE):
+            raise InvalidArgument("a value is compared with bytes, and other fields with integers")
+        if isinstance(compare.operand, bytes) and len(compare.operand) > VALUE_BYTES_MAX:
+            length = len(compare.operand)
+            raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {length}")
+    for operation in (*txn.success, *txn.failure):
+        validate(operation, depth + 1)
+    if depth == 0 and encoded_size(txn) > TRANSACTION_BYTES_MAX:
+        raise InvalidArgument(f"a transaction has at most {TRANSACTION_BYTES_MAX} bytes")
+
+
+def _validate_keys(key: bytes, end: bytes | None) -> None:
+    if end is not None:
+        validate_bound(max(len(key), len(end)))
+    elif not 0 < len(key) <= KEY_BYTES_MAX:
+        raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {len(key)}")
+
+
+def _validate_ttl(ttl_ms: int) -> None:
+    if not 0 < ttl_ms <= LEASE_MS_MAX:
+        raise InvalidArgument(f"a lease lasts 1 to {LEASE_MS_MAX} ms, not {ttl_ms}")
+
+
+def _validate_number(name: str, number: int | None, most: int = COMMAND_NUMBER_MAX) -> None:
+    if number is not None and not 0 <= number <= most:
+        raise InvalidArgument(f"{name} must be between 0 and {most}, not {number}")
+
+
+def _count_parts(txn: Txn, depth: int = 0) -> int:
+    """How many comparisons and operations a transaction has, down to the depth that is valid."""
+    operations = (*txn.success, *txn.failure)
+    count = len(txn.compares) + len(operations)
+    if depth < TRANSACTION_DEPTH_MAX and count <= OPERATIONS_MAX:
+        count += sum(_count_parts(it, depth + 1) for it in operations if type(it) is Txn)
+    return count
 
 
 def validate_bound(length: int) -> None:
@@ -193,30 +391,43 @@ class Write(StrictStruct, frozen=True, array_like=True, tag="w", gc=False):
         numbered = 0 < self.first < COMMAND_NUMBER_MAX and 0 <= self.floor < COMMAND_NUMBER_MAX
         if not (self.commands and numbered):
             raise InvalidArgument("a write must have commands, numbered from 1")
+        parts = len(self.commands)
         for command in self.commands:
+            if type(command) is Txn:
+                parts += _count_parts(command)
+            if parts > OPERATIONS_MAX:
+                raise InvalidArgument(
+                    f"a write has at most {OPERATIONS_MAX:,} comparisons and operations"
+                )
             validate(command)
 
 
 class Get(msgspec.Struct, frozen=True, array_like=True, tag=1, gc=False):
-    """The item at `key`: (value, create revision, mod revision, version), or None."""
+    """The item at `key`: (value, create revision, mod revision, version, lease), or None."""
 
     key: bytes
 
 
-class Range(msgspec.Struct, frozen=True, array_like=True, tag=2, gc=False):
-    """A page of the items from `start` up to, but not including, `end` (b"": no end), in order, and
-    at most `limit` (0: no limit): [[key, item], …], and whether there are more."""
+class Info(msgspec.Struct, frozen=True, array_like=True, tag=2, gc=False):
+    """The size and the limits of the store, as a StoreInfo."""
 
-    start: bytes
-    end: bytes
-    limit: int
+
+Read = Get | Range | Info
 
 
 class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
     """Linearizable reads; `id` comes back with the answers."""
 
     id: int
-    reads: list[Get | Range]
+    reads: list[Read]
+
+    def validate(self) -> None:
+        """Raise InvalidArgument if the reads are invalid, whatever the store holds."""
+        if len(self.reads) > OPERATIONS_MAX:
+            raise InvalidArgument(f"a query has at most {OPERATIONS_MAX:,} reads")
+        for read in self.reads:
+            if type(read) is Range:
+                validate(read)
 
 
 class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
@@ -294,7 +505,8 @@ class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
 
 
 class Answer(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=False):
-    """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a store."""
+    """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a store. A read that
+    failed has a Code as its result."""
 
     id: int
     first: int

@@ -176,7 +176,8 @@ class AsyncClient:
             0
         """
         command = messages.Delete(writable_key(self._service, key))
-        return (await self._service.write(command, timeout)).revision
+        result = await self._service.write(command, timeout)
+        return result.revision if result.succeeded else 0
 
     async def compare_and_set(
         self,
@@ -214,7 +215,7 @@ class AsyncClient:
             as_bytes(value),
             timeout,
         )
-        return result.revision
+        return result.revision if result.succeeded else 0
 
     async def range(
         self,
@@ -257,9 +258,9 @@ class AsyncClient:
         items: list[Item] = []
         while True:
             remaining = limit - len(items) if limit else 0
-            page, more = await self._service.read(messages.Range(start, end, remaining), timeout)
-            items += [Item(key, *fields) for key, fields in page]
-            if not more or len(items) == limit:
+            page = await self._service.page(messages.Range(start, end, remaining), timeout)
+            items += page.items
+            if not page.more or len(items) == limit:
                 return items
             start = items[-1].key + b"\0"
 

@@ -108,7 +108,7 @@ class AnswerQueue:
             result: Any = machine.read(read)
             results.append(result)
             if result is not None:
-                # A page is not measured: it always ends its frame.
+                # Any other result is not measured: it always ends its frame.
                 size += len(result[0]) if type(read) is messages.Get else FRAME_BYTES
             if size >= FRAME_BYTES or count == len(query.reads):
                 yield messages.Answer(query.id, first, machine.revision, results, machine.store_id)

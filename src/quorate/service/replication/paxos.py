@@ -15,7 +15,7 @@ from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos, reconfigurable_paxos
 from quorate.runtime import Node
 from quorate.service.api import messages
-from quorate.service.api.errors import ServiceError, StoreFull
+from quorate.service.api.errors import Overloaded, ServiceError, StoreFull
 from quorate.service.api.messages import MemberRole, Role
 from quorate.service.config import Config
 from quorate.service.replication.answer_queue import AnswerQueue
@@ -43,6 +43,8 @@ TAKEOVER_S = 0.5
 """How long another replica has to take over from a leader whose disk is full."""
 TAKEOVER_RETRY_S = 60.0
 """How long a leader with a full disk waits before it tries that again."""
+HISTORY_WORTH_DROPPING_BYTES = 64 << 10
+"""A larger history is forgotten before a write is refused for lack of disk space."""
 
 
 class PaxosBackend(Backend):
@@ -200,6 +202,9 @@ class PaxosBackend(Backend):
         """Hand over to another replica, whose disk may have room, unless that was tried recently.
         Returns the error for the client."""
         self.node.recheck_free_space()
+        if self.machine.keyspace.history.size_bytes > HISTORY_WORTH_DROPPING_BYTES:
+            self._proposals.propose_drop_history()  # it holds the values that were deleted
+            return Overloaded("the leader is freeing disk space")
         advice = "delete something, or add disk space"
         if not self.replica.others:
             return StoreFull(f"the disk is full: {advice}")

@@ -22,21 +22,24 @@ from quorate.service.api.messages import Refused, Role, encode_body
 from quorate.service.api.pbft_credentials import Requests, node_credentials, replica_group
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
+from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
 from quorate.service.store.state_machine import StateMachine
 
 CLIENTS_MAX = 1_000
 ANSWER_BYTES_MAX = 1 << 20
-"""The most that the answers to one operation may have together."""
+"""The most that the answers to one operation may have together, apart from the items that writes
+return. The budget of the operation limits those."""
 PAGE_BYTES = ANSWER_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
-"""The most that the result of a command needs in an answer."""
+"""The most that the result of a command needs in an answer, unless it has items."""
 LOG_BYTES_MIN = 16 << 20
 """The log is not compacted below this size."""
-STATE_BYTES_MAX = 48 << 20
-"""The largest state. A replica that was away gets it in one message, which can have 64 MB."""
-ITEM_BYTES = 40
-"""The size of an item in the state, without its key and value."""
+QUOTA_BYTES = 40 << 20
+HISTORY_CHANGES = 1_000
+HISTORY_BYTES = 2 << 20
+"""The limits of the store. A replica that was away gets the whole state in one message, which can
+have 64 MB, and each checkpoint encodes it."""
 
 _NO_SINGLE_REPLICA = (
     "no single replica can be trusted here: clients need the cluster.toml of this cluster"
@@ -90,20 +93,24 @@ class PbftBackend(Backend):
         requests = _decode_requests(operation.op)
         if requests is None:
             return encode_body([Refused.of_frame(InvalidArgument("not a list of requests"))])
+        self.machine.quota_bytes = QUOTA_BYTES
+        self.machine.keyspace.history.changes_max = HISTORY_CHANGES
+        self.machine.keyspace.history.bytes_max = HISTORY_BYTES
         answers = []
         room = ANSWER_BYTES_MAX
+        budget = Budget()
         for request in requests:
             commands = len(request.commands) if isinstance(request, messages.Write) else 0
             # This is checked first, because a write must not be refused once it is executed.
-            if room <= RESULT_BYTES_MAX * (1 + commands):
+            if room <= RESULT_BYTES_MAX * (1 + commands) or budget.is_spent:
                 answer = encode_body(Refused.of(request, Overloaded(_NO_ROOM)))
             else:
-                answer = encode_body(self._answer(operation.client, request))
-                if len(answer) > ANSWER_BYTES_MAX:
+                answer = encode_body(self._answer(operation.client, request, budget))
+                if not commands and len(answer) > ANSWER_BYTES_MAX:
                     error = InvalidArgument("the answer is too long: ask for less, with a limit")
                     answer = encode_body(Refused.of(request, error))
                     room -= ANSWER_BYTES_MAX // 16  # it cost time like any answer
-                elif len(answer) > room:  # it will fit into another operation
+                elif not commands and len(answer) > room:  # it will fit into another operation
                     answer = encode_body(Refused.of(request, Overloaded(_NO_ROOM)))
                     room = 0
             room -= len(answer)
@@ -111,31 +118,39 @@ class PbftBackend(Backend):
         return encode_body(answers)
 
     def _answer(
-        self, client: NodeId, request: messages.Write | messages.Query
+        self, client: NodeId, request: messages.Write | messages.Query, budget: Budget
     ) -> messages.Written | messages.Answer | Refused:
-        if isinstance(request, messages.Query):
-            return self._read(request)
         try:
-            return self._write(client, request)
+            request.validate()
+            if isinstance(request, messages.Query):
+                return self._read(request, budget)
+            return self._write(client, request, budget)
         except RequestFailed as error:
             return Refused.of(request, error)
 
-    def _read(self, query: messages.Query) -> messages.Answer:
+    def _read(self, query: messages.Query, budget: Budget) -> messages.Answer:
+        machine = self.machine
         results = []
         size = 0
         for read in query.reads:
-            results.append(self.machine.read(read, PAGE_BYTES))
+            if budget.is_spent:
+                raise Overloaded(_NO_ROOM)
+            if isinstance(read, messages.Range):
+                budget.charge(1 if read.revision is None else HISTORY_CHANGES // CHANGES_PER_UNIT)
+            results.append(machine.read(read, PAGE_BYTES))
             size += len(encode_body(results[-1]))
             if size > ANSWER_BYTES_MAX:
                 break  # it will be refused
-        return messages.Answer(query.id, 0, self.machine.revision, results)
+        return messages.Answer(query.id, 0, machine.revision, results, machine.store_id)
 
-    def _write(self, client: NodeId, write: messages.Write) -> messages.Written:
-        write.validate()
-        if any(isinstance(command, messages.Grant) for command in write.commands):
-            raise Unsupported("PBFT has no leases, because its log has no time")
-        self.machine.quota_bytes = STATE_BYTES_MAX - ITEM_BYTES * len(self.machine.keyspace)
-        return messages.Written(write.session, write.first, self.machine.write(write, owner=client))
+    def _write(self, client: NodeId, write: messages.Write, budget: Budget) -> messages.Written:
+        for command in write.commands:
+            if messages.may_grant_lease(command):
+                raise Unsupported("PBFT has no leases, because its log has no time")
+            if isinstance(command, messages.SetLimits):
+                raise Unsupported("the limits of a PBFT cluster are fixed")
+        results = self.machine.write(write, client, budget)
+        return messages.Written(write.session, write.first, results)
 
 
 def _decode_requests(encoded: bytes) -> Requests | None:

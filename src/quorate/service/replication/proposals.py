@@ -31,7 +31,7 @@ COMMAND_BYTES = 100
 """The time to apply a command, whatever its size, as the number of bytes sent in that time. It
 counts towards the size of an entry, because replicas do not answer while they apply one."""
 PURGE_INTERVAL_S = 1.0
-"""The least time between two proposals to drop closed sessions."""
+"""The least time between two proposals to drop closed sessions, or the history."""
 
 
 class _Pending(NamedTuple):
@@ -73,6 +73,7 @@ class Proposals:
         self._queued_bytes = 0
         self._proposed: list[_Pending] = []  # the writes in that entry
         self._purged_s = -PURGE_INTERVAL_S
+        self._dropped_history_s = -PURGE_INTERVAL_S
 
     @property
     def ready(self) -> bool:
@@ -125,6 +126,13 @@ class Proposals:
         self.in_flight = True
         self._number += 1
         self._proposed = writes
+
+    def propose_drop_history(self) -> None:
+        """Propose an entry that forgets the history, unless that was done a moment ago."""
+        now = time.monotonic()
+        if now > self._dropped_history_s + PURGE_INTERVAL_S:
+            self._dropped_history_s = now
+            self._propose(EntryKind.DROP_HISTORY)
 
     def propose_store_id(self) -> None:
         """Propose a new id for the store if it needs one."""

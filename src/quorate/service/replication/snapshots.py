@@ -41,7 +41,7 @@ SAVING_FILE = "new state"
 FETCHING_FILE = "fetched state"
 """The names of snapshots that are still incomplete."""
 ITEM_BYTES = 32
-"""The size of an item in a snapshot, without its key and value."""
+"""The size of an item, a change or a lease in a snapshot, without its key and value."""
 KEEP_FETCHED_S = 60.0
 """How long an outdated snapshot is kept after another replica last fetched a part of it."""
 CATCH_UP_S = 10.0
@@ -323,4 +323,6 @@ class SnapshotStore:
         free = free_bytes(self._directory)
         with contextlib.suppress(FileNotFoundError):
             free += os.stat(self._directory / SAVING_FILE).st_size
-        return free - machine.keyspace.size_bytes - ITEM_BYTES * len(machine.keyspace)
+        keyspace = machine.keyspace
+        records = len(keyspace) + len(keyspace.history) + len(machine.leases)
+        return free - keyspace.size_bytes - keyspace.history.size_bytes - ITEM_BYTES * records

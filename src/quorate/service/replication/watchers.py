@@ -11,6 +11,7 @@ from operator import itemgetter
 from quorate.service.api import messages
 from quorate.service.replication.answer_queue import TimeSlice
 from quorate.service.replication.backend import Requester, not_leader
+from quorate.service.store.cursor import StoredItem
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
 
@@ -21,6 +22,7 @@ FROM_SCRATCH = -1
 
 _Key = tuple[Requester, int]
 """A client, and its id for a watch."""
+_Event = tuple[bytes, StoredItem | None, int]
 _Pages = Generator[messages.Changes, None, None]
 
 
@@ -108,7 +110,7 @@ class Watchers:
         for key, watch in self._watches.items():
             first = bisect_left(changed_keys, watch.start)
             end = bisect_left(changed_keys, watch.end) if watch.end else None
-            events = changes[first:end]
+            events = [change[:3] for change in changes[first:end]]
             if not events or key in self._lagging:
                 continue
             requester, id = key
@@ -165,22 +167,23 @@ class Watchers:
         keyspace = self._machine.keyspace
         changes = keyspace.changes(watch.start, watch.end, since)
         if changes is not None:
-            yield from self._paginate(watch.id, changes, reset=False)
+            yield from self._paginate(watch.id, (change[:3] for change in changes), reset=False)
             return
         with keyspace.cursor(watch.start, watch.end) as chunks:
             items = ((key, item, item[2]) for chunk in chunks for key, item in chunk)
             yield from self._paginate(watch.id, items, reset=True)
 
     def _paginate(
-        self, id: int, changes: Iterable[Change], *, reset: bool
+        self, id: int, changes: Iterable[_Event], *, reset: bool
     ) -> Iterator[messages.Changes]:
         revision = self._machine.revision
         store_id = self._machine.store_id
-        events: list[Change] = []
+        events: list[_Event] = []
         size = 0
         for change in changes:
             if size > messages.PAGE_BYTES or len(events) == messages.PAGE_MAX:
-                reached = revision if reset else events[-1][2]
+                # The page may end within a revision, which is then not reached yet.
+                reached = revision if reset else min(events[-1][2], change[2] - 1)
                 yield messages.Changes(id, reached, reset, events, True, store_id)
                 events = []
                 size = 0

@@ -91,6 +91,7 @@ class Handler:
                         requester, request, encoded or messages.encode_body(request)
                     )
                 case messages.Query():
+                    request.validate()
                     self._backend.query(requester, request)
                 case messages.Watch():
                     self._backend.watch(requester, request)

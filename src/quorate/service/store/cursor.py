@@ -11,8 +11,8 @@ from sortedcontainers import SortedDict
 CHUNK_BYTES = 256 << 10
 CHUNK_ITEMS = 500
 
-StoredItem = tuple[bytes, int, int, int]
-"""Value, create revision, mod revision and version. A plain tuple takes the least memory."""
+StoredItem = tuple[bytes, int, int, int, int]
+"""Value, create revision, mod revision, version and lease. A plain tuple takes the least memory."""
 Chunk = list[tuple[bytes, StoredItem]]
 """Keys with their items, in key order."""
 

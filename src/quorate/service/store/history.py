@@ -1,42 +1,89 @@
-"""The latest changes to keys, from which watches are served."""
+"""The undo log: the latest changes to keys, each with the item that it replaced.
+
+It serves watches and reads of the past. It is replicated state, like the keys: a transaction may
+read the past, so replicas that disagreed on the oldest revision would diverge.
+"""
 
 from __future__ import annotations
 
-from collections import deque
-from itertools import takewhile
+from bisect import bisect_right
+from collections.abc import Iterable
+from operator import itemgetter
 
 from quorate.service.store.cursor import StoredItem
 
-HISTORY_MAX = 10_000
+HISTORY_MAX = 100_000
 HISTORY_BYTES_MAX = 64 << 20
+"""The limits of a new store."""
+CHANGE_BYTES = 320
+"""The memory for a change, without its key and its old value."""
+TRIMMED_SHARE = 8
+"""A history that is too long loses one part in this many, so that it is seldom trimmed."""
 
-Change = tuple[bytes, StoredItem | None, int]
-"""A key, its new item (None: deleted), and the revision of the change."""
+Change = tuple[bytes, StoredItem | None, int, StoredItem | None]
+"""A key, its new item (None: deleted), the revision, and its old item (None: created)."""
+
+_revision_of = itemgetter(2)
 
 
 class History:
-    """A bounded list of changes. It is not part of snapshots.
+    """A bounded list of changes, which consists of whole revisions.
 
     Attributes:
-        compacted: All changes after this revision are known.
+        compacted: All changes after this revision are known, so it is the oldest that can be read.
+        changes_max: The most changes that are kept.
+        bytes_max: The most memory that they take.
+        size_bytes: The size of the keys and old values. New values belong to the keyspace, or to
+            the later change that has replaced them.
     """
 
-    def __init__(self, compacted: int = 0) -> None:
+    def __init__(self, changes: Iterable[Change] = (), compacted: int = 0) -> None:
         self.compacted = compacted
-        self._changes: deque[Change] = deque()
-        self._size_bytes = 0
+        self.changes_max = HISTORY_MAX
+        self.bytes_max = HISTORY_BYTES_MAX
+        self._changes = list(changes)
+        self.size_bytes = sum(map(change_size, self._changes))
+
+    def __len__(self) -> int:
+        return len(self._changes)
 
     def append(self, change: Change, size_bytes: int) -> None:
-        """Add a change whose key and value have this size, and forget the oldest if necessary."""
-        changes = self._changes
-        changes.append(change)
-        self._size_bytes += size_bytes
-        while len(changes) > HISTORY_MAX or self._size_bytes > HISTORY_BYTES_MAX:
-            key, item, self.compacted = changes.popleft()
-            self._size_bytes -= len(key) + (len(item[0]) if item else 0)
+        """Add a change whose key and old value have this size."""
+        self._changes.append(change)
+        self.size_bytes += size_bytes
 
     def after(self, revision: int) -> list[Change]:
         """The known changes after a revision, oldest first. Older ones cost no time."""
-        newer = list(takewhile(lambda change: change[2] > revision, reversed(self._changes)))
-        newer.reverse()
-        return newer
+        return self._changes[bisect_right(self._changes, revision, key=_revision_of) :]
+
+    def count_after(self, revision: int) -> int:
+        """How many known changes follow a revision."""
+        return len(self._changes) - bisect_right(self._changes, revision, key=_revision_of)
+
+    def trim(self) -> None:
+        """Forget the oldest revisions if a limit is exceeded. The last one must be complete."""
+        count = len(self._changes)
+        memory = self.size_bytes + CHANGE_BYTES * count
+        if count <= self.changes_max and memory <= self.bytes_max:
+            return
+        count_wanted = self.changes_max - self.changes_max // TRIMMED_SHARE
+        memory_wanted = self.bytes_max - self.bytes_max // TRIMMED_SHARE
+        for change in self._changes:
+            count -= 1
+            memory -= change_size(change) + CHANGE_BYTES
+            if count <= count_wanted and memory <= memory_wanted:
+                self.compact(_revision_of(change))
+                return
+
+    def compact(self, revision: int) -> None:
+        """Forget the changes up to and including a revision."""
+        cut = bisect_right(self._changes, revision, key=_revision_of)
+        self.size_bytes -= sum(map(change_size, self._changes[:cut]))
+        del self._changes[:cut]
+        self.compacted = max(self.compacted, revision)
+
+
+def change_size(change: Change) -> int:
+    """The size of the key and the old value of a change."""
+    key, _, _, old = change
+    return len(key) if old is None else len(key) + len(old[0])

@@ -3,25 +3,35 @@
 from __future__ import annotations
 
 import contextlib
+import heapq
 import zlib
 from collections.abc import Iterator, Mapping
+from itertools import islice
 from typing import Any
 
 from sortedcontainers import SortedDict
 
+from quorate.service.api.items import Item
 from quorate.service.api.messages import PAGE_MAX, Range
 from quorate.service.store.cursor import Chunk, Cursor, StoredItem
 from quorate.service.store.history import Change, History
 
+ITEM_BYTES = 300
+"""The memory for an item, without its key and value."""
+LARGE_VALUE_BYTES = 4 << 10
+"""The digest of a larger value is remembered, so that deleting it costs no more than any other."""
+
 
 class Keyspace:
-    """A sorted map in which each change has the next revision. It knows nothing of leases.
+    """A sorted map with a history. All changes between two calls of `commit` have one revision.
 
     A range goes from `start` up to, but not including, `end`; an `end` of b"" means no end.
 
     Attributes:
         revision: The revision of the latest change.
+        next_revision: The revision that a change gets now.
         size_bytes: The size of all keys and values.
+        memory_bytes: The memory that the items take.
         digest: A checksum of all items, which is the same on each replica at the same slot.
         history: The latest changes.
     """
@@ -29,17 +39,22 @@ class Keyspace:
     def __init__(
         self,
         items: Mapping[bytes, StoredItem] | None = None,
+        history: History | None = None,
         *,
         revision: int = 0,
         size_bytes: int = 0,
         digest: int = 0,
+        large_digests: Mapping[bytes, int] | None = None,
     ) -> None:
         self.revision = revision
+        self.next_revision = revision + 1
         self.size_bytes = size_bytes
         self.digest = digest
-        self.history = History(compacted=revision)
+        self.history = History(compacted=revision) if history is None else history
         self._items: Any = SortedDict(items or {})
+        self._large_digests = dict(large_digests or {})
         self._cursors: list[Cursor] = []
+        self.memory_bytes = size_bytes + ITEM_BYTES * len(self._items)
 
     def __len__(self) -> int:
         return len(self._items)
@@ -49,60 +64,112 @@ class Keyspace:
         item: StoredItem | None = self._items.get(key)
         return item
 
-    def put(self, key: bytes, value: bytes) -> int:
-        """Set a key. Returns the new revision."""
-        self.revision += 1
-        revision = self.revision
-        old = self._items.get(key)
+    def put(self, key: bytes, value: bytes, lease: int = 0) -> StoredItem | None:
+        """Set a key. Returns the item that it had."""
+        revision = self.next_revision
+        old: StoredItem | None = self._items.get(key)
         if old is None:
-            self._replace(key, old, (value, revision, revision, 1))
+            self._replace(key, old, (value, revision, revision, 1, lease))
         else:
-            self._replace(key, old, (value, old[1], revision, old[3] + 1))
-        return revision
+            self._replace(key, old, (value, old[1], revision, old[3] + 1, lease))
+        return old
 
-    def delete(self, key: bytes) -> bool:
-        """Remove a key. Returns whether it existed."""
-        old = self._items.get(key)
-        if old is None:
-            return False
-        self.revision += 1
+    def delete(self, key: bytes) -> StoredItem:
+        """Remove a key that exists. Returns its item."""
+        old: StoredItem = self._items[key]
         self._replace(key, old, None)
-        return True
+        return old
+
+    def commit(self) -> None:
+        """End the current revision, if anything has changed."""
+        if self.revision == self.next_revision:
+            self.next_revision += 1
+            self.history.trim()
 
     def _replace(self, key: bytes, old: StoredItem | None, new: StoredItem | None) -> None:
-        """Make a change, and keep cursors, size, digest and history in step with it."""
+        """Make a change, and keep cursors, sizes, digest and history in step with it."""
         for cursor in self._cursors:
             cursor.preserve(key, old)
-        size = len(key)
-        seed = zlib.crc32(key) ^ size
+        old_size = key_size = len(key)
         if old is not None:
-            self.size_bytes -= size + len(old[0])
-            self.digest ^= _digest(seed, old)
+            value_size = len(old[0])
+            old_size += value_size
+            self.size_bytes -= old_size
+            self.memory_bytes -= old_size + ITEM_BYTES
+            if value_size > LARGE_VALUE_BYTES:
+                self.digest ^= self._large_digests.pop(key)
+            else:
+                self.digest ^= item_digest(key, old)
         if new is None:
             del self._items[key]
         else:
             self._items[key] = new
-            size += len(new[0])
-            self.size_bytes += size
-            self.digest ^= _digest(seed, new)
-        self.history.append((key, new, self.revision), size)
+            value_size = len(new[0])
+            self.size_bytes += key_size + value_size
+            self.memory_bytes += key_size + value_size + ITEM_BYTES
+            digest = item_digest(key, new)
+            self.digest ^= digest
+            if value_size > LARGE_VALUE_BYTES:
+                self._large_digests[key] = digest
+        self.revision = self.next_revision
+        self.history.append((key, new, self.revision, old), old_size)
 
-    def items(self, start: bytes = b"", end: bytes = b"") -> Iterator[tuple[bytes, StoredItem]]:
+    def keys(self, start: bytes, end: bytes | None, limit: int) -> list[bytes]:
+        """The first keys of a range. If `end` is None, the range is the one key `start`."""
+        if end is None:
+            return [start] if start in self._items else []
+        return list(islice(self._items.irange(start, end or None, (True, False)), limit))
+
+    def items(
+        self, start: bytes = b"", end: bytes = b"", *, reverse: bool = False
+    ) -> Iterator[tuple[bytes, StoredItem]]:
         """The items of a range, in order. The store must not change meanwhile."""
-        for key in self._items.irange(start, end or None, (True, False)):
+        for key in self._items.irange(start, end or None, (True, False), reverse):
             yield key, self._items[key]
 
-    def page(self, query: Range, page_bytes: int) -> tuple[Chunk, bool]:
-        """The first items of a range, about `page_bytes` at most, and whether more follow."""
+    def page(self, query: Range, page_bytes: int) -> tuple[list[Item], bool]:
+        """The first items of a range, about `page_bytes` at most, and whether more follow. The
+        revision of the query must be within the history."""
         limit = min(query.limit or PAGE_MAX, PAGE_MAX)
         room = page_bytes
-        page: Chunk = []
-        for key, item in self.items(query.start, query.end):
+        page: list[Item] = []
+        for key, item in self._items_at(query):
             if len(page) == limit or room <= 0:
                 return page, True
-            page.append((key, item))
+            page.append(Item(key, *item))
             room -= len(key) + len(item[0])
         return page, False
+
+    def count(self, query: Range) -> int:
+        """The number of keys in a range, without visiting them."""
+        items = self._items
+        after: int = items.bisect_left(query.end) if query.end else len(items)
+        present: int = max(after - items.bisect_left(query.start), 0)
+        undone = self._undone(query)
+        existed = sum(item is not None for item in undone.values())
+        return present + existed - sum(key in items for key in undone)
+
+    def _items_at(self, query: Range) -> Iterator[tuple[bytes, StoredItem]]:
+        present = self.items(query.start, query.end, reverse=query.reverse)
+        undone = self._undone(query)
+        if not undone:
+            return present
+        unchanged = (pair for pair in present if pair[0] not in undone)
+        in_order = sorted(undone, reverse=query.reverse)
+        former = ((key, item) for key in in_order if (item := undone[key]) is not None)
+        return heapq.merge(unchanged, former, reverse=query.reverse)
+
+    def _undone(self, query: Range) -> dict[bytes, StoredItem | None]:
+        """The keys of a range that have changed since its revision, with their items then."""
+        if query.revision is None:
+            return {}
+        start = query.start
+        end = query.end
+        return {
+            key: old
+            for key, _, _, old in reversed(self.history.after(query.revision))
+            if key >= start and (not end or key < end)
+        }
 
     def changes(self, start: bytes, end: bytes, since: int) -> list[Change] | None:
         """The changes to a range after revision `since`. None if some of them are compacted, or
@@ -126,7 +193,8 @@ class Keyspace:
             self._cursors.remove(cursor)
 
 
-def _digest(seed: int, item: StoredItem) -> int:
-    """The digest of an item; `seed` is the checksum of its key. The digests of all items are
-    combined by XOR, so that a change updates the total without reading other items."""
-    return (zlib.crc32(item[0], seed) + 1) * (item[2] * 0x9E3779B97F4A7C15 + 1) & 0xFFFFFFFFFFFFFFFF
+def item_digest(key: bytes, item: StoredItem) -> int:
+    """The digest of an item. The digests of all items are combined by XOR, so that a change updates
+    the total without reading other items."""
+    checksum = zlib.crc32(item[0], zlib.crc32(key) ^ len(key))
+    return (checksum + 1) * (item[2] * 0x9E3779B97F4A7C15 + item[4] + 1) & 0xFFFFFFFFFFFFFFFF

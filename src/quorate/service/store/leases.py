@@ -2,17 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 import msgspec
+from sortedcontainers import SortedList
+
+LEASE_BYTES = 520
+"""The memory for a lease."""
+LEASED_KEY_BYTES = 100
+"""The memory that binding a key to a lease takes."""
 
 
-class Lease(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """A lease on keys, which are deleted when the store's time reaches `expires_ms`."""
+class Lease(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
+    """A lease, whose keys are deleted when the store's time reaches `expires_ms`."""
 
+    id: int
     ttl_ms: int
     expires_ms: int
-    keys: list[bytes] = msgspec.field(default_factory=list)
+    ends_with_keys: bool
 
 
 class Leases:
@@ -21,71 +29,91 @@ class Leases:
     Attributes:
         last_id: The id of the latest lease. Ids count up from the store's id, so that they are
             unique among all stores.
-        next_expiry_ms: No lease ends earlier. 0 if none will end.
+        memory_bytes: The memory that the leases take.
     """
 
-    def __init__(self, leases: Iterable[tuple[int, Lease]] = (), last_id: int = 0) -> None:
-        self._leases = dict(leases)
-        self._lease_of = {key: id for id, lease in self._leases.items() for key in lease.keys}
+    def __init__(
+        self,
+        leases: Iterable[Lease] = (),
+        keys: Mapping[int, set[bytes]] | None = None,
+        last_id: int = 0,
+    ) -> None:
+        self._leases = {lease.id: lease for lease in leases}
+        self._keys = dict(keys or {})
+        self._by_expiry: Any = SortedList((it.expires_ms, it.id) for it in self._leases.values())
+        self._emptied: list[int] = []
         self.last_id = last_id
-        self.next_expiry_ms = self._earliest_expiry_ms()
-
-    def __len__(self) -> int:
-        return len(self._leases)
+        key_count = sum(map(len, self._keys.values()))
+        self.memory_bytes = LEASE_BYTES * len(self._leases) + LEASED_KEY_BYTES * key_count
 
     def __contains__(self, id: int) -> bool:
         return id in self._leases
 
-    def grant(self, ttl_ms: int, now_ms: int, store_id: int) -> int:
+    def __len__(self) -> int:
+        return len(self._leases)
+
+    def __getitem__(self, id: int) -> Lease:
+        return self._leases[id]
+
+    @property
+    def next_expiry_ms(self) -> int:
+        """When the next lease ends; 0 if there is none."""
+        return self._by_expiry[0][0] if self._leases else 0
+
+    def next_expired(self, now_ms: int) -> int | None:
+        """The id of the lease whose time has been up for longest, if there is one."""
+        return self._by_expiry[0][1] if 0 < self.next_expiry_ms <= now_ms else None
+
+    def key_count(self, id: int) -> int:
+        """How many keys a lease has."""
+        return len(self._keys.get(id, ()))
+
+    def grant(self, ttl_ms: int, now_ms: int, store_id: int, *, ends_with_keys: bool) -> int:
         """Begin a lease, and return its id."""
-        self.last_id = (self.last_id or store_id) + 1
-        expires_ms = now_ms + ttl_ms
-        self._leases[self.last_id] = Lease(ttl_ms, expires_ms)
-        self.next_expiry_ms = min(self.next_expiry_ms or expires_ms, expires_ms)
-        return self.last_id
+        id = (self.last_id or store_id) + 1
+        self.last_id = id
+        self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys)
+        self._by_expiry.add((now_ms + ttl_ms, id))
+        self.memory_bytes += LEASE_BYTES
+        return id
 
     def keep_alive(self, id: int, now_ms: int) -> None:
         """Renew a live lease for its full duration."""
         lease = self._leases[id]
-        lease.expires_ms = now_ms + lease.ttl_ms
+        self._by_expiry.remove((lease.expires_ms, id))
+        self._leases[id] = msgspec.structs.replace(lease, expires_ms=now_ms + lease.ttl_ms)
+        self._by_expiry.add((now_ms + lease.ttl_ms, id))
 
     def attach(self, key: bytes, id: int) -> None:
         """Bind a key that has no lease to a live one."""
-        self._leases[id].keys.append(key)
-        self._lease_of[key] = id
+        self._keys.setdefault(id, set()).add(key)
+        self.memory_bytes += LEASED_KEY_BYTES
 
-    def detach(self, key: bytes, *, deleted: bool) -> None:
-        """Free a key from its lease, if it has one, because it was overwritten or deleted."""
-        id = self._lease_of.pop(key, None)
-        if id is None:
-            return
-        keys = self._leases[id].keys
+    def detach(self, key: bytes, id: int) -> None:
+        """Free a key from its lease, because it was overwritten or deleted."""
+        keys = self._keys[id]
         keys.remove(key)
-        if deleted and not keys:
-            del self._leases[id]  # so that its holder learns that the key is lost
+        self.memory_bytes -= LEASED_KEY_BYTES
+        if not keys:
+            del self._keys[id]
+            if self._leases[id].ends_with_keys:
+                self._emptied.append(id)
+
+    def end_emptied(self) -> None:
+        """End the leases that end with their keys and have lost the last one. This waits for the
+        end of a command, whose later operations may still use them."""
+        while self._emptied:
+            id = self._emptied.pop()
+            if id in self._leases and id not in self._keys:
+                self.revoke(id)
 
     def revoke(self, id: int) -> list[bytes]:
-        """End a live lease, and return its keys."""
-        keys = self._leases.pop(id).keys
-        for key in keys:  # `detach` would search the list for each one
-            del self._lease_of[key]
+        """End a live lease, and return its keys in order."""
+        self._by_expiry.remove((self._leases.pop(id).expires_ms, id))
+        keys = sorted(self._keys.pop(id, ()))
+        self.memory_bytes -= LEASE_BYTES + LEASED_KEY_BYTES * len(keys)
         return keys
 
-    def expire(self, now_ms: int) -> list[bytes]:
-        """End the leases whose time is up, and return their keys."""
-        if not 0 < self.next_expiry_ms <= now_ms:
-            return []
-        expired = [id for id, lease in self._leases.items() if lease.expires_ms <= now_ms]
-        keys = [key for id in expired for key in self.revoke(id)]
-        self.next_expiry_ms = self._earliest_expiry_ms()
-        return keys
-
-    def _earliest_expiry_ms(self) -> int:
-        return min((lease.expires_ms for lease in self._leases.values()), default=0)
-
-    def snapshot(self) -> list[tuple[int, Lease]]:
-        """A copy of all leases, which later commands do not change."""
-        return [
-            (id, msgspec.structs.replace(lease, keys=list(lease.keys)))
-            for id, lease in self._leases.items()
-        ]
+    def snapshot(self) -> list[Lease]:
+        """All leases as they are now. Their keys follow from the items."""
+        return list(self._leases.values())

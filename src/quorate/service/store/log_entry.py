@@ -32,6 +32,8 @@ class EntryKind(enum.IntEnum):
     """Gives the store a new id, because it was restored from a copy."""
     PURGE_SESSIONS = 3
     """Drops the sessions that their clients have closed."""
+    DROP_HISTORY = 4
+    """Forgets the history, whose old values would keep a full disk full."""
 
 
 class Stamp(msgspec.Struct, frozen=True, array_like=True, gc=False):

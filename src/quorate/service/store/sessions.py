@@ -5,12 +5,14 @@ Source: Ongaro, Consensus (thesis) 2014, section 6.3.
 
 from __future__ import annotations
 
+from collections import OrderedDict
 from collections.abc import Callable, Iterable
 
 import msgspec
 
 from quorate.service.api.errors import Code, Overloaded, error_for
 from quorate.service.api.messages import CloseSession, Command, OpenSession, Result, Write
+from quorate.service.api.results import WriteResult
 
 SESSIONS_MAX = 10_000
 """From this many sessions on, a new one replaces one that is idle."""
@@ -20,6 +22,14 @@ IDLE_MS = 600_000
 """How long a session must be unused to count as idle."""
 CLOSED_MS = 60_000
 """How long a closed session is kept at least, so that a late request cannot reopen it."""
+RESULTS_MAX = 1 << 14
+"""With this many results that its client may still ask for, a session takes no later commands."""
+DETAILS_BYTES_MAX = 8 << 20
+"""The most that all sessions together keep of results with items or nested results. Beyond that,
+the oldest ones are truncated: they still say whether and when the command was applied."""
+
+Details = tuple[int, int, WriteResult]
+"""A session, the number of a command, and its whole result."""
 
 
 class Session(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -41,8 +51,15 @@ class Session(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
 class Sessions:
     """The sessions by id."""
 
-    def __init__(self, sessions: Iterable[tuple[int, Session]] = ()) -> None:
+    def __init__(
+        self, sessions: Iterable[tuple[int, Session]] = (), details: Iterable[Details] = ()
+    ) -> None:
         self._sessions = dict(sessions)  # the least recently used first
+        # The whole results, with their sizes, behind those that a session has as truncated.
+        self._details = OrderedDict[tuple[int, int], tuple[WriteResult, int]]()
+        self._details_bytes = 0
+        for id, number, result in details:
+            self._keep_details(id, number, result)
 
     def execute_once(
         self, batch: Write, owner: str, now_ms: int, execute: Callable[[Command], Result]
@@ -50,28 +67,57 @@ class Sessions:
         """Execute the commands of a batch that were not executed before. Returns all results.
 
         Raises:
-            RequestFailed: If the session is unknown, is another owner's, or cannot begin.
+            RequestFailed: If the session is unknown, is another owner's, cannot begin, or has too
+                many results.
         """
         session = self._use(batch, owner, now_ms)
         known = session.results
         if batch.floor > session.floor:
-            session.floor = batch.floor
-            for number in [number for number in known if number < batch.floor]:
-                del known[number]
+            self._raise_floor(batch.session, session, batch.floor)
+        if len(known) >= RESULTS_MAX and batch.first > session.floor:
+            raise Overloaded("too many commands of this session are unanswered")
         results = []
         for number, command in enumerate(batch.commands, batch.first):
+            result: Result
             if number in known:
                 result = known[number]
+                if type(result) is WriteResult and result.truncated:
+                    result, _ = self._details.get((batch.session, number), (result, 0))
             elif number < session.floor:
                 result = Code.ABANDONED
             else:
-                result = known[number] = execute(command)
+                result = execute(command)
+                if type(result) is WriteResult and (result.results or result.previous):
+                    known[number] = _without_details(result)
+                    self._keep_details(batch.session, number, result)
+                elif result is not Code.OVERLOADED:  # otherwise it will be sent again
+                    known[number] = result
             results.append(result)
         if type(batch.commands[-1]) is CloseSession:
             # The session stays in the table: otherwise a late request could reopen it.
-            session.floor = batch.first + len(batch.commands)
-            session.results = {}
+            self._raise_floor(batch.session, session, batch.first + len(batch.commands))
         return results
+
+    def _raise_floor(self, id: int, session: Session, floor: int) -> None:
+        """Drop the results below `floor`."""
+        known = session.results
+        numbers: Iterable[int] = range(session.floor, floor)
+        if floor - session.floor > len(known):
+            numbers = [number for number in known if number < floor]
+        for number in numbers:
+            known.pop(number, None)
+            if self._details and (details := self._details.pop((id, number), None)):
+                self._details_bytes -= details[1]
+        session.floor = max(session.floor, floor)
+
+    def _keep_details(self, id: int, number: int, result: WriteResult) -> None:
+        size = len(msgspec.msgpack.encode(result))
+        _, replaced = self._details.pop((id, number), (None, 0))  # of a session that was dropped
+        self._details[id, number] = result, size
+        self._details_bytes += size - replaced
+        while self._details_bytes > DETAILS_BYTES_MAX:
+            _, (_, dropped) = self._details.popitem(last=False)
+            self._details_bytes -= dropped
 
     def _use(self, batch: Write, owner: str, now_ms: int) -> Session:
         """Find or open the session of a batch, and make it the most recently used."""
@@ -114,3 +160,11 @@ class Sessions:
             (id, msgspec.structs.replace(session, results=dict(session.results)))
             for id, session in self._sessions.items()
         ]
+
+    def snapshot_details(self) -> list[Details]:
+        """The whole results that are kept, oldest first."""
+        return [(id, number, result) for (id, number), (result, _) in self._details.items()]
+
+
+def _without_details(result: WriteResult) -> WriteResult:
+    return msgspec.structs.replace(result, previous=(), results=(), truncated=True)

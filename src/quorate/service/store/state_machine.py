@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Iterable, Iterator
+from itertools import chain
 from typing import Any
 
 import msgspec
@@ -15,21 +16,27 @@ import msgspec
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, RequestFailed
 from quorate.service.api.messages import Result
-from quorate.service.api.results import WriteResult
-from quorate.service.store.cursor import Chunk, StoredItem
-from quorate.service.store.keyspace import Keyspace
+from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
+from quorate.service.api.values import prefix_end
+from quorate.service.store import cursor
+from quorate.service.store.budget import Budget
+from quorate.service.store.cursor import StoredItem
+from quorate.service.store.history import Change, History, change_size
+from quorate.service.store.keyspace import LARGE_VALUE_BYTES, Keyspace, item_digest
 from quorate.service.store.leases import Lease, Leases
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
-from quorate.service.store.sessions import Session, Sessions
+from quorate.service.store.sessions import Details, Session, Sessions
+from quorate.service.store.transaction import Transaction
 
 STORE_BYTES_MAX = 4 << 30
-
-_SUCCEEDED = WriteResult(succeeded=True)
-_FAILED = WriteResult(succeeded=False)
+"""The quota of a new store."""
+RESERVE_BYTES = 8 << 20
+"""How far the service's own keys and leases may exceed the quota, so that locks keep working."""
+_UNDO_CHUNK_CHANGES = 2_000
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
-    """The first part of a snapshot: everything but the items, which follow in chunks."""
+    """The first part of a snapshot. Items, leases and the history follow in chunks."""
 
     slot: int
     revision: int
@@ -37,10 +44,29 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     digest: int
     members: bytes
     sessions: list[tuple[int, Session]]
+    details: list[Details]
     last_lease_id: int
-    leases: list[tuple[int, Lease]]
     store_id: int
     stamp: Stamp
+    compacted: int
+    quota_bytes: int
+    history_changes: int
+    history_bytes: int
+
+
+class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
+    """A later part of a snapshot.
+
+    Attributes:
+        items: Items, in key order.
+        leases: Leases.
+        undo: Changes, oldest first, as key, revision and old item. Their new items follow from the
+            later changes and from the items, so that no value is stored twice.
+    """
+
+    items: cursor.Chunk = []
+    leases: list[Lease] = []
+    undo: list[tuple[bytes, int, StoredItem | None]] = []
 
 
 class StateMachine:
@@ -52,7 +78,7 @@ class StateMachine:
         now_ms: The store's time.
         stamp: How it was measured, unless leases may have been renewed since.
         store_id: Tells this store from any other, including its restored copies.
-        quota_bytes: The size of keys and values beyond which the store may not grow.
+        quota_bytes: The memory for keys, values and leases beyond which the store may not grow.
     """
 
     def __init__(self) -> None:
@@ -65,11 +91,21 @@ class StateMachine:
         self.keyspace = Keyspace()
         self.leases = Leases()
         self.sessions = Sessions()
+        self._budget = Budget()  # of the entry that is being applied
 
     @property
     def revision(self) -> int:
         """The revision of the latest change to a key."""
         return self.keyspace.revision
+
+    @property
+    def used_bytes(self) -> int:
+        """The memory that counts towards the quota. The history has a limit of its own."""
+        return self.keyspace.memory_bytes + self.leases.memory_bytes
+
+    def has_room(self, *, reserved: bool) -> bool:
+        """Whether the store may grow, by a key of the service if `reserved`."""
+        return self.used_bytes <= self.quota_bytes + (RESERVE_BYTES if reserved else 0)
 
     def apply(self, entry: Entry) -> list[list[Result] | RequestFailed]:
         """Apply an entry of the log. Returns the results of each batch, or why it had no effect."""
@@ -83,15 +119,30 @@ class StateMachine:
             self._change_store_id(entry.origin)
         elif entry.kind is EntryKind.PURGE_SESSIONS:
             self.sessions.purge_closed(self.now_ms)
-        for key in self.leases.expire(self.now_ms):
-            self.keyspace.delete(key)
+        elif entry.kind is EntryKind.DROP_HISTORY:
+            self.keyspace.history.compact(self.revision)
+        self._expire_leases()
+        budget = Budget()
         outcomes: list[list[Result] | RequestFailed] = []
         for batch in entry.batches:
             try:
-                outcomes.append(self.write(batch))
+                outcomes.append(self.write(batch, budget=budget))
             except RequestFailed as error:
                 outcomes.append(error)
         return outcomes
+
+    def _expire_leases(self) -> None:
+        """End leases whose time is up. If they are many, the leader's next ticks end the rest."""
+        budget = Budget()
+        while (id := self.leases.next_expired(self.now_ms)) is not None and not budget.is_spent:
+            self._end_lease(id, budget)
+
+    def _end_lease(self, id: int, budget: Budget) -> None:
+        keys = self.leases.revoke(id)
+        for key in keys:
+            self.keyspace.delete(key)
+        self.keyspace.commit()
+        budget.charge(1 + len(keys))
 
     def _change_store_id(self, origin: int) -> None:
         self._set_store_id(store_ids.id_of_copy(self.store_id, self.revision, origin))
@@ -106,107 +157,157 @@ class StateMachine:
         self._change_store_id(origin)
         self.sessions = Sessions()
         self.stamp = Stamp()  # other leases go on with the time that they had left
-        for lease_id, lease in self.leases.snapshot():
-            if any(key.startswith(messages.LEASED_PREFIXES) for key in lease.keys):
-                self._execute(messages.Revoke(lease_id))
+        for prefix in messages.LEASED_PREFIXES:
+            held = {item[4] for _, item in self.keyspace.items(prefix, prefix_end(prefix))}
+            for id in sorted(held):
+                self._end_lease(id, Budget())
 
-    def write(self, batch: messages.Write, owner: str = "") -> list[Result]:
+    def write(
+        self, batch: messages.Write, owner: str = "", budget: Budget | None = None
+    ) -> list[Result]:
         """Apply a valid batch of commands, each at most once, and return their results.
+
+        Batches that are applied without a pause in between share a `budget`.
 
         Raises:
             RequestFailed: If its session is unknown, is not `owner`'s, or cannot begin.
         """
+        self._budget = budget or Budget()
         return self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
 
+    # Reads.
+
     def read(
-        self, query: messages.Get | messages.Range, page_bytes: int = messages.PAGE_BYTES
-    ) -> StoredItem | tuple[Chunk, bool] | None:
-        """The item at a key; or a page of a range, and whether more items follow."""
+        self, query: messages.Read, page_bytes: int = messages.PAGE_BYTES
+    ) -> StoredItem | RangeResult | StoreInfo | Code | None:
+        """The result of a valid read, or why there is none."""
         if isinstance(query, messages.Get):
             return self.keyspace.get(query.key)
-        return self.keyspace.page(query, page_bytes)
+        if isinstance(query, messages.Info):
+            return self._info()
+        if query.revision is not None and (code := self.check_revision(query.revision)):
+            return code
+        return self.read_range(query, page_bytes)
 
-    # Commands.
+    def check_revision(self, revision: int) -> Code | None:
+        """Why a revision cannot be read, or None if it can."""
+        if revision > self.revision:
+            return Code.FUTURE_REVISION
+        return Code.COMPACTED if revision < self.keyspace.history.compacted else None
+
+    def read_range(self, query: messages.Range, page_bytes: int) -> RangeResult:
+        """A page of a range, at a revision that can be read."""
+        revision = self.revision if query.revision is None else query.revision
+        if query.count_only:
+            return RangeResult((), False, self.keyspace.count(query), revision, self.store_id)
+        items, more = self.keyspace.page(query, page_bytes)
+        return RangeResult(tuple(items), more, len(items), revision, self.store_id)
+
+    def _info(self) -> StoreInfo:
+        history = self.keyspace.history
+        return StoreInfo(
+            store_id=self.store_id,
+            revision=self.revision,
+            compacted=history.compacted,
+            keys=len(self.keyspace),
+            leases=len(self.leases),
+            used_bytes=self.used_bytes,
+            quota_bytes=self.quota_bytes,
+            history_changes=history.changes_max,
+            history_bytes=history.bytes_max,
+        )
+
+    # Commands. Those whose work depends on what the store holds wait if the budget is spent. The
+    # others never do: the size of an entry limits their number.
 
     def _execute(self, command: messages.Command) -> Result:
         return _EXECUTORS[type(command)](self, command)
 
-    def _put(self, command: messages.Put | messages.CompareAndSet | messages.PutLeased) -> Result:
-        full = self.keyspace.size_bytes > self.quota_bytes
-        if full and not command.key.startswith(messages.RESERVED_PREFIX):
+    def _result(self, succeeded: bool = True, *, lease: int = 0, ttl_ms: int = 0) -> Result:
+        return WriteResult(succeeded, self.keyspace.revision, self.store_id, lease, ttl_ms=ttl_ms)
+
+    def _put(self, put: messages.Put) -> Result:
+        if put.previous:
+            return self._transact(put)
+        keyspace = self.keyspace
+        has_options = put.lease or put.ttl_ms or put.sequential
+        if has_options or keyspace.memory_bytes + self.leases.memory_bytes > self.quota_bytes:
+            return Transaction(self).run(put)
+        # The most frequent command cannot fail from here on, and so needs no plan.
+        old = keyspace.put(put.key, put.value)
+        if old is not None and old[4]:
+            self.leases.detach(put.key, old[4])
+            self.leases.end_emptied()
+        keyspace.commit()
+        return WriteResult(True, keyspace.revision, self.store_id)
+
+    def _delete(self, delete: messages.Delete) -> Result:
+        if delete.end is None and not delete.previous:
+            return Transaction(self).run(delete)
+        return self._transact(delete)
+
+    def _transact(self, command: messages.Put | messages.Delete | messages.Txn) -> Result:
+        if self._budget.is_spent:
+            return Code.OVERLOADED
+        transaction = Transaction(self)
+        result = transaction.run(command)
+        self._budget.charge(transaction.work)
+        return result
+
+    def _grant(self, grant: messages.Grant) -> Result:
+        if not self.has_room(reserved=True):
             return Code.STORE_FULL
-        self.leases.detach(command.key, deleted=False)
-        return WriteResult(True, self.keyspace.put(command.key, command.value))
-
-    def _delete(self, command: messages.Delete) -> Result:
-        if not self.keyspace.delete(command.key):
-            return _FAILED
-        self.leases.detach(command.key, deleted=True)
-        return WriteResult(True, self.revision)
-
-    def _compare_and_set(self, command: messages.CompareAndSet) -> Result:
-        item = self.keyspace.get(command.key)
-        value = None if item is None else item[0]
-        return self._put(command) if value == command.expected else _FAILED
-
-    def _transact(self, command: messages.Transaction) -> Result:
-        if command.store_id not in (0, self.store_id):
-            return _FAILED  # its reads were from another store
-        for key, mod_revision in command.reads:
-            item = self.keyspace.get(key)
-            if mod_revision != (0 if item is None else item[2]):
-                return _FAILED
-        # The quota is checked once, because the writes must take effect together or not at all.
-        if self.keyspace.size_bytes > self.quota_bytes and messages.may_grow_store(command):
-            return Code.STORE_FULL
-        before = self.revision
-        for write in command.writes:
-            if isinstance(write, messages.Put):
-                self.leases.detach(write.key, deleted=False)
-                self.keyspace.put(write.key, write.value)
-            else:
-                self._delete(write)
-        return self._succeeded_since(before)
-
-    def _grant(self, command: messages.Grant) -> Result:
-        lease = self.leases.grant(command.ttl_ms, self.now_ms, self.store_id)
-        return WriteResult(True, lease=lease)
+        lease = self.leases.grant(
+            grant.ttl_ms, self.now_ms, self.store_id, ends_with_keys=grant.ends_with_keys
+        )
+        return self._result(lease=lease)
 
     def _keep_alive(self, command: messages.KeepAlive) -> Result:
         if command.lease not in self.leases:
-            return _FAILED
+            return self._result(False)
         self.leases.keep_alive(command.lease, self.now_ms)
-        return _SUCCEEDED
+        return self._result()
+
+    def _time_to_live(self, command: messages.TimeToLive) -> Result:
+        if command.lease not in self.leases:
+            return self._result(False)
+        return self._result(ttl_ms=max(self.leases[command.lease].expires_ms - self.now_ms, 0))
 
     def _revoke(self, command: messages.Revoke) -> Result:
         if command.lease not in self.leases:
-            return _FAILED
-        before = self.revision
-        for key in self.leases.revoke(command.lease):
-            self.keyspace.delete(key)
-        return self._succeeded_since(before)
-
-    def _put_leased(self, command: messages.PutLeased) -> Result:
-        if command.lease not in self.leases:
-            return _FAILED
-        result = self._put(command)
-        if result is not Code.STORE_FULL:
-            self.leases.attach(command.key, command.lease)
-        return result
+            return self._result(False)
+        if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
+            return Code.OVERLOADED
+        self._end_lease(command.lease, self._budget)
+        return self._result()
 
     def _raise_tokens(self, command: messages.RaiseTokens) -> Result:
         self._set_store_id(store_ids.id_above(self.store_id, command.above))
-        return _SUCCEEDED
+        return self._result()
 
-    def _succeeded_since(self, revision: int) -> Result:
-        """The result of a command that may have changed keys since `revision`."""
-        return WriteResult(True, self.revision) if self.revision > revision else _SUCCEEDED
+    def _compact(self, command: messages.Compact) -> Result:
+        if command.revision > self.revision:
+            return Code.FUTURE_REVISION
+        self.keyspace.history.compact(command.revision)
+        return self._result()
+
+    def _set_limits(self, command: messages.SetLimits) -> Result:
+        history = self.keyspace.history
+        if command.quota_bytes is not None:
+            self.quota_bytes = command.quota_bytes
+        if command.history_changes is not None:
+            history.changes_max = command.history_changes
+        if command.history_bytes is not None:
+            history.bytes_max = command.history_bytes
+        history.trim()
+        return self._result()
 
     # Snapshots.
 
     @contextlib.contextmanager
-    def snapshot(self) -> Iterator[tuple[Header, Iterator[Chunk]]]:
+    def snapshot(self) -> Iterator[tuple[Header, Iterator[SnapshotChunk]]]:
         """The state as it is now. The chunks can be read while the store keeps changing."""
+        history = self.keyspace.history
         header = Header(
             slot=self.slot,
             revision=self.revision,
@@ -214,16 +315,22 @@ class StateMachine:
             digest=self.keyspace.digest,
             members=self.members,
             sessions=self.sessions.snapshot(),
+            details=self.sessions.snapshot_details(),
             last_lease_id=self.leases.last_id,
-            leases=self.leases.snapshot(),
             store_id=self.store_id,
             stamp=self.stamp,
+            compacted=history.compacted,
+            quota_bytes=self.quota_bytes,
+            history_changes=history.changes_max,
+            history_bytes=history.bytes_max,
         )
-        with self.keyspace.cursor() as chunks:
-            yield header, chunks
+        leases = _lease_chunks(self.leases.snapshot())
+        undo = _undo_chunks(history.after(history.compacted))
+        with self.keyspace.cursor() as items:
+            yield header, chain(map(SnapshotChunk, items), leases, undo)
 
     @staticmethod
-    def restored(header: Header, chunks: Iterable[Chunk]) -> StateMachine:
+    def restored(header: Header, chunks: Iterable[SnapshotChunk]) -> StateMachine:
         """The state in a snapshot."""
         restorer = Restorer(header)
         for chunk in chunks:
@@ -249,18 +356,40 @@ class StateMachine:
 _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.Put: StateMachine._put,
     messages.Delete: StateMachine._delete,
-    messages.CompareAndSet: StateMachine._compare_and_set,
-    messages.Transaction: StateMachine._transact,
+    messages.Txn: StateMachine._transact,
     messages.Grant: StateMachine._grant,
     messages.KeepAlive: StateMachine._keep_alive,
+    messages.TimeToLive: StateMachine._time_to_live,
     messages.Revoke: StateMachine._revoke,
-    messages.PutLeased: StateMachine._put_leased,
+    messages.Compact: StateMachine._compact,
+    messages.SetLimits: StateMachine._set_limits,
     messages.RaiseTokens: StateMachine._raise_tokens,
     # These three matter only to the session, which has dealt with them.
     messages.OpenSession: lambda *_: _SUCCEEDED,
     messages.CloseSession: lambda *_: _SUCCEEDED,
     messages.NoOp: lambda *_: Code.ABANDONED,
 }
+_SUCCEEDED = WriteResult(succeeded=True)
+
+
+def _lease_chunks(leases: list[Lease]) -> Iterator[SnapshotChunk]:
+    for start in range(0, len(leases), cursor.CHUNK_ITEMS):
+        yield SnapshotChunk(leases=leases[start : start + cursor.CHUNK_ITEMS])
+
+
+def _undo_chunks(changes: list[Change]) -> Iterator[SnapshotChunk]:
+    chunk = SnapshotChunk()
+    size = 0
+    for change in changes:
+        key, _, revision, old = change
+        chunk.undo.append((key, revision, old))
+        size += change_size(change)
+        if size > cursor.CHUNK_BYTES or len(chunk.undo) == _UNDO_CHUNK_CHANGES:
+            yield chunk
+            chunk = SnapshotChunk()
+            size = 0
+    if chunk.undo:
+        yield chunk
 
 
 class Restorer:
@@ -270,11 +399,22 @@ class Restorer:
         self._header = header
         self._items: dict[bytes, StoredItem] = {}  # sorting once at the end is faster
         self._size_bytes = 0
+        self._large_digests: dict[bytes, int] = {}
+        self._leases: dict[int, Lease] = {}
+        self._leased_keys: dict[int, set[bytes]] = {}
+        self._undo: list[tuple[bytes, int, StoredItem | None]] = []
 
-    def add(self, chunk: Chunk) -> None:
+    def add(self, chunk: SnapshotChunk) -> None:
         """Take the next chunk."""
-        self._items.update(chunk)
-        self._size_bytes += sum(len(key) + len(item[0]) for key, item in chunk)
+        self._items.update(chunk.items)
+        for key, item in chunk.items:
+            self._size_bytes += len(key) + len(item[0])
+            if len(item[0]) > LARGE_VALUE_BYTES:
+                self._large_digests[key] = item_digest(key, item)
+            if item[4]:
+                self._leased_keys.setdefault(item[4], set()).add(key)
+        self._leases.update((lease.id, lease) for lease in chunk.leases)
+        self._undo += chunk.undo
 
     def finish(self) -> StateMachine:
         """The state, after all chunks have been added."""
@@ -285,16 +425,38 @@ class Restorer:
         machine.now_ms = header.now_ms
         machine.stamp = header.stamp
         machine.store_id = header.store_id
+        machine.quota_bytes = header.quota_bytes
         machine.keyspace = Keyspace(
-            self._items, revision=header.revision, size_bytes=self._size_bytes, digest=header.digest
+            self._items,
+            self._history(),
+            revision=header.revision,
+            size_bytes=self._size_bytes,
+            digest=header.digest,
+            large_digests=self._large_digests,
         )
-        machine.leases = Leases(header.leases, header.last_lease_id)
-        machine.sessions = Sessions(header.sessions)
+        # What is salvaged of a damaged snapshot may have keys without their leases. They stay.
+        for id in self._leased_keys.keys() - self._leases.keys():
+            self._leases[id] = Lease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
+        machine.leases = Leases(self._leases.values(), self._leased_keys, header.last_lease_id)
+        machine.sessions = Sessions(header.sessions, header.details)
         return machine
+
+    def _history(self) -> History:
+        """Walk back from the present: a change's new item is the one that the next replaced."""
+        changes: list[Change] = []
+        earlier: dict[bytes, StoredItem | None] = {}
+        for key, revision, old in reversed(self._undo):
+            new = earlier[key] if key in earlier else self._items.get(key)
+            changes.append((key, new, revision, old))
+            earlier[key] = old
+        history = History(reversed(changes), self._header.compacted)
+        history.changes_max = self._header.history_changes
+        history.bytes_max = self._header.history_bytes
+        return history
 
 
 encode = msgspec.msgpack.Encoder().encode
 """Encodes the header or a chunk of a snapshot."""
 decode_header = msgspec.msgpack.Decoder(Header).decode
-decode_chunk = msgspec.msgpack.Decoder(Chunk).decode
-_decode_state = msgspec.msgpack.Decoder(tuple[Header, list[Chunk]]).decode
+decode_chunk = msgspec.msgpack.Decoder(SnapshotChunk).decode
+_decode_state = msgspec.msgpack.Decoder(tuple[Header, list[SnapshotChunk]]).decode

@@ -177,7 +177,7 @@ def test_tasks_of_one_transaction_read_the_same_value() -> None:
                 held = b"%d" % number, 1, number, number
                 replica.answer(Answer(query.id, 0, number, [held]))
             write = await replica.asked.get()
-            assert write.commands[1].reads == [(b"key", 1)]
+            assert [(it.key, it.operand) for it in write.commands[1].compares] == [(b"key", 1)]
             replica.answer(Written(write.session, 1, [DONE, DONE]))
             assert await reads == [1, 1]
 

@@ -34,7 +34,7 @@ from quorate.service.client.rpc.session import (
 )
 from quorate.service.store.sessions import CLOSED_MS
 from quorate.service.store.state_machine import StateMachine
-from service.results import DONE, UNMET, applied, changed
+from service.results import DONE, applied, changed, unmet
 
 A, B, C = (Put(key, b"") for key in (b"a", b"b", b"c"))
 
@@ -210,7 +210,12 @@ async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen
 
 @pytest.mark.parametrize(
     ("result", "outcome"),
-    [(changed(3), changed(3)), (UNMET, UNMET), (Code.ABANDONED, None), (Code.STORE_FULL, None)],
+    [
+        (changed(3), changed(3)),
+        (unmet(3), unmet(3)),
+        (Code.ABANDONED, None),
+        (Code.STORE_FULL, None),
+    ],
 )
 @on_a_loop
 async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_reported(
@@ -380,7 +385,7 @@ async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -
 @on_a_loop
 async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
     session = Session(0.0)
-    long = messages.CompareAndSet(
+    long = messages.compare_and_set(
         b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
     )
     ask(session, *[A] * (COMMANDS_PER_FRAME_MAX * 2), *[long] * 2)

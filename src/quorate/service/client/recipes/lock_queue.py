@@ -22,7 +22,6 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, Unavailable
-from quorate.service.api.messages import LEASE_MS_MAX
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import prefix_end, seconds
 from quorate.service.client.recipes.lease import Lease, key_prefix
@@ -31,6 +30,7 @@ from quorate.service.client.rpc.watch import Watch
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
+TTL_MAX_S = 86_400
 
 
 class Holder(msgspec.Struct, frozen=True):
@@ -74,8 +74,8 @@ class LockSpec:
         self.wait_s = None if wait is None else max(seconds(wait), 0)
         if seconds(ttl) < TTL_MIN_S:
             raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
-        if ttl > (longest := LEASE_MS_MAX // 1000):  # otherwise a singleton would never run
-            raise UsageError(f"a lease lasts at most {longest} s, not {ttl} s, but is renewed")
+        if ttl > TTL_MAX_S:  # otherwise a singleton would never run
+            raise UsageError(f"a lease lasts at most {TTL_MAX_S} s, not {ttl} s, but is renewed")
         if index(permits) < 1:
             raise ValueError(f"a semaphore has at least 1 permit, not {permits}")
         self.store = store

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import count
 from typing import Any
 
@@ -16,7 +16,13 @@ from msgspec.structs import replace
 
 from quorate._util.fork import cached_pid
 from quorate.service.api import messages
-from quorate.service.api.errors import Code, IncompatibleVersion, ServiceError, Unavailable
+from quorate.service.api.errors import (
+    Code,
+    IncompatibleVersion,
+    ServiceError,
+    Unavailable,
+    error_for,
+)
 from quorate.service.api.results import WriteResult
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.leader import RETRY_S, Connector, LinkKeeper
@@ -39,7 +45,7 @@ TIMED_OUT = "no answer in time"
 
 
 class _Read(msgspec.Struct, eq=False):
-    request: messages.Get | messages.Range
+    request: messages.Read
     future: asyncio.Future[Any]
     deadline: float
 
@@ -83,7 +89,9 @@ class _PendingReads:
         if answer.first + len(answer.results) < len(reads):
             self._queries[answer.id] = reads  # more will come
         for read, result in zip(reads[answer.first :], answer.results, strict=False):
-            if not read.future.done():
+            if type(result) is int:
+                read.fail(error_for(Code(result)))
+            elif not read.future.done():
                 read.future.set_result(result)
 
     def on_refused(self, link: Link, refusal: messages.Refused) -> None:
@@ -167,7 +175,7 @@ class Dispatcher:
         deadline = self._schedule(timeout_s)
         return self._session.submit(command, self.loop.create_future(), deadline)
 
-    def read(self, request: messages.Get | messages.Range, timeout_s: float) -> asyncio.Future[Any]:
+    def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
         """Queue a read, and return the future of its answer."""
         read = _Read(request, self.loop.create_future(), self._schedule(timeout_s))
         self._reads.unsent.append(read)
@@ -211,7 +219,7 @@ class Dispatcher:
         if self._reads.unsent:
             self._reads.send(link)
 
-    def _resend(self, link: Link, numbers: range | None = None) -> None:
+    def _resend(self, link: Link, numbers: Iterable[int] | None = None) -> None:
         if link is self.keeper.link:
             self._session.send(link, self._session.repeated_frames(*self._clocks(link), numbers))
 
@@ -251,7 +259,8 @@ class Dispatcher:
         now = self._waiting_since = self._time()
         kind = type(message)
         if kind is messages.Written:
-            self._session.on_written(message, now)
+            if deferred := self._session.on_written(message, now):
+                self._resend(link, deferred)
             if self._session.can_send and not self._flush_is_scheduled:
                 self._flush()  # the window has room again
         elif kind is messages.Answer:

@@ -13,12 +13,14 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Self
 
+import msgspec
+
 from quorate._util.fork import cached_pid, current_pid
 from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import Unavailable
+from quorate.service.api.errors import LeaseExpired, Unavailable, WrongStore
 from quorate.service.api.items import Item
-from quorate.service.api.results import WriteResult
+from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
@@ -180,15 +182,13 @@ class ServiceHandle:
         messages.validate(command)
         return dispatcher.write(command, self.timeout if timeout is None else seconds(timeout))
 
-    def read(
-        self, request: messages.Get | messages.Range, timeout: float | None = None
-    ) -> asyncio.Future[Any]:
+    def read(self, request: messages.Read, timeout: float | None = None) -> asyncio.Future[Any]:
         """The answer to a read, as it is on the wire. Raises RequestFailed."""
         dispatcher = self._bind()
         if isinstance(request, messages.Get):
             messages.validate_bound(len(request.key))
-        else:
-            messages.validate_bound(max(len(request.start), len(request.end)))
+        elif isinstance(request, messages.Range):
+            messages.validate(request)
         return dispatcher.read(request, self.timeout if timeout is None else seconds(timeout))
 
     async def get(self, key: bytes, timeout: float | None = None) -> Item | None:
@@ -196,30 +196,43 @@ class ServiceHandle:
         found = await self.read(messages.Get(key), timeout)
         return None if found is None else Item(key, *found)
 
+    async def page(self, request: messages.Range, timeout: float | None = None) -> RangeResult:
+        """Read one page of a range."""
+        return msgspec.convert(await self.read(request, timeout), RangeResult)
+
     async def compare_and_set(
         self, key: bytes, expected: bytes | None, value: bytes, timeout: float | None = None
     ) -> WriteResult:
         """Set a key if it holds `expected`."""
-        return await self.write(messages.CompareAndSet(key, expected, value), timeout)
+        return await self.write(messages.compare_and_set(key, expected, value), timeout)
 
     async def commit(
         self, reads: Mapping[bytes, int], writes: Mapping[bytes, bytes | None], store_id: int
     ) -> bool:
         """Apply `writes` if no key in `reads` has changed. Returns whether they were applied."""
-        commands = [
+        compares = [
+            messages.Compare(key, messages.Target.MOD_REVISION, messages.Relation.EQUAL, revision)
+            for key, revision in reads.items()
+        ]
+        operations: list[messages.Operation] = [
             messages.Delete(key) if value is None else messages.Put(key, value)
             for key, value in writes.items()
         ]
-        result = await self.write(messages.Transaction(list(reads.items()), commands, store_id))
-        return result.succeeded
+        try:
+            return (await self.write(messages.Txn(compares, operations, [], store_id))).succeeded
+        except WrongStore:
+            return False
 
     async def grant(self, ttl_s: float) -> int:
-        """Create a lease, and return its id."""
-        return (await self.write(messages.Grant(int(ttl_s * 1000)))).lease
+        """Create a lease that ends with its last key, and return its id."""
+        return (await self.write(messages.Grant(int(ttl_s * 1000), ends_with_keys=True))).lease
 
     async def put_leased(self, key: bytes, value: bytes, lease_id: int) -> WriteResult:
         """Set a key until a lease ends."""
-        return await self.write(messages.PutLeased(key, value, lease_id))
+        try:
+            return await self.write(messages.Put(key, value, lease_id))
+        except LeaseExpired:
+            return WriteResult(succeeded=False)
 
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has ended."""

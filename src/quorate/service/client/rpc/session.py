@@ -12,7 +12,7 @@ import asyncio
 import math
 import secrets
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 import msgspec
 
@@ -36,6 +36,8 @@ ping."""
 WINDOW_BYTES = 2 << 20
 """The most bytes that are sent before they are answered. With more, the renewal of a lease might
 wait behind them for longer than the lease lasts."""
+WINDOW_COMMANDS = 8_192
+"""The same limit for the number of commands. The store keeps twice as many results of a session."""
 SLOW_BYTES_PER_S = 1 << 19
 """The slowest connection that is allowed for: during a long upload, no answers arrive."""
 FRAME_TTL_S = 30.0
@@ -82,9 +84,7 @@ class Call(msgspec.Struct, eq=False):
             if not isinstance(result, Code):
                 self.future.set_result(result)
             else:
-                full = "the store is full: delete something first"
-                why = full if result is Code.STORE_FULL else "it was given up"
-                self.future.set_exception(error_for(result, why))
+                self.future.set_exception(error_for(result))
 
     def give_up(self, why: str, failure: type[RequestFailed] = Unavailable) -> None:
         """End a call that timed out or was cancelled: its command must not take effect later."""
@@ -167,7 +167,7 @@ class Session:
         """Whether the next command can be sent."""
         if not self.waiting:
             return False
-        if self._unanswered_bytes < WINDOW_BYTES:
+        if self._unanswered_bytes < WINDOW_BYTES and len(self._sent) < WINDOW_COMMANDS:
             return True
         return type(self.waiting[0].command) is messages.KeepAlive
 
@@ -215,7 +215,7 @@ class Session:
                 yield self._frame(first, calls, size, now, clock_ms)
 
     def repeated_frames(
-        self, now: float, clock_ms: int, among: range | None = None
+        self, now: float, clock_ms: int, among: Iterable[int] | None = None
     ) -> Iterator[messages.Write]:
         """Frames with the commands that were sent but have no result: all, or those `among`."""
         if now - self.last_contact > FORGOTTEN_S:
@@ -272,15 +272,22 @@ class Session:
             )
         link.close()
 
-    def on_written(self, message: messages.Written, now: float) -> None:
-        """Settle the calls whose results have arrived."""
+    def on_written(self, message: messages.Written, now: float) -> list[int]:
+        """Settle the calls whose results have arrived. Returns the numbers of those that the store
+        has put off, and that must be sent again."""
+        deferred = []
         if message.session == self.id:
             self.last_contact = now
             for number, result in enumerate(message.results, message.first):
-                call = self._sent.pop(number, None)
-                if call is not None:
+                if result is Code.OVERLOADED:
+                    if (call := self._sent.get(number)) is not None:
+                        call.in_flight -= 1
+                        call.refused = result
+                        deferred.append(number)
+                elif (call := self._sent.pop(number, None)) is not None:
                     self._unanswered_bytes -= call.size
                     call.settle(result)
+        return deferred
 
     def on_refused(self, message: messages.Refused) -> list[Call]:
         """Note that a frame was refused and had no effect. Returns its calls."""

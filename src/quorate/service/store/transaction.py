@@ -1,0 +1,218 @@
+"""Puts, deletes and transactions, in two phases.
+
+The first phase decides all comparisons and finds all errors, and changes nothing. The second one
+cannot fail. So a command takes effect entirely or not at all.
+"""
+
+from __future__ import annotations
+
+import operator
+from typing import TYPE_CHECKING, NamedTuple
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, ServiceError, error_for
+from quorate.service.api.items import Item
+from quorate.service.api.messages import KEYS_MAX, Compare, Delete, Put, Range, Relation, Txn
+from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.store.budget import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
+from quorate.service.store.cursor import StoredItem
+
+if TYPE_CHECKING:
+    from quorate.service.store.state_machine import StateMachine
+
+RESULT_ITEM_BYTES = 48
+"""The most that an item takes in a result, without its key and value."""
+
+_ABSENT: StoredItem = (b"", 0, 0, 0, 0)
+_RELATIONS = {
+    Relation.EQUAL: operator.eq,
+    Relation.NOT_EQUAL: operator.ne,
+    Relation.LESS: operator.lt,
+    Relation.GREATER: operator.gt,
+    Relation.LESS_OR_EQUAL: operator.le,
+    Relation.GREATER_OR_EQUAL: operator.ge,
+}
+
+
+class _Branch(NamedTuple):
+    """A transaction whose comparisons have been decided."""
+
+    succeeded: bool
+    steps: list[_Step]
+
+
+_Step = Put | Delete | Range | _Branch
+
+
+class Transaction:
+    """The execution of one command.
+
+    Attributes:
+        work: What it has cost, in the units of a Budget, even if it was refused.
+    """
+
+    def __init__(self, machine: StateMachine) -> None:
+        self.work = 0
+        self._machine = machine
+        self._keyspace = machine.keyspace
+        self._leases = machine.leases
+        self._planned_keys: dict[int, int] = {}  # how many keys each lease gains
+        self._room = messages.PAGE_BYTES  # for items in the result
+        self._truncated = False
+        self._granted = 0
+
+    def run(self, command: Put | Delete | Txn) -> messages.Result:
+        """Execute the command as one revision. Returns its result, or why it had no effect."""
+        try:
+            step = self._plan(command)
+        except ServiceError as error:
+            return error.code
+        result = self._perform(step)
+        self._leases.end_emptied()
+        self._keyspace.commit()
+        self.work += (messages.PAGE_BYTES - self._room) // RESULT_BYTES_PER_UNIT
+        assert isinstance(result, WriteResult)
+        return result
+
+    # The first phase.
+
+    def _plan(self, operation: messages.Operation) -> _Step:
+        match operation:
+            case Put():
+                self._plan_put(operation)
+            case Delete():
+                self._plan_delete(operation)
+            case Range():
+                self._plan_range(operation)
+            case Txn():
+                return self._plan_txn(operation)
+        return operation
+
+    def _plan_txn(self, txn: Txn) -> _Branch:
+        if txn.store_id not in (0, self._machine.store_id):
+            raise error_for(Code.WRONG_STORE)
+        if not txn.compares:
+            self._spend(1)
+        succeeded = all(map(self._holds, txn.compares))
+        return _Branch(succeeded, list(map(self._plan, txn.success if succeeded else txn.failure)))
+
+    def _holds(self, compare: Compare) -> bool:
+        keys = self._keyspace.keys(compare.key, compare.end, KEYS_MAX + 1)
+        operand = compare.operand
+        work_per_key = 1 + len(operand) // BYTES_PER_UNIT if isinstance(operand, bytes) else 1
+        self._spend(max(len(keys) * work_per_key, 1))
+        if not keys and compare.target is messages.Target.VALUE:
+            return False
+        items = [self._keyspace.get(key) or _ABSENT for key in keys] or [_ABSENT]
+        relation = _RELATIONS[compare.relation]
+        return all(relation(item[compare.target], operand) for item in items)
+
+    def _plan_put(self, put: Put) -> None:
+        self._spend(1)
+        if not self._machine.has_room(reserved=put.key.startswith(messages.RESERVED_PREFIX)):
+            raise error_for(Code.STORE_FULL)
+        if not put.lease:
+            return
+        if put.lease not in self._leases:
+            raise error_for(Code.LEASE_EXPIRED)
+        old = None if put.sequential else self._keyspace.get(put.key)
+        if old is None or old[4] != put.lease:
+            gained = self._planned_keys.get(put.lease, 0) + 1
+            self._planned_keys[put.lease] = gained
+            if self._leases.key_count(put.lease) + gained > KEYS_MAX:
+                raise error_for(Code.TOO_MANY_KEYS)
+
+    def _plan_delete(self, delete: Delete) -> None:
+        # It may also remove keys that this command puts, but those have been counted.
+        limit = min(delete.limit or KEYS_MAX + 1, KEYS_MAX + 1)
+        self._spend(max(len(self._keyspace.keys(delete.key, delete.end, limit)), 1))
+
+    def _plan_range(self, query: Range) -> None:
+        self._spend(1)
+        if query.revision is not None:
+            if (code := self._machine.check_revision(query.revision)) is not None:
+                raise error_for(code)
+            # By then, the history also has the changes of this command.
+            changes = self._keyspace.history.count_after(query.revision) + self.work
+            self._spend(changes // CHANGES_PER_UNIT)
+
+    def _spend(self, work: int) -> None:
+        self.work += work
+        if self.work > KEYS_MAX:
+            raise error_for(Code.TOO_MANY_KEYS)
+
+    # The second phase.
+
+    def _perform(self, step: _Step) -> WriteResult | RangeResult:
+        match step:
+            case Put():
+                return self._put(step)
+            case Delete():
+                return self._delete(step)
+            case Range():
+                return self._read(step)
+        results = tuple(map(self._perform, step.steps))
+        return self._result(step.succeeded, lease=self._granted, results=results)
+
+    def _put(self, put: Put) -> WriteResult:
+        machine = self._machine
+        key = put.key
+        if put.sequential:
+            key = messages.sequential_key(key, self._keyspace.next_revision)
+        granted = 0
+        if put.ttl_ms:
+            granted = self._leases.grant(
+                put.ttl_ms, machine.now_ms, machine.store_id, ends_with_keys=True
+            )
+            self._granted = granted
+        lease = granted or put.lease
+        old = self._keyspace.put(key, put.value, lease)
+        if old is not None and old[4]:
+            self._leases.detach(key, old[4])
+        if lease:
+            self._leases.attach(key, lease)
+        previous = self._fitting([(key, old)]) if put.previous and old is not None else ()
+        return self._result(True, lease=granted, previous=previous)
+
+    def _delete(self, delete: Delete) -> WriteResult:
+        keys = self._keyspace.keys(delete.key, delete.end, delete.limit or len(self._keyspace))
+        removed = [(key, self._keyspace.delete(key)) for key in keys]
+        for key, old in removed:
+            if old[4]:
+                self._leases.detach(key, old[4])
+        previous = self._fitting(removed) if delete.previous else ()
+        return self._result(bool(keys), deleted=len(keys), previous=previous)
+
+    def _read(self, query: Range) -> RangeResult:
+        result = self._machine.read_range(query, self._room)
+        for item in result.items:
+            self._room -= RESULT_ITEM_BYTES + len(item.key) + len(item.value)
+        if result.more and not 0 < query.limit == len(result.items):
+            self._truncated = True
+        return result
+
+    def _fitting(self, items: list[tuple[bytes, StoredItem]]) -> tuple[Item, ...]:
+        """The first items, as long as the result has room."""
+        fitting = []
+        for key, item in items:
+            if self._room <= 0:
+                self._truncated = True
+                break
+            fitting.append(Item(key, *item))
+            self._room -= RESULT_ITEM_BYTES + len(key) + len(item[0])
+        return tuple(fitting)
+
+    def _result(
+        self,
+        succeeded: bool,
+        *,
+        lease: int = 0,
+        deleted: int = 0,
+        previous: tuple[Item, ...] = (),
+        results: tuple[WriteResult | RangeResult, ...] = (),
+    ) -> WriteResult:
+        revision = self._keyspace.revision
+        store_id = self._machine.store_id
+        return WriteResult(
+            succeeded, revision, store_id, lease, deleted, previous, results, self._truncated
+        )
