@@ -29,6 +29,7 @@ GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PORT = re.compile(r"\b73\d\d\b")
 VARIES = (
+    (re.compile(r"\(folder-\w+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations
     (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds), .*"), r"\1"),  # random results
     (re.compile(r"\bby \d+ seeds\b"), "by # seeds"),

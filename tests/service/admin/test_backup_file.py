@@ -33,7 +33,7 @@ def test_a_backup_is_one_file_that_only_its_owner_can_read(
     assert [*file.parent.iterdir()] == [file]
     assert file.stat().st_mode & 0o777 == 0o600
     assert run(["verify-backup", str(file)]) == 0
-    assert "is intact, and has 1 keys, as of revision 1 (orders, " in capsys.readouterr().out
+    assert "is intact, and has 1 key, as of revision 1 (orders, " in capsys.readouterr().out
 
 
 def test_every_truncation_extension_and_flipped_bit_is_refused(file: Path) -> None:

@@ -90,7 +90,7 @@ def restore_command(
     not know who holds its locks.
     """
     replicas_on(split_endpoints(" ".join(hosts)) if hosts else [])  # fails before anything is made
-    _print(f"{folder} is restored from", asyncio.run(restore(file, folder)))
+    _print(f"{folder} has", asyncio.run(restore(file, folder)))
     if hosts:
         grow_command(folder, hosts)
 
@@ -122,8 +122,9 @@ def _print(subject: str, info: BackupInfo, json: bool = False) -> None:
     if json:
         terminal.print_json(info)
         return
+    keys = "1 key" if info.keys == 1 else f"{info.keys:,} keys"
     made = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(info.created))
-    print(f"{subject} {info.keys:,} keys, as of revision {info.revision} ({info.cluster}, {made})")
+    print(f"{subject} {keys}, as of revision {info.revision} ({info.cluster}, {made})")
 
 
 def _salvage(directories: list[Path], file: Path) -> BackupInfo:

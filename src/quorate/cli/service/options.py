@@ -16,7 +16,8 @@ Endpoints = Annotated[
     typer.Option(
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
-        help="The replicas, or a folder: one used without a server, or that of quorate up.",
+        help="The replicas, or a folder: one used without a server, or that of quorate up. With "
+        "NAME@HOST,…, only the cluster of that name is used.",
     ),
 ]
 TimeoutS = Annotated[float, typer.Option("--timeout", min=0.1, help="How many seconds to try.")]
