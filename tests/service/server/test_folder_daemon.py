@@ -308,12 +308,12 @@ def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
     serving.stop_server(folder, HANG_S)
     for path in [*folder.glob(lost)]:
         path.rename(folder.parent / path.name)
-    expect_unavailable(folder, "`quorate restore`")
     backup = folder.with_name("backup")
     assert quorate(["backup", str(backup), "--endpoints", str(folder), "--timeout", "0.1"]) != 0
     assert quorate(["grow", str(folder)]) != 0
     assert " ".join(capsys.readouterr().err.split()).count("`quorate restore`") == 2
     assert not backup.exists()
+    expect_unavailable(folder, "`quorate restore`")
 
 
 def test_a_folder_with_two_stores_is_refused(tmp_path: Path) -> None:

@@ -18,6 +18,7 @@ from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
 from quorate.service.config import Where, client_address, find_cluster, locate, resolve_endpoints
 from quorate.service.replication.snapshot_streams import snapshot_parts
+from quorate.service.server.folder_daemon import folder_config
 from quorate.service.store.state_machine import StateMachine
 
 SILENCE_S = 10.0
@@ -34,11 +35,13 @@ async def back_up(endpoints: Where, file: Path, timeout_s: float) -> BackupInfo:
 
     Raises:
         RequestFailed: If no leader has sent a whole snapshot.
-        UsageError: If the file cannot be written.
+        UsageError: If the folder has lost its data, or the file cannot be written.
     """
     location = locate(endpoints)
     if (members := find_cluster(location)) is not None and members.protocol == "pbft":
         raise Unsupported("pbft has no backups: no single replica can be trusted")
+    if isinstance(location, str) and members is None:
+        folder_config(Path(location))  # raises UsageError at once if it has lost its data
     addresses = [client_address(endpoint) for endpoint in resolve_endpoints(location)]
     search = LeaderSearch(addresses, ClusterPin(location))
     deadline = time.monotonic() + timeout_s
