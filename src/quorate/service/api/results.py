@@ -53,6 +53,7 @@ class WriteResult(
         results: For a transaction, the result of each operation in the branch that was taken.
         truncated: Whether items are missing from the result; see `ResultTruncated`.
         ttl_ms: The milliseconds that a lease has left, if that was asked.
+        position: For a put that joins a queue, how many keys are ahead of it.
     """
 
     succeeded: bool
@@ -64,6 +65,7 @@ class WriteResult(
     results: tuple[WriteResult | RangeResult, ...] = ()
     truncated: bool = False
     ttl_ms: int = 0
+    position: int = 0
 
 
 class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):

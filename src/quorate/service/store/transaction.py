@@ -172,7 +172,8 @@ class Transaction:
         if lease:
             self._leases.attach(key, lease)
         previous = self._fitting([(key, old)]) if put.previous and old is not None else ()
-        return self._result(True, lease=granted, previous=previous)
+        position = self._keyspace.count(Range(put.key, key)) if put.sequential else 0
+        return self._result(True, lease=granted, previous=previous, position=position)
 
     def _delete(self, delete: Delete) -> WriteResult:
         keys = self._keyspace.keys(delete.key, delete.end, delete.limit or len(self._keyspace))
@@ -210,9 +211,18 @@ class Transaction:
         deleted: int = 0,
         previous: tuple[Item, ...] = (),
         results: tuple[WriteResult | RangeResult, ...] = (),
+        position: int = 0,
     ) -> WriteResult:
         revision = self._keyspace.revision
         store_id = self._machine.store_id
         return WriteResult(
-            succeeded, revision, store_id, lease, deleted, previous, results, self._truncated
+            succeeded,
+            revision,
+            store_id,
+            lease,
+            deleted,
+            previous,
+            results,
+            self._truncated,
+            position=position,
         )
