@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import Unsupported as Unsupported
     from quorate.service.api.errors import WrongStore as WrongStore
     from quorate.service.api.items import Change as Change
+    from quorate.service.api.items import Event as Event
     from quorate.service.api.items import Item as Item
     from quorate.service.api.results import RangeResult as RangeResult
     from quorate.service.api.results import StoreInfo as StoreInfo
@@ -85,7 +86,7 @@ _EXPORTS = {
         "WrongStore",
     ),
     "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),
-    "quorate.service.api.items": ("Change", "Item"),
+    "quorate.service.api.items": ("Change", "Event", "Item"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

@@ -73,26 +73,25 @@ class Watchers:
             with contextlib.suppress(Unavailable):  # no replica is reachable: another client tries
                 async with (
                     AsyncClient(ENDPOINTS, timeout=TIMEOUT_S) as client,
-                    contextlib.aclosing(client.watch(since=revision)) as changes,
+                    contextlib.aclosing(client.watch(since=revision, resync=True)) as changes,
                 ):
                     async for change in changes:
                         revision = self._take(name, change, revision)
-                        items = [change.item] if change.items is None else change.items
-                        if any(item is not None and item.key == LAST_KEY for item in items):
+                        if any(event.key == LAST_KEY for event in change.events):
                             return
                         if random.random() < 0.01:
                             break
 
     def _take(self, name: str, change: Change, revision: int | None) -> int:
-        if change.items is None:
+        if not change.is_snapshot:
             if revision is None or change.revision != revision + 1:
                 text = f"{name} is told {change.revision} after {revision}"
                 raise Violated("watch", text)
-            told = [(change.revision, change.key, change.item)]
+            told = [(change.revision, key, item) for key, item, _ in change.events]
         else:
             if change.revision < (revision or 0):
                 raise Violated("watch", f"{name} goes back from {revision} to {change.revision}")
-            told = [(item.mod_revision, item.key, item) for item in change.items]
+            told = [(item.mod_revision, key, item) for key, item, _ in change.events if item]
         for at, key, item in told:
             if self._seen.setdefault(at, (key, item)) != (key, item):
                 raise Violated("watch", f"{name} got another change at {at} than others")

@@ -122,7 +122,6 @@ def leads_nowhere(_: Any) -> Any:
 def never_renews(_: Any) -> Any:
     async def mutant(self: lease.Lease) -> None:
         await asyncio.sleep(self.remaining_s)
-        self.expired.set()
 
     return mutant
 
@@ -152,11 +151,12 @@ def begins_now(add: Any) -> Any:
 
 
 def stays_behind(take: Any) -> Any:
-    def mutant(self: watching.Watch, message: messages.Changes) -> bool:
-        since = self._since
-        again = take(self, message)
-        self._since = self._since if message.reset else since
-        return bool(again)
+    def mutant(self: watching.Watch, message: messages.Changes) -> None:
+        position = self._position
+        take(self, message)
+        if not message.is_snapshot:
+            self._position = position
+            self.is_catching_up = True  # so that progress does not help either
 
     return mutant
 

@@ -63,7 +63,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "watch": Command(
             f"{SERVICE}.keys:watch_command",
             "Print each change to keys.",
-            ["quorate watch config/"],
+            ["quorate watch config/", "quorate watch jobs/ --since 1200 --json"],
         ),
         "lock": Command(
             f"{SERVICE}.locks:lock_command",

@@ -12,7 +12,7 @@ from cli.service.processes import Spawn, first_line
 from quorate.cli import run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.items import Change, Item
+from quorate.service.api.items import Change, Event, Item
 from quorate.service.client.sync_client import Client
 from service.counting import HANG_S
 
@@ -81,6 +81,6 @@ def test_a_watch_shows_what_another_store_has_at_the_same_revision() -> None:
     seen = UpdateFilter()
     for value in (b"former", b"new"):
         item = Item(b"key", value, 1, 1, 1)
-        present = Change(b"", None, 1, (item,))
+        present = Change(1, (Event(b"key", item),), is_snapshot=True)
         assert [*seen.updates(present)] == [(b"key", item, 1)]
         assert [*seen.updates(present)] == []

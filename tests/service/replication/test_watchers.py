@@ -1,319 +1,389 @@
-"""Watches on the leading replica: each change is reported once, however slowly clients read."""
+"""Watches on the leading replica: whole revisions, each once, however slowly clients read."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
-from typing import Any
+import functools
+from collections import deque
+from collections.abc import Callable, Coroutine, Iterator
+from itertools import count
+from typing import Any, ParamSpec
 from unittest import mock
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorate import Change, Compacted
 from quorate.service.api import messages
-from quorate.service.client.rpc import watch as watching
-from quorate.service.client.rpc.watch import Watch
-from quorate.service.replication import answer_queue
+from quorate.service.api.messages import Delete, Put, Txn
+from quorate.service.client.rpc import watch as client_watch
+from quorate.service.client.rpc.watch import Watch, WatchSpec, WatchTable
+from quorate.service.replication import answer_queue, watchers
 from quorate.service.replication.watchers import Watchers
-from quorate.service.store import history
-from quorate.service.store.state_machine import StateMachine
-from service.store.machines import store_of
+from service.profiling import CallCounter
+from service.store.machines import opened, write
+
+P = ParamSpec("P")
+
+
+def in_loop(test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
+    @functools.wraps(test)
+    def run(*args: P.args, **kwargs: P.kwargs) -> None:
+        asyncio.run(test(*args, **kwargs))
+
+    return run
+
+
+@pytest.fixture(autouse=True, scope="module")
+def no_time_limits() -> Iterator[None]:
+    """The tests say when it is time to catch up, however slow the machine is."""
+    with (
+        mock.patch.object(answer_queue, "TIME_SLICE_S", 600),
+        mock.patch.object(watchers, "PROGRESS_S", 600),
+    ):
+        yield
+
+
+class Leader:
+    """A store and its watches."""
+
+    def __init__(self, history: int = 1_000) -> None:
+        self.machine = opened()
+        self.machine.store_id = 7
+        self.machine.keyspace.history.changes_max = history
+        self.watchers = Watchers(self.machine)
+        self._number = 2
+
+    def apply(self, *commands: messages.Command) -> None:
+        """Apply these commands as one entry of the log."""
+        write(self.machine, self._number, *commands, floor=self._number)
+        self._number += len(commands)
+        self.watchers.notify()
 
 
 class Client:
-    """Reads only when told to."""
+    """A client that reads only when told to, and whose connection holds `room` messages."""
 
-    def __init__(self) -> None:
+    unsent_bytes = 0
+
+    def __init__(self, leader: Leader, room: int = 2) -> None:
+        self.unread: deque[Any] = deque()
+        self.table = WatchTable(count(1), self._request)
+        self._watchers = leader.watchers
+        self._room = room
         self.congested = False
-        self.unread: list[messages.Changes] = []
-        self.watch = Watch(1, b"", b"", 0)
+
+    def _request(self, message: messages.Watch | messages.Unwatch) -> None:
+        if isinstance(message, messages.Watch):
+            self._watchers.add(self, message)
+        else:
+            self._watchers.remove(self, message.id)
+
+    def watch(self, start: bytes = b"", end: bytes = b"", since: int = 0, **options: Any) -> Watch:
+        return self.table.begin(WatchSpec(start, end, since, **options))
 
     def send(self, message: Any) -> None:
         self.unread.append(message)
-        self.congested = len(self.unread) > 1
+        self.congested = len(self.unread) >= self._room
+
+    def read_one(self) -> None:
+        message = self.unread.popleft()
+        self.congested = len(self.unread) >= self._room
+        match message:
+            case messages.Changes():
+                self.table.on_changes(message)
+            case messages.Progress():
+                self.table.on_progress(message)
+            case _:
+                self.table.on_refused(message)
 
     def read(self) -> None:
         while self.unread:
-            self.watch.take(self.unread.pop(0))
+            self.read_one()
+
+    def catch_up(self) -> None:
+        """Read until the leader has nothing more to send."""
+        self.read()
+        while self in self._watchers._lagging:
+            self._watchers._catch_up()
+            self.read()
+
+    def reconnect(self) -> None:
+        """Lose the connection, and all that was on its way."""
+        self._watchers.forget(self)
+        self.unread.clear()
         self.congested = False
+        self.table.on_connected()
 
 
-@given(st.lists(st.sampled_from(["write", "write much", "read", "look"]), max_size=40))
-def test_a_client_that_does_not_read_takes_no_memory_and_misses_nothing(steps: list[str]) -> None:
-    async def body() -> None:
-        machine = StateMachine()
-        watchers = Watchers(machine)
-        client = Client()
-        watchers.add(client, client.watch.request())
-        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession()]))
-        number = 1
-        for step in [*steps, "write", "read", "look", "read"]:
-            if step.startswith("write"):
-                puts = [messages.Put(b"%d" % number, b"x" * (300 if "much" in step else 1))] * 3
-                machine.write(messages.Write(1, number + 1, 1, 0, [*puts]))
-                number += 3
-                watchers.notify()
+def puts(number: int, prefix: bytes = b"") -> list[Put]:
+    return [Put(b"%s%05d" % (prefix, each), b"") for each in range(number)]
+
+
+def keys(change: Change) -> list[bytes]:
+    return [event.key for event in change.events]
+
+
+STEPS = ["small", "large", "elsewhere", "read one", "read", "catch up", "progress", "reconnect"]
+
+
+@given(st.lists(st.sampled_from(STEPS), max_size=50))
+@in_loop
+async def test_whole_revisions_arrive_once_whatever_the_connection_does(steps: list[str]) -> None:
+    leader = Leader()
+    client = Client(leader, room=3)
+    watch = client.watch(b"a", b"b", resync=False)
+    expected = []
+    with mock.patch.object(messages, "PAGE_MAX", 2):
+        for step in steps:
+            if step in ("small", "large"):
+                operations = puts(1 if step == "small" else 11, b"a")
+                leader.apply(Txn([], [*operations, Put(b"c", b"")]))
+                expected.append((leader.machine.revision, [put.key for put in operations]))
+            elif step == "elsewhere":
+                leader.apply(Put(b"c", b""))
+            elif step == "read one" and client.unread:
+                client.read_one()
             elif step == "read":
                 client.read()
-            else:
-                watchers._catch_up()
-            assert len(client.unread) <= 3
-        changes = [change.revision for change in client.watch.changes if change.items is None]
-        assert changes == list(range(1, machine.revision + 1))
-        watchers.abort("")
-
-    with mock.patch.object(
-        answer_queue, "TIME_SLICE_S", 60
-    ):  # one turn for all steps, however slow
-        asyncio.run(body())
-
-
-def test_after_more_changes_than_are_remembered_the_whole_range_is_sent(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """Otherwise, a client would wait forever for a lock whose release was among them."""
-    monkeypatch.setattr(history, "HISTORY_MAX", 5)
-
-    async def body() -> None:
-        machine = StateMachine()
-        watchers = Watchers(machine)
-        client = Client()
-        watchers.add(client, client.watch.request())
-        client.read()
-        puts = [messages.Put(b"%d" % number, b"") for number in range(9)]
-        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
-        watchers.notify()
-        watchers._catch_up()
-        client.read()
-        watchers.abort("")
-        (change,) = client.watch.changes
-        assert [item.key for item in change.items or ()] == [put.key for put in puts]
-
-    asyncio.run(body())
+            elif step == "catch up":
+                leader.watchers._catch_up()
+            elif step == "progress":
+                leader.watchers._report_progress()
+            elif step == "reconnect":
+                client.reconnect()
+            assert len(client.unread) <= 5, "nothing piles up for a client that does not read"
+            arrived = [(change.revision, keys(change)) for change in watch.changes]
+            assert arrived == [each for each in expected if each[0] <= watch.position.revision]
+        client.catch_up()
+    assert [(change.revision, keys(change)) for change in watch.changes] == expected
 
 
-def test_a_client_that_is_behind_is_not_told_that_it_knows_more(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """Otherwise, it would go on from there at another replica, and miss what it has yet to read."""
-    monkeypatch.setattr(history, "HISTORY_MAX", 5)
-
-    async def body() -> None:
-        machine = StateMachine()
-        watchers = Watchers(machine)
-        client = Client()
-        watchers.add(client, client.watch.request())
-        client.read()
-        client.congested = True
-        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"a", b"")]))
-        watchers.notify()
-        puts = [messages.Put(b"%d" % number, b"") for number in range(9)]
-        machine.write(messages.Write(1, 3, 1, 0, [*puts]))
-        watchers.notify()
-        assert [message.revision for message in client.unread] == [0]
-        watchers.abort("")
-
-    asyncio.run(body())
+@in_loop
+async def test_progress_that_overtakes_a_backlog_does_not_apply_to_it() -> None:
+    leader = Leader()
+    client = Client(leader, room=100)
+    watch = client.watch()
+    with mock.patch.object(messages, "PAGE_MAX", 2):
+        leader.apply(Txn([], [*puts(3)]))
+        leader.apply(Put(b"late", b""))
+        leader.watchers._report_progress()
+        leader.watchers._catch_up()
+    while not watch.changes:
+        client.read_one()
+    client.reconnect()
+    client.catch_up()
+    assert [change.revision for change in watch.changes] == [1, 2]
 
 
-def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later() -> None:
+@pytest.mark.parametrize("congested", [False, True])
+@in_loop
+async def test_an_entry_that_outgrows_the_history_reaches_current_watches(congested: bool) -> None:
+    leader = Leader(history=5)
+    client = Client(leader)
+    busy = client.watch(b"0", b"1", resync=False)
+    quiet = client.watch(b"q", b"r", resync=False)
+    client.catch_up()
+    client.congested = congested
+    leader.apply(Txn([], [*puts(20)]), *puts(9), messages.Compact(10))
+    client.congested = False
+    client.catch_up()
+    assert [len(change.events) for change in busy.changes] == [20, *[1] * 9]
+    leader.apply(Put(b"q", b""))
+    client.catch_up()
+    assert [keys(change) for change in quiet.changes] == [[b"q"]]
+
+
+@in_loop
+async def test_a_quiet_watch_resumes_after_a_burst_has_replaced_the_history() -> None:
+    leader = Leader(history=50)
+    client = Client(leader, room=1_000)
+    watch = client.watch(b"q", b"r", resync=False)
+    for put in puts(500):
+        leader.apply(put)
+    assert len(client.unread) < 50
+    client.read()
+    leader.apply(Put(b"q", b""), Delete(b"q"))
+    client.reconnect()
+    client.catch_up()
+    assert [change.revision for change in watch.changes] == [501, 502]
+
+
+@in_loop
+async def test_a_leader_that_steps_down_reports_progress_first() -> None:
+    leader = Leader()
+    leader.apply(*puts(10))
+    client = Client(leader)
+    watch = client.watch(b"q", b"r", since=10)
+    leader.apply(Put(b"other", b""))
+    client.read()
+    assert watch.position.revision == 10
+    leader.watchers.abort("")
+    client.read_one()
+    assert watch.position.revision == 11
+
+
+@in_loop
+async def test_a_watch_that_falls_behind_the_history_says_so_or_resynchronizes() -> None:
+    leader = Leader(history=5)
+    client = Client(leader)
+    strict = client.watch(resync=False)
+    lenient = client.watch(resync=True)
+    client.catch_up()
+    client.congested = True
+    for put in puts(20):
+        leader.apply(put)
+    client.catch_up()
+    assert (await strict.next()).revision == 1
+    with pytest.raises(Compacted, match="after revision 1 "):
+        await strict.next()
+    snapshot = lenient.changes[-1]
+    assert (snapshot.is_snapshot, snapshot.revision, len(snapshot.events)) == (True, 20, 20)
+
+
+@in_loop
+async def test_a_client_knows_that_there_are_changes_which_it_will_be_told_later() -> None:
     """The answer to a read may come first, and does not show that a mirror is current."""
-
-    async def body() -> None:
-        machine = StateMachine()
-        watchers = Watchers(machine)
-        client = Client()
-        watchers.add(client, client.watch.request())
-        client.read()
-        assert not client.watch.is_catching_up
-        client.congested = True
-        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), messages.Put(b"k", b"")]))
-        watchers.notify()
-        client.read()
-        assert client.watch.is_catching_up
-        watchers._catch_up()
-        client.read()
-        assert not client.watch.is_catching_up
-        assert [change.key for change in client.watch.changes] == [b"k"]
-        watchers.abort("")
-
-    asyncio.run(body())
+    leader = Leader()
+    client = Client(leader)
+    watch = client.watch()
+    client.read()
+    states = [watch.is_catching_up]
+    client.congested = True
+    leader.apply(Put(b"k", b""))
+    for step in (client.read, client.catch_up):
+        step()
+        states.append(watch.is_catching_up)
+    assert states == [False, True, False]
+    assert [keys(change) for change in watch.changes] == [[b"k"]]
 
 
-def test_changes_are_sent_in_pieces_that_a_client_accepts(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(messages, "PAGE_BYTES", 1000)
-    machine = store_of(100)
-    client = Client()
-    assert read_all(machine, client) < 3000
-    assert [change.revision for change in client.watch.changes] == list(range(1, 101))
+@in_loop
+async def test_previous_items_come_on_request_and_count_towards_a_page() -> None:
+    leader = Leader()
+    value = bytes(messages.VALUE_BYTES_MAX)
+    for put in puts(20):
+        leader.apply(Put(put.key, value))
+    client = Client(leader, room=100)
+    plain = client.watch(since=20)
+    detailed = client.watch(since=20, previous=True)
+    leader.apply(Delete(b"", b""))
+    for _ in range(2):
+        leader.watchers._catch_up()
+    assert max(len(messages.encode(page)) for page in client.unread) < messages.FRAME_BYTES_MAX
+    client.catch_up()
+    assert [event.previous for event in (await plain.next()).events] == [None] * 20
+    events = (await detailed.next()).events
+    assert [event.previous and event.previous.value for event in events] == [value] * 20
 
 
-def test_a_large_store_is_sent_as_fast_as_a_client_reads(monkeypatch: pytest.MonkeyPatch) -> None:
+@in_loop
+async def test_a_large_store_is_sent_as_fast_as_a_client_reads() -> None:
     """Otherwise, the leader would do nothing else, and be replaced. The client gets a consistent
     snapshot, although the store changes meanwhile."""
-    monkeypatch.setattr(messages, "PAGE_BYTES", 1000)
-    machine = store_of(2000)
-    client = Client()
-    machine.keyspace.history.compacted = machine.revision
-
-    def change() -> None:
-        puts = [messages.Put(b"%d" % number, b"new") for number in (1, 1500, 5000)]
-        machine.write(messages.Write(1, 3000, 1, 0, [*puts]))
-
-    assert read_all(machine, client, change) < 3000
-    first, *others = client.watch.changes
-    assert {(item.key, item.mod_revision) for item in first.items or ()} == {
-        (b"%d" % number, number + 1) for number in range(2000)
-    }
-    assert [change.revision for change in others] == [2001, 2002, 2003]
-    assert not machine.keyspace._cursors
+    leader = Leader()
+    leader.apply(*puts(2_000))
+    client = Client(leader)
+    with mock.patch.object(messages, "PAGE_BYTES", 1_000):
+        watch = client.watch(since=messages.NO_REVISION)
+        leader.apply(*(Put(key, b"new") for key in (b"00001", b"01500", b"05000")))
+        leader.watchers._catch_up()
+        assert sum(len(page.events) for page in client.unread) < 500
+        client.catch_up()
+    snapshot, *others = watch.changes
+    assert [item and item.mod_revision for _, item, _ in snapshot.events] == list(range(1, 2_001))
+    assert [change.revision for change in others] == [2_001, 2_002, 2_003]
+    assert not leader.machine.keyspace._cursors
 
 
-def test_a_disconnecting_client_costs_no_more_than_its_own_watches() -> None:
-    """Thousands may disconnect at once, which must not block the leader."""
-
-    class Crowd(dict[Any, Any]):
-        def __iter__(self) -> Any:
-            raise AssertionError("went through the watches of all clients")
-
-    async def body() -> None:
-        machine = StateMachine()
-        watchers = Watchers(machine)
-        clients = [Client(), Client()]
-        watchers._watches = Crowd()
-        for client in clients:
-            for id in (1, 2, 3):
-                watchers.add(client, messages.Watch(id, b"", b"", 0))
-        watchers.remove(clients[0], 2)
-        assert len(watchers._watches) == 5
-        for client in clients:
-            watchers.forget(client)
-        assert len(watchers._watches) == 0
-
-    asyncio.run(body())
+@in_loop
+async def test_a_program_that_reads_slowly_takes_bounded_memory_and_misses_nothing() -> None:
+    """This holds even if more changes were on their way when the watch was suspended."""
+    leader = Leader()
+    client = Client(leader, room=100)
+    watch = client.watch(resync=False)
+    with mock.patch.object(client_watch, "UNREAD_BYTES_MAX", 10_000):
+        for put in puts(30):
+            leader.apply(Put(put.key, bytes(3_000)))
+        while not watch.resume:
+            client.read_one()
+        assert len(watch.changes) == 3
+        revisions = [(await watch.next()).revision for _ in range(3)]
+        while len(revisions) < 30:
+            client.catch_up()
+            revisions.append((await watch.next()).revision)
+    assert revisions == list(range(1, 31))
+    assert not watch.changes
 
 
-def read_all(
-    machine: StateMachine, client: Client, change: Callable[[], None] | None = None
-) -> int:
-    """Watch everything from the beginning, and call `change` after the first answers. Returns the
-    most bytes that waited for the client at any time."""
-
-    async def body() -> int:
-        watchers = Watchers(machine)
-        most = 0
-        watchers.add(client, client.watch.request())
-        if change is not None:
-            change()
-            watchers.notify()
-        while client.unread:
-            most = max(most, sum(len(messages.encode(message)) for message in client.unread))
-            client.read()
-            await asyncio.sleep(0)  # give the event loop another turn
-            watchers._catch_up()
-        watchers.abort("")
-        return most
-
-    return asyncio.run(body())
-
-
-def test_a_client_that_reads_too_slowly_gets_each_item_once(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """This holds even if more changes were on their way when the client started again."""
-    monkeypatch.setattr(watching, "WAITING_MAX", 5)
-    monkeypatch.setattr(messages, "PAGE_BYTES", 1)
-
-    async def body() -> None:
-        machine = StateMachine()
-        watchers = Watchers(machine)
-        client = Client()
-        puts = [messages.Put(b"%02d" % number, b"") for number in range(20)]
-        machine.write(messages.Write(1, 1, 1, 0, [messages.OpenSession(), *puts]))
-        requests = [client.watch.request()]
-        while requests or watchers._lagging:
-            for request in requests:
-                watchers.add(client, request)
-            client.congested = False
-            watchers._catch_up()
-            requests = [client.watch.request() for news in client.unread if client.watch.take(news)]
-            client.unread.clear()
-        (change,) = client.watch.changes
-        assert [item.key for item in change.items or ()] == [put.key for put in puts]
-        watchers.abort("")
-
-    asyncio.run(body())
-
-
-def test_large_values_do_not_fill_the_memory_of_a_slow_reader() -> None:
-    async def body() -> None:
-        watch, value = Watch(1, b"", b"", 0), bytes(messages.VALUE_BYTES_MAX)
-
-        def changes(number: int) -> bool:
-            events = [(b"key", (value, 1, number, number), number)]
-            return watch.take(messages.Changes(1, number, False, events))
-
-        for number in range(1, 500):
-            assert not changes(number)
-            assert (await watch.next()).revision == number
-        assert any(changes(number) for number in range(500, 1000))
-
-    asyncio.run(body())
-
-
-def test_a_crowd_of_new_watches_does_not_block_the_leader(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Thousands may wait for one lock, and each gets the whole queue. The leader must do other work
-    in between."""
-    monkeypatch.setattr(answer_queue, "TIME_SLICE_S", 0)
-
-    async def body() -> None:
-        machine = store_of(10)
-        watchers = Watchers(machine)
-        clients = [Client() for _ in range(20)]
-        for client in clients:
-            watchers.add(client, client.watch.request())
-        watchers.notify()
-        heard, most = 0, 0
+@in_loop
+async def test_a_crowd_of_new_watches_does_not_block_the_leader() -> None:
+    leader = Leader()
+    leader.apply(*puts(10))
+    clients = [Client(leader) for _ in range(20)]
+    with mock.patch.object(answer_queue, "TIME_SLICE_S", 0):
+        watches = [client.watch() for client in clients]
+        heard = 0
         while heard < len(clients):
-            now = sum(len(client.unread) for client in clients)
-            heard, most = now, max(most, now - heard)
+            before = heard
+            heard = sum(len(client.unread) for client in clients)
+            assert heard - before <= 1
             await asyncio.sleep(0)
-        assert most == 1
+    for client, watch in zip(clients, watches, strict=True):
+        client.read()
+        assert [change.revision for change in watch.changes] == list(range(1, 11))
+
+
+def watch_idly(client: Client, number: int, since: int = 0) -> None:
+    """Begin watches of keys, prefixes and nested ranges, on both sides of the keys `m…`."""
+    for each in range(number):
+        start = b"%s%05d" % (b"az"[each % 2 : each % 2 + 1], each)
+        end = (start + b"\0", start + b"0", start[:1] + b"~")[each % 3]
+        client.watch(start, end, since)
+    client.catch_up()
+
+
+@in_loop
+async def test_the_work_for_a_write_does_not_grow_with_idle_watches() -> None:
+    calls = []
+    for idle in (1, 50_000):
+        leader = Leader(history=100)
+        client = Client(leader, room=1_000_000)
+        watch_idly(client, idle)
+        with CallCounter() as counter:
+            for put in puts(300, b"m"):
+                leader.apply(put)
+                client.read()
+        calls.append(counter.count)
+    assert calls[1] <= calls[0] * 1.01
+
+
+@in_loop
+async def test_watches_that_resume_together_do_not_each_scan_the_history() -> None:
+    leader = Leader(history=5_000)
+    leader.apply(*puts(2_000, b"m"))
+    history = leader.machine.keyspace.history
+    client = Client(leader, room=1_000)
+    with mock.patch.object(history, "after", side_effect=history.after) as scanned:
+        watch_idly(client, 100)
+        leader.apply(Put(b"a00000", b""))
+        watch = client.watch(b"a", b"b")
+        client.catch_up()
+    assert scanned.call_count == 1
+    assert [change.revision for change in watch.changes] == [2_001]
+
+
+@in_loop
+async def test_a_disconnecting_client_costs_no_more_than_its_own_watches() -> None:
+    """Thousands may disconnect at once, which must not block the leader."""
+    calls = []
+    for crowd in (2, 200):
+        leader = Leader()
+        clients = [Client(leader) for _ in range(crowd)]
         for client in clients:
-            client.read()
-            assert [change.revision for change in client.watch.changes] == list(range(1, 11))
-        watchers.abort("")
-
-    asyncio.run(body())
-
-
-def test_many_changes_at_once_are_not_compared_with_each_watch() -> None:
-    """Thousands may wait for locks while thousands of keys change. The leader must not block."""
-    looked = 0
-
-    class Change(tuple[Any, ...]):
-        def __getitem__(self, at: Any) -> Any:
-            nonlocal looked
-            looked += 1
-            return super().__getitem__(at)
-
-    async def body() -> None:
-        machine = store_of(100)
-        watchers = Watchers(machine)
-        clients = [Client() for _ in range(100)]
-        for number, client in enumerate(clients):
-            start = b"%02d" % number
-            watchers.add(client, messages.Watch(1, start, start + b"\0", machine.revision))
-            client.unread.clear()
-        watchers._lagging.clear()
-        news = [Change((b"%02d" % n, None, 200 - n)) for n in (*range(99, 0, -1), 7)]
-        machine.keyspace.revision = 200
-        with mock.patch.object(machine.keyspace, "changes", return_value=news):
-            watchers.notify()
-        heard = [len(message.events) for client in clients for message in client.unread]
-        assert heard == [1] * 6 + [2] + [1] * 92
-        assert looked < 1000
-        watchers.abort("")
-
-    asyncio.run(body())
+            client.watch()
+        with CallCounter() as counter:
+            leader.watchers.forget(clients[0])
+        calls.append(counter.count)
+    assert calls[0] == calls[1]

@@ -44,17 +44,17 @@ def test_changes_are_reported_in_order_from_any_remembered_revision(
     monkeypatch.setattr(history, "HISTORY_MAX", 3)
     store = opened()
     write(store, 2, Put(b"a", b"1"), Put(b"b", b"2"), Delete(b"a"))
-    assert store.keyspace.changes(b"", b"", 0) == [
+    assert store.keyspace.history.after(0) == [
         (b"a", (b"1", 1, 1, 1, 0), 1, None),
         (b"b", (b"2", 2, 2, 1, 0), 2, None),
         (b"a", None, 3, (b"1", 1, 1, 1, 0)),
     ]
-    assert store.keyspace.changes(b"a", b"b", 1) == [(b"a", None, 3, (b"1", 1, 1, 1, 0))]
+    assert store.keyspace.history.after(2) == [(b"a", None, 3, (b"1", 1, 1, 1, 0))]
     write(store, 5, Put(b"c", b""))
-    assert store.keyspace.changes(b"c", b"", 0) is None
-    assert store.keyspace.changes(b"c", b"", 1) == [(b"c", (b"", 4, 4, 1, 0), 4, None)]
+    assert store.keyspace.history.compacted == 1
+    assert store.keyspace.history.after(3) == [(b"c", (b"", 4, 4, 1, 0), 4, None)]
     restored = StateMachine.from_bytes(store.to_bytes())
-    assert restored.keyspace.changes(b"", b"", 1) == store.keyspace.changes(b"", b"", 1)
+    assert restored.keyspace.history.after(1) == store.keyspace.history.after(1)
 
 
 def test_changes_are_forgotten_when_they_take_too_much_memory(
@@ -65,8 +65,8 @@ def test_changes_are_forgotten_when_they_take_too_much_memory(
     write(store, 2, *[Put(b"a", bytes(10_000))] * 2)
     assert store.keyspace.history.compacted == 0  # it holds one value, and the keyspace the other
     write(store, 4, Delete(b"a"))
-    assert store.keyspace.changes(b"", b"", 1) is None
-    assert store.keyspace.changes(b"", b"", 2) == [(b"a", None, 3, (bytes(10_000), 1, 2, 2, 0))]
+    assert store.keyspace.history.compacted == 2
+    assert store.keyspace.history.after(2) == [(b"a", None, 3, (bytes(10_000), 1, 2, 2, 0))]
 
 
 def test_stores_that_differ_in_a_value_or_a_key_have_different_digests() -> None:
@@ -83,5 +83,5 @@ def test_resuming_a_watch_costs_no_more_than_the_new_changes() -> None:
     machine = store_of(1000)
     unread: Any = [None] * 400
     machine.keyspace.history._changes[:400] = unread
-    (change,) = machine.keyspace.changes(b"", b"", machine.revision - 1) or ()
+    (change,) = machine.keyspace.history.after(machine.revision - 1)
     assert change[0] == b"999"

@@ -15,6 +15,7 @@ from quorate.service.config import locate
 NOT_FOUND = 1
 UNKNOWN = 2  # the write may have happened
 UNAVAILABLE = 3  # nothing was done
+MISSED = 4  # a watch cannot go on, because changes are gone
 
 
 def fail(message: str, code: int) -> int:

@@ -16,11 +16,14 @@ import msgspec
 import typer
 
 from quorate._util import terminal
-from quorate.cli.service.failures import NOT_FOUND, exit_on_service_error, fail
+from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_error, fail
 from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.cli.streams import write_bytes
+from quorate.errors import UsageError
+from quorate.service.api.errors import Compacted
 from quorate.service.api.items import Change, Item
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.watch import ChangeStream
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
@@ -100,19 +103,37 @@ def range_command(
 
 def watch_command(
     prefix: Annotated[str, typer.Argument(help="The start of the keys; none: all keys.")] = "",
+    since: Annotated[
+        int | None,
+        typer.Option(min=0, help="Begin after this revision, not with the present keys."),
+    ] = None,
+    resync: Annotated[
+        bool, typer.Option("--resync", help="If changes are gone, warn and print the differences.")
+    ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: TimeoutS = 5.0,
     json: terminal.Json = False,
-) -> None:
+) -> int:
     """Print the present keys, and then each change, one line each, until Ctrl-C.
 
     A line has the revision, the key, and the value, separated by tabs. If there is no value, the
-    key was removed. No change is left out or repeated when the leader changes. After an outage of
-    many minutes, the lines show only the differences.
+    key was removed. The lines of one revision are printed together; with --json, `last` marks the
+    last of them.
+
+    No change is left out or repeated when the leader changes. If changes are gone, because the
+    watch has fallen behind the store's history or the store was replaced, the exit code is 4.
     """
+    if resync and since is not None:
+        raise UsageError("--resync needs the present keys to find differences: omit --since")
     require_store(endpoints)
+    client = AsyncClient(endpoints, timeout)
+    changes = client.watch(_to_bytes(prefix), since=since, resync=resync)
     with contextlib.suppress(KeyboardInterrupt), exit_on_service_error(endpoints):
-        asyncio.run(_watch(AsyncClient(endpoints, timeout), _to_bytes(prefix), json))
+        try:
+            asyncio.run(_print_changes(client, changes, json))
+        except Compacted as error:
+            return fail(f"changes were missed: {error}; watch again from the present keys", MISSED)
+    return 0
 
 
 class Update(NamedTuple):
@@ -132,12 +153,13 @@ class UpdateFilter:
 
     def updates(self, change: Change) -> Iterator[Update]:
         """Yield the differences between a change and what was seen before it."""
-        if change.items is None:
-            found = [Update(change.key, change.item, change.revision)]
-        else:
-            removed = self._hashes.keys() - {item.key for item in change.items}
-            found = [Update(key, None, change.revision) for key in removed]
-            found += [Update(item.key, item, item.mod_revision) for item in change.items]
+        found = [
+            Update(key, item, item.mod_revision if item else change.revision)
+            for key, item, _ in change.events
+        ]
+        if change.is_snapshot:
+            removed = self._hashes.keys() - {event.key for event in change.events}
+            found += [Update(key, None, change.revision) for key in sorted(removed)]
         for update in sorted(found, key=lambda it: it.revision):
             if update.item is None:
                 self._hashes.pop(update.key, None)
@@ -147,14 +169,22 @@ class UpdateFilter:
                 yield update
 
 
-async def _watch(client: AsyncClient, prefix: bytes, json: bool) -> None:
+async def _print_changes(client: AsyncClient, changes: ChangeStream, json: bool) -> None:
     seen = UpdateFilter()
-    format_line = _json_line if json else _text_line
+    is_first = True
     async with client:
         with _until_stdout_closes():
-            async for change in client.watch(prefix):
-                for update in seen.updates(change):
-                    write_bytes(format_line(update) + b"\n")
+            async for change in changes:
+                if change.is_snapshot and not is_first:
+                    warning = f"only the differences up to revision {change.revision} follow"
+                    print(f"quorate: changes were missed; {warning}", file=sys.stderr)
+                is_first = False
+                updates = list(seen.updates(change))
+                lines = [
+                    _json_line(update, update is updates[-1]) if json else _text_line(update)
+                    for update in updates
+                ]
+                write_bytes(b"".join(line + b"\n" for line in lines))
 
 
 @contextlib.contextmanager
@@ -192,12 +222,12 @@ def _text_line(update: Update) -> bytes:
     return b"\t".join(fields)
 
 
-def _json_line(update: Update) -> bytes:
+def _json_line(update: Update, is_last: bool) -> bytes:
     if update.item is None:
         fields = item_to_json(Item(update.key, b"", 0, update.revision, 0)) | {"value": None}
     else:
         fields = item_to_json(update.item)
-    return msgspec.json.encode(fields | {"revision": update.revision})
+    return msgspec.json.encode(fields | {"revision": update.revision, "last": is_last})
 
 
 def item_to_json(item: Item) -> dict[str, object]:

@@ -163,7 +163,7 @@ class IncompatibleVersion(RequestFailed):
 
 
 class Compacted(RequestFailed):
-    """The revision is older than the store's history, so it can no longer be read."""
+    """The revision is older than the store's history, so it can no longer be read or watched."""
 
     code = Code.COMPACTED
 

@@ -25,18 +25,32 @@ class Item(NamedTuple):
     lease: int = 0
 
 
-class Change(NamedTuple):
-    """An event of a watch: one key has changed, or here are all items at once.
+class Event(NamedTuple):
+    """What happened to one key.
 
     Attributes:
-        key: The key that changed; empty if `items` is set.
-        item: The new item; None if the key was deleted or `items` is set.
-        revision: The revision of the change.
-        items: None for the change of one key. Otherwise all watched items at `revision`: this is
-            the first event of the watch, or earlier changes were missed.
+        key: The key.
+        item: Its new item; None if it was deleted.
+        previous: Its item before, if the watch asked for that and the key existed.
     """
 
     key: bytes
     item: Item | None
+    previous: Item | None = None
+
+
+class Change(NamedTuple):
+    """All that one revision did to the watched keys, or a snapshot of them.
+
+    Attributes:
+        revision: The revision.
+        events: The events, in the order in which they happened. They took effect together.
+        is_snapshot: If true, there is an event for each key that exists at `revision`, and no other
+            watched key exists.
+        store_id: The store to which the revision belongs.
+    """
+
     revision: int
-    items: tuple[Item, ...] | None = None
+    events: tuple[Event, ...]
+    is_snapshot: bool = False
+    store_id: int = 0

@@ -40,6 +40,8 @@ PAGE_MAX = 10_000
 """The most items in a page of a range."""
 PAGE_BYTES = 1 << 20
 """About the most bytes in a page of a range, and in the items of a command's result."""
+NO_REVISION = -1
+"""The `since` of a watch that begins with a snapshot of all items."""
 LENGTH_BYTES = 4
 """The size of the length that precedes each frame."""
 
@@ -72,7 +74,7 @@ class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
         ttl_ms: Instead of `lease`: grant a lease for the key, which ends with its last key.
         previous: Return the item that is replaced.
         sequential: Append the new revision to the key; see `sequential_key`. The keys with one
-            prefix then sort in the order of their creation.
+            prefix then sort in the order of their creation, and the result has the `position`.
     """
 
     key: bytes
@@ -431,15 +433,25 @@ class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
 
 
 class Watch(msgspec.Struct, frozen=True, array_like=True, tag="v", gc=False):
-    """Asks for each change to keys from `start` up to, but not including, `end` (b"": no end),
-    after revision `since` of the store `store_id` (0: any). They come as Changes with the same
-    `id`, until Unwatch or the end of the connection."""
+    """Asks for each change to the keys of a range. They come as Changes with the same `id`, until
+    Unwatch, a refusal, or the end of the connection. If changes are no longer known, now or when
+    the client has fallen behind, the refusal has Code.COMPACTED.
+
+    Attributes:
+        id: The client's number for the watch.
+        start: The first key.
+        end: The key after the range, or b"" for no end.
+        since: The revision after which to begin; NO_REVISION to begin with a snapshot.
+        store_id: The store to which `since` refers; 0 for any.
+        previous: Include the item that each change replaced.
+    """
 
     id: int
     start: bytes
     end: bytes
     since: int
     store_id: int = 0
+    previous: bool = False
 
 
 class Unwatch(msgspec.Struct, frozen=True, array_like=True, tag="u", gc=False):
@@ -574,17 +586,37 @@ class Refused(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
         return error_for(self.code, self.message)
 
 
+WatchEvent = tuple[bytes, Any, int, Any]
+"""A key, its new item or None, the revision of the change, and the replaced item or None."""
+
+
 class Changes(msgspec.Struct, frozen=True, array_like=True, tag="V", gc=False):
-    """All changes up to `revision`, in order: (key, item or None, revision of the change). With
-    `reset`, changes were missed: these are all present items, or a part of them if there are
-    `more`. `store_id` is unique: a later cluster may have the same name and addresses."""
+    """A page of the events of a watch, in order.
+
+    Attributes:
+        id: The `id` of the Watch.
+        revision: All changes up to this one have now been sent. Any later events are a fragment of
+            one revision, which goes on in the next page.
+        is_snapshot: The events are the items at `revision`; with `more`, a part of them.
+        events: The events.
+        more: The watch lags: further pages are to come, and Progress does not apply to it.
+        store_id: The store. A later cluster may have the same name and addresses, but not this id.
+    """
 
     id: int
     revision: int
-    reset: bool
-    events: list[tuple[bytes, Any, int]]
+    is_snapshot: bool
+    events: list[WatchEvent]
     more: bool = False
     store_id: int = 0
+
+
+class Progress(msgspec.Struct, frozen=True, array_like=True, tag="G", gc=False):
+    """Says that the watches of this connection have been sent all changes up to `revision`. It
+    applies to those whose latest page announced no `more`."""
+
+    revision: int
+    store_id: int
 
 
 class SnapshotPart(msgspec.Struct, frozen=True, array_like=True, tag="B", gc=False):
@@ -704,7 +736,9 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
 Request = Write | Query | Watch | Unwatch | Status | Reconfigure | ReadSnapshot
 """What a client may ask of the service, over any wire protocol."""
 FromClient = Hello | Ping | Request
-FromServer = Hello | Written | Answer | Changes | Refused | Pong | Done | Report | SnapshotPart
+FromServer = (
+    Hello | Written | Answer | Changes | Progress | Refused | Pong | Done | Report | SnapshotPart
+)
 
 _encoder = msgspec.msgpack.Encoder()
 encode_body = _encoder.encode

@@ -26,7 +26,7 @@ from quorate.service.client.recipes.transaction import (
     writable_key,
 )
 from quorate.service.client.rpc.service_handle import ServiceHandle
-from quorate.service.client.rpc.watch import NO_REVISION, ChangeStream, Watch
+from quorate.service.client.rpc.watch import ChangeStream, Watch, WatchSpec
 from quorate.service.config import Members, Where
 
 log = logging.getLogger("quorate")
@@ -336,44 +336,71 @@ class AsyncClient:
     # Following changes.
 
     def watch(
-        self, prefix: str | bytes = b"", since: int | None = None, store_id: int | None = None
+        self,
+        prefix: str | bytes = b"",
+        *,
+        end: str | bytes | None = None,
+        since: int | None = None,
+        store_id: int | None = None,
+        previous: bool = False,
+        resync: bool = False,
     ) -> ChangeStream:
-        """Follow the changes to all keys with a prefix, in order.
+        """Follow the changes to all keys with a prefix, or in a range, one revision at a time.
 
-        No change is skipped or repeated when connections break or replicas fail. The first event is
-        a snapshot of the current items, unless `since` is given and recent enough. A later event is
-        a snapshot if changes are no longer available; `Change.items` is set in both cases.
+        The first `Change` is a snapshot of the current items, unless `since` is given. Each later
+        one has all events of one revision, so a transaction arrives whole, however large it is. No
+        change is skipped or repeated when connections break or replicas fail.
 
-        To resume after a restart, keep the last `Change.revision` and the stream's `store_id`.
+        To resume after a restart, keep the stream's `revision` and `store_id`.
 
         Args:
             prefix: The start of the keys. Empty means all keys.
+            end: If given, watch the keys from `prefix` up to, but not including, this one. Empty
+                means to the last key. For a single key, pass that key followed by a zero byte.
             since: Begin with the changes after this revision, in place of a snapshot.
             store_id: The store to which `since` refers. A store that was created anew or restored
                 from a backup numbers its revisions anew; without this, its changes up to `since`
                 would be skipped.
+            previous: Whether each event includes the item that it replaced.
+            resync: If changes are gone, go on with a new snapshot instead of raising `Compacted`.
+                The program must then check `Change.is_snapshot`, and forget what it knew.
 
         Returns:
-            An asynchronous iterator of `Change`. Waiting for the first one raises `Unavailable` if
-            no leader answers within the client's timeout, and `Unsupported` on a PBFT cluster.
+            An asynchronous iterator of `Change`.
+
+        Raises:
+            Compacted: From the iterator, if the next changes are gone: the watch has fallen behind
+                the store's history, or the store was replaced.
+            Unavailable: From the iterator, if no leader answers at first within the client's
+                timeout. Later it waits for as long as an outage lasts.
+            Unsupported: From the iterator, on a PBFT cluster.
+            ValueError: If `since` is negative.
 
         Example:
             >>> changes = client.watch("config/")
-            >>> (await anext(changes)).items
-            ()
+            >>> (await anext(changes)).is_snapshot
+            True
             >>> revision = await client.put("config/colour", "green")
             >>> async for change in changes:
-            ...     print(change.key, change.item.value)
+            ...     print([(event.key, event.item.value) for event in change.events])
             ...     break
-            b'config/colour' b'green'
+            [(b'config/colour', b'green')]
         """
+        if since is not None and index(since) < 0:
+            raise ValueError(f"a revision is at least 0, not {since}: omit `since` for a snapshot")
         service = self._service
         start = as_bytes(prefix)
-        since = NO_REVISION if since is None else max(NO_REVISION, min(index(since), _NUMBER_MAX))
-        store_id = index(store_id or 0) % _STORE_IDS
+        spec = WatchSpec(
+            start,
+            prefix_end(start) if end is None else as_bytes(end),
+            since=messages.NO_REVISION if since is None else min(index(since), _NUMBER_MAX),
+            store_id=index(store_id or 0) % _STORE_IDS,
+            previous=bool(previous),
+            resync=resync,
+        )
 
         def begin() -> Watch:
-            watch = service.begin_watch(start, prefix_end(start), since, store_id)
+            watch = service.begin_watch(spec)
             watch.deadline = asyncio.get_running_loop().time() + service.timeout
             return watch
 

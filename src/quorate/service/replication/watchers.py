@@ -3,191 +3,297 @@
 from __future__ import annotations
 
 import asyncio
-from bisect import bisect_left
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Generator, Iterable
 from itertools import islice
-from operator import itemgetter
+from typing import Any
+
+import msgspec
+from sortedcontainers import SortedKeyList
 
 from quorate.service.api import messages
+from quorate.service.api.errors import Compacted
 from quorate.service.replication.answer_queue import TimeSlice
 from quorate.service.replication.backend import Requester, not_leader
-from quorate.service.store.cursor import StoredItem
+from quorate.service.replication.range_index import IndexedRange, RangeIndex
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
 
 PAGES_PER_TURN = 4
-"""The most pages that one client is sent before others have their turn."""
-FROM_SCRATCH = -1
-"""In place of a revision: the client needs all items, not changes."""
+"""The most pages that one watch is sent before others have their turn."""
+PROGRESS_S = 1.0
+"""The longest time from a change until all watching clients are told the new revision."""
 
-_Key = tuple[Requester, int]
-"""A client, and its id for a watch."""
-_Event = tuple[bytes, StoredItem | None, int]
 _Pages = Generator[messages.Changes, None, None]
+
+
+class _Watch(msgspec.Struct, eq=False):
+    """A client's watch.
+
+    Attributes:
+        requester: The client.
+        request: What it has asked for.
+        revision: While the watch lags, the revision that it has reached once `pages` are sent.
+        pages: The pages that are being sent to a lagging watch.
+    """
+
+    requester: Requester
+    request: messages.Watch
+    revision: int
+    pages: _Pages | None = None
+
+
+class _ChangesByKey:
+    """The changes after a revision, sorted once for the thousands of watches that may resume."""
+
+    def __init__(self, changes: list[Change], since: int) -> None:
+        self.since = since
+        self._changes = changes
+        self._positions: Any = SortedKeyList(range(len(changes)), key=lambda at: changes[at][0])
+
+    def extend(self, changes: list[Change]) -> None:
+        """Add later changes."""
+        first = len(self._changes)
+        self._changes += changes
+        self._positions.update(range(first, len(self._changes)))
+
+    def select(self, start: bytes, end: bytes, since: int) -> list[Change]:
+        """The changes to a range after revision `since`, in their original order."""
+        positions = sorted(self._positions.irange_key(start, end or None, (True, False)))
+        return [self._changes[at] for at in positions if self._changes[at][2] > since]
 
 
 class Watchers:
     """The watches of this replica's clients.
 
     A watch is either in sync, and gets each change as it happens, or it lags: it is new, or its
-    client has stopped reading. A lagging watch catches up from the store when its client reads
-    again, so nothing piles up here meanwhile.
+    client has stopped reading. A lagging watch catches up from the store's history when its client
+    reads again, so nothing piles up here meanwhile.
+
+    A watch that is in sync costs nothing while other keys change. It is found through an index, and
+    one Progress message speaks for all such watches of a client.
     """
 
     def __init__(self, machine: StateMachine) -> None:
         self._machine = machine
         self._slice = TimeSlice()
-        self._watches: dict[_Key, messages.Watch] = {}
-        self._ids: dict[Requester, set[int]] = {}  # the watches of each client
+        self._watches: dict[Requester, dict[int, _Watch]] = {}
+        self._in_sync = RangeIndex[_Watch]()
+        self._lagging: dict[Requester, dict[_Watch, None]] = {}  # in the order of their turns
         self._notified = 0  # the revision of the watches that are in sync
-        self._lagging: dict[_Key, int] = {}  # the revision of each of the others
-        self._backlogs: dict[_Key, _Pages] = {}  # pages that lead up to that revision
-        self._timer: asyncio.TimerHandle | None = None
+        self._reported = 0  # the revision of the latest Progress
+        self._recent: _ChangesByKey | None = None  # kept until the next Progress
+        self._catch_up_timer: asyncio.TimerHandle | None = None
+        self._progress_timer: asyncio.TimerHandle | None = None
 
-    def add(self, requester: Requester, watch: messages.Watch) -> None:
-        """Send the changes since `watch.since`, then new ones as they happen. Send all items first
-        if the old changes are compacted, or that revision is of another store."""
-        machine = self._machine
+    def add(self, requester: Requester, request: messages.Watch) -> None:
+        """Send a snapshot or the changes since a revision, and then new ones as they happen."""
+        self.remove(requester, request.id)
         if not self._watches:
-            self._notified = machine.revision
-        key = requester, watch.id
-        self._watches[key] = watch
-        self._ids.setdefault(requester, set()).add(watch.id)
-        self._backlogs.pop(key, None)  # a client may begin the same watch again
-        resumable = watch.store_id in (0, machine.store_id) and watch.since <= machine.revision
-        self._lagging[key] = watch.since if resumable else FROM_SCRATCH
-        if not (requester.congested or self._slice.is_over()):
-            self._send_backlog(key)
-        self._schedule()
+            self._notified = self._machine.revision
+            self._reported = self._machine.revision
+            self._machine.keyspace.history.start_recording()
+        watch = _Watch(requester, request, request.since)
+        self._watches.setdefault(requester, {})[request.id] = watch
+        self._lagging.setdefault(requester, {})[watch] = None
+        if request.since != messages.NO_REVISION and not self._knows_revision(request):
+            self._refuse(watch, f"revision {request.since} is of another store than this one")
+        elif self._may_send(requester):
+            self._send_backlog(watch)
+        self._schedule_catch_up()
+
+    def _knows_revision(self, request: messages.Watch) -> bool:
+        machine = self._machine
+        return request.store_id in (0, machine.store_id) and request.since <= machine.revision
 
     def remove(self, requester: Requester, id: int) -> None:
         """End a watch."""
-        key = requester, id
-        if self._watches.pop(key, None) is None:
+        watch = self._watches.get(requester, {}).pop(id, None)
+        if watch is None:
             return
-        self._lagging.pop(key, None)
-        if (backlog := self._backlogs.pop(key, None)) is not None:
-            backlog.close()
-        self._ids[requester].remove(id)
-        if not self._ids[requester]:
-            del self._ids[requester]
+        if not self._watches[requester]:
+            del self._watches[requester]
+        if not self._watches:
+            self._machine.keyspace.history.stop_recording()
+            self._recent = None
+        if watch in self._lagging.get(requester, ()):
+            self._stop_lagging(watch)
+        else:
+            self._in_sync.remove(watch.request.start, watch.request.end, watch)
+        if watch.pages is not None:
+            watch.pages.close()
 
     def forget(self, requester: Requester) -> None:
         """End all watches of a client."""
-        for id in list(self._ids.get(requester, ())):
+        for id in list(self._watches.get(requester, ())):
             self.remove(requester, id)
 
     def abort(self, leader: str) -> None:
         """End all watches, and refer their clients to the address `leader`."""
-        for (requester, id), watch in list(self._watches.items()):
-            requester.send(messages.Refused.of(watch, not_leader(), leader))
-            self.remove(requester, id)
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
+        self._report_progress()
+        for requester, watches in list(self._watches.items()):
+            for watch in watches.values():
+                requester.send(messages.Refused.of(watch.request, not_leader(), leader))
+            self.forget(requester)
+        if self._catch_up_timer is not None:
+            self._catch_up_timer.cancel()
+            self._catch_up_timer = None
+
+    def _refuse(self, watch: _Watch, why: str) -> None:
+        """End a watch whose next changes are gone."""
+        watch.requester.send(messages.Refused.of(watch.request, Compacted(why)))
+        self.remove(watch.requester, watch.request.id)
+
+    def _may_send(self, requester: Requester) -> bool:
+        return not (requester.congested or self._slice.is_over())
+
+    # Watches that are in sync.
 
     def notify(self) -> None:
-        """Send the changes since the last call to the watches that are in sync."""
-        machine = self._machine
-        previous = self._notified
-        self._notified = machine.keyspace.revision
-        if not self._watches or previous == self._notified:
+        """Send the changes since the last call. Call this after each entry of the log."""
+        if not self._watches or self._notified == self._machine.revision:
             return
-        changes = machine.keyspace.changes(b"", b"", previous)
-        if changes is None:  # there were more than the history holds
-            for key in self._watches:
-                if key not in self._lagging:
-                    self._fall_behind(key, previous)
+        before = self._notified
+        self._notified = self._machine.revision
+        changes = self._machine.keyspace.history.take_recorded()
+        if self._recent is not None:
+            self._recent.extend(changes)
+        news: dict[IndexedRange[_Watch], list[Change]] = {}
+        for change in changes:
+            for watched in self._in_sync.containing(change[0]):
+                news.setdefault(watched, []).append(change)
+        for watched, events in news.items():
+            for watch in list(watched.members):
+                self._send_news(watch, events, before)
+        self._schedule_progress()
+
+    def _send_news(self, watch: _Watch, changes: list[Change], before: int) -> None:
+        """Send what fits one page. If that is not all, the page says so and the watch lags."""
+        request = watch.request
+        pages = self._paginate(request, changes, self._notified)
+        if self._may_send(watch.requester):
+            page = next(pages)
         else:
-            self._distribute(changes, previous)
-        self._schedule()
+            # Without this, the client would take the next Progress, or the answer to a read, as a
+            # sign that it knows all changes.
+            page = messages.Changes(request.id, before, False, [], True, self._machine.store_id)
+        watch.requester.send(page)
+        if page.more:
+            watch.pages = pages
+            watch.revision = self._notified
+            self._in_sync.remove(request.start, request.end, watch)
+            self._lagging.setdefault(watch.requester, {})[watch] = None
+            self._schedule_catch_up()
 
-    def _distribute(self, changes: list[Change], previous: int) -> None:
-        # There may be thousands of watches and of changes, so each watch bisects the sorted keys.
-        changes.sort(key=itemgetter(0))
-        changed_keys = [change[0] for change in changes]
-        store_id = self._machine.store_id
-        for key, watch in self._watches.items():
-            first = bisect_left(changed_keys, watch.start)
-            end = bisect_left(changed_keys, watch.end) if watch.end else None
-            events = [change[:3] for change in changes[first:end]]
-            if not events or key in self._lagging:
-                continue
-            requester, id = key
-            if requester.congested:
-                self._fall_behind(key, previous)
-            else:
-                events.sort(key=itemgetter(2))  # back into the order of revisions
-                requester.send(messages.Changes(id, self._notified, False, events, False, store_id))
+    def _schedule_progress(self) -> None:
+        # Time alone is not enough: a burst of writes may replace the whole history in less.
+        middle_of_history = (self._machine.keyspace.history.compacted + self._notified) // 2
+        if self._reported < middle_of_history:
+            self._report_progress()
+        elif self._progress_timer is None:
+            loop = asyncio.get_running_loop()
+            self._progress_timer = loop.call_later(PROGRESS_S, self._report_progress)
 
-    def _fall_behind(self, key: _Key, revision: int) -> None:
-        """Let a watch lag at `revision`, and announce that more is to come. Otherwise a client that
-        gets the answer to a read first would think that it knows all changes."""
-        self._lagging[key] = revision
-        requester, id = key
-        requester.send(messages.Changes(id, revision, False, [], True, self._machine.store_id))
+    def _report_progress(self) -> None:
+        """Tell clients how far their quiet watches have come, so that they resume from there."""
+        if self._progress_timer is not None:
+            self._progress_timer.cancel()
+            self._progress_timer = None
+        self._reported = self._notified
+        self._recent = None
+        for requester in self._watches:
+            if not requester.congested:
+                requester.send(messages.Progress(self._notified, self._machine.store_id))
 
-    def _schedule(self) -> None:
-        if self._lagging and self._timer is None:
-            self._timer = self._slice.resume_later(self._catch_up)
+    # Watches that lag.
+
+    def _stop_lagging(self, watch: _Watch) -> None:
+        del self._lagging[watch.requester][watch]
+        if not self._lagging[watch.requester]:
+            del self._lagging[watch.requester]
+
+    def _schedule_catch_up(self) -> None:
+        if self._lagging and self._catch_up_timer is None:
+            self._catch_up_timer = self._slice.resume_later(self._catch_up)
 
     def _catch_up(self) -> None:
         """Continue with the lagging watches whose clients read again."""
-        self._timer = None
-        for key in list(self._lagging):
-            if self._slice.is_over():
-                break
-            requester, _ = key
-            if not requester.congested:
-                self._send_backlog(key)
-        self._schedule()
+        self._catch_up_timer = None
+        for requester in list(self._lagging):
+            if not self._may_send(requester):
+                continue
+            watches = self._lagging.pop(requester)
+            self._lagging[requester] = watches  # next time, the other clients come first
+            for watch in list(watches):
+                watches[watch] = watches.pop(watch)  # and so do its other watches
+                self._send_backlog(watch)
+                if not self._may_send(requester):
+                    break
+        self._schedule_catch_up()
 
-    def _send_backlog(self, key: _Key) -> None:
+    def _send_backlog(self, watch: _Watch) -> None:
         """Send the next pages of a lagging watch, until its client stops reading."""
-        requester, _ = key
-        revision = self._lagging.pop(key)
-        if key not in self._backlogs:
-            self._backlogs[key] = self._backlog(self._watches[key], revision)
-            revision = self._machine.revision
-        self._lagging[key] = revision  # next time, the others come first
-        for page in islice(self._backlogs[key], PAGES_PER_TURN):
-            requester.send(page)
-            if not page.more:
-                del self._backlogs[key]
-                del self._lagging[key]
-                if revision != self._notified:  # the store has changed meanwhile
-                    self._fall_behind(key, revision)
+        request = watch.request
+        if watch.pages is None:
+            if watch.revision == messages.NO_REVISION:
+                watch.pages = self._snapshot(request)
+            elif (changes := self._changes_since(request, watch.revision)) is not None:
+                watch.pages = self._paginate(request, changes, self._notified)
+            else:
+                self._refuse(watch, f"the changes after revision {watch.revision} are compacted")
                 return
-            if requester.congested or self._slice.is_over():
+            watch.revision = self._notified
+        for page in islice(watch.pages, PAGES_PER_TURN):
+            watch.requester.send(page)
+            if not page.more:
+                self._finish_pages(watch)
+                return
+            if not self._may_send(watch.requester):
                 return
 
-    def _backlog(self, watch: messages.Watch, since: int) -> _Pages:
-        """The changes after `since`, or all items if those are compacted. The items come from one
-        snapshot, however long it takes to send them."""
-        keyspace = self._machine.keyspace
-        changes = keyspace.changes(watch.start, watch.end, since)
-        if changes is not None:
-            yield from self._paginate(watch.id, (change[:3] for change in changes), reset=False)
-            return
-        with keyspace.cursor(watch.start, watch.end) as chunks:
-            items = ((key, item, item[2]) for chunk in chunks for key, item in chunk)
-            yield from self._paginate(watch.id, items, reset=True)
+    def _finish_pages(self, watch: _Watch) -> None:
+        request = watch.request
+        watch.pages = None
+        if watch.revision == self._notified:
+            self._stop_lagging(watch)
+            self._in_sync.add(request.start, request.end, watch)
+        else:  # the store has changed meanwhile
+            store_id = self._machine.store_id
+            notice = messages.Changes(request.id, watch.revision, False, [], True, store_id)
+            watch.requester.send(notice)
+
+    def _changes_since(self, request: messages.Watch, since: int) -> list[Change] | None:
+        """The changes to a watch's range after a revision; None if some are compacted."""
+        history = self._machine.keyspace.history
+        if since < history.compacted:
+            return None
+        if self._recent is None or since < self._recent.since:
+            self._recent = _ChangesByKey(history.after(since), since)
+        return self._recent.select(request.start, request.end, since)
+
+    def _snapshot(self, request: messages.Watch) -> _Pages:
+        """All items of a watch's range at one revision, however long it takes to send them."""
+        with self._machine.keyspace.cursor(request.start, request.end) as chunks:
+            items = ((key, item, item[2], None) for chunk in chunks for key, item in chunk)
+            yield from self._paginate(request, items, self._notified, is_snapshot=True)
 
     def _paginate(
-        self, id: int, changes: Iterable[_Event], *, reset: bool
-    ) -> Iterator[messages.Changes]:
-        revision = self._machine.revision
+        self,
+        request: messages.Watch,
+        changes: Iterable[Change],
+        revision: int,
+        is_snapshot: bool = False,
+    ) -> _Pages:
+        """Pages that take a watch to `revision`. A page may end in the middle of a revision."""
         store_id = self._machine.store_id
-        events: list[_Event] = []
+        events: list[messages.WatchEvent] = []
         size = 0
-        for change in changes:
+        for key, item, changed_at, replaced in changes:
             if size > messages.PAGE_BYTES or len(events) == messages.PAGE_MAX:
-                # The page may end within a revision, which is then not reached yet.
-                reached = revision if reset else min(events[-1][2], change[2] - 1)
-                yield messages.Changes(id, reached, reset, events, True, store_id)
+                complete = revision if is_snapshot else changed_at - 1
+                yield messages.Changes(request.id, complete, is_snapshot, events, True, store_id)
                 events = []
                 size = 0
-            events.append(change)
-            key, item, _ = change
-            size += len(key) + (len(item[0]) if item else 0)
-        yield messages.Changes(id, revision, reset, events, False, store_id)
+            previous = replaced if request.previous else None
+            events.append((key, item, changed_at, previous))
+            size += len(key) + (len(item[0]) if item else 0) + (len(previous[0]) if previous else 0)
+        yield messages.Changes(request.id, revision, is_snapshot, events, False, store_id)

@@ -42,6 +42,7 @@ class History:
         self.changes_max = HISTORY_MAX
         self.bytes_max = HISTORY_BYTES_MAX
         self._changes = list(changes)
+        self._recorded: list[Change] | None = None
         self.size_bytes = sum(map(change_size, self._changes))
 
     def __len__(self) -> int:
@@ -51,6 +52,23 @@ class History:
         """Add a change whose key and old value have this size."""
         self._changes.append(change)
         self.size_bytes += size_bytes
+        if self._recorded is not None:
+            self._recorded.append(change)
+
+    def start_recording(self) -> None:
+        """Keep new changes for `take_recorded`. One entry of the log may change more than the
+        history holds, or compact it, and watches that are up to date must still miss nothing."""
+        self._recorded = []
+
+    def take_recorded(self) -> list[Change]:
+        """The changes since the last call, or since `start_recording`."""
+        recorded = self._recorded or []
+        self._recorded = []
+        return recorded
+
+    def stop_recording(self) -> None:
+        """Undo `start_recording`."""
+        self._recorded = None
 
     def after(self, revision: int) -> list[Change]:
         """The known changes after a revision, oldest first. Older ones cost no time."""

@@ -14,7 +14,7 @@ from sortedcontainers import SortedDict
 from quorate.service.api.items import Item
 from quorate.service.api.messages import PAGE_MAX, Range
 from quorate.service.store.cursor import Chunk, Cursor, StoredItem
-from quorate.service.store.history import Change, History
+from quorate.service.store.history import History
 
 ITEM_BYTES = 300
 """The memory for an item, without its key and value."""
@@ -170,17 +170,6 @@ class Keyspace:
             for key, _, _, old in reversed(self.history.after(query.revision))
             if key >= start and (not end or key < end)
         }
-
-    def changes(self, start: bytes, end: bytes, since: int) -> list[Change] | None:
-        """The changes to a range after revision `since`. None if some of them are compacted, or
-        the revision lies in the future and so is of another store."""
-        if not self.history.compacted <= since <= self.revision:
-            return None
-        return [
-            change
-            for change in self.history.after(since)
-            if change[0] >= start and (not end or change[0] < end)
-        ]
 
     @contextlib.contextmanager
     def cursor(self, start: bytes = b"", end: bytes = b"") -> Iterator[Iterator[Chunk]]:

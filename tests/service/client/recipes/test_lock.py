@@ -6,7 +6,6 @@ import asyncio
 import gc
 import random
 import weakref
-from unittest import mock
 
 import pytest
 
@@ -14,7 +13,6 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.service_handle import ServiceHandle
-from quorate.service.client.rpc.watch import Watch
 from quorate.testing import World, simulate
 from quorate.testing.host import Host
 from service.client.helpers import spy
@@ -101,13 +99,9 @@ async def test_acquiring_a_lock_without_an_answer_raises_unavailable(world: Worl
 async def test_a_single_attempt_to_acquire_a_lock_fails_when_answers_stop(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        begin = ServiceHandle.begin_watch
-
-        def cut_off(service: ServiceHandle, start: bytes, end: bytes) -> Watch:
-            world.host("scenario").isolate()
-            return begin(service, start, end)
-
-        with mock.patch.object(ServiceHandle, "begin_watch", cut_off), pytest.raises(Unavailable):
+        await client.get("a")
+        world.host("scenario").isolate()
+        with pytest.raises(Unavailable):
             await asyncio.wait_for(client.lock("a", wait=0).acquire(), 60)
 
 

@@ -15,12 +15,14 @@ import pytest
 from quorate._util import clock
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError, Unavailable
-from quorate.service.api.items import Change, Item
+from quorate.service.api.items import Change, Event, Item
 from quorate.service.api.values import decode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
 from quorate.service.client.recipes.mirror import Decoder, open_mirror
-from quorate.service.client.rpc.watch import Watch
+from quorate.service.client.recipes.transaction import Transaction
+from quorate.service.client.rpc.watch import LinkProgress, Watch, WatchSpec
+from quorate.service.store import history
 from quorate.testing import World, simulate
 from service.client.helpers import spy
 from service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -139,6 +141,50 @@ async def test_many_changes_at_once_cause_few_new_values(world: World) -> None:
         assert decoded.call_count < 20
 
 
+@simulate(seeds=1)
+async def test_a_mirror_never_shows_a_part_of_a_transaction(world: World) -> None:
+    """Not even if it takes many pages, or the mirror has to begin again with a snapshot."""
+    sums = set()
+    build = Decoder.build
+
+    def checked(decoder: Decoder[Any]) -> Any:
+        accounts = build(decoder)
+        sums.add(sum(accounts.values()))
+        return accounts
+
+    async def follow() -> None:
+        async with AsyncClient(ENDPOINTS) as client:
+            bank = await client.mirror("bank/", dict[str, int])
+            while bank.value.get("0") != 6:
+                await asyncio.sleep(0.1)
+
+    with (
+        mock.patch.object(messages, "PAGE_MAX", 2),
+        mock.patch.object(history, "HISTORY_MAX", 30),
+        mock.patch.object(Decoder, "build", checked),
+    ):
+        start_replicas(world)
+        async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
+
+            @client.atomic
+            async def pay(transaction: Transaction, amount: int) -> None:
+                transaction.put("bank/payer", -20 * amount)
+                for payee in range(20):
+                    transaction.put(f"bank/{payee}", amount)
+
+            await pay(0)
+            following = world.host("reader").run(follow)
+            for amount in range(1, 7):
+                await asyncio.sleep(2)
+                if amount == 3:
+                    world.host("reader").isolate()
+                await pay(amount)
+            await asyncio.sleep(5)
+            world.host("reader").heal()
+            await following
+    assert sums == {0}
+
+
 class Crowd(dict[str, bytes]):
     def items(self) -> Any:
         raise AssertionError("went through all keys")
@@ -161,11 +207,11 @@ def test_a_change_of_one_key_does_not_decode_all_others() -> None:
     """Otherwise, a mirror of thousands of keys would block the program with each change."""
     numbers = Decoder(b"", dict[str, int])
     items = [Item(b"%d" % number, b"1", 1, 1, 1) for number in range(100)]
-    numbers.apply(Change(b"", None, 1, tuple(items)))
+    numbers.apply(Change(1, tuple(Event(item.key, item) for item in items), is_snapshot=True))
     numbers.build()
     numbers._raw = Crowd(numbers._raw)
     with mock.patch.object(mirror, "decode", side_effect=decode) as decoded:
-        numbers.apply(Change(b"7", items[7]._replace(value=b"2"), 2))
+        numbers.apply(Change(2, (Event(b"7", items[7]._replace(value=b"2")),)))
         value = numbers.build()
     assert value == {str(number): 1 for number in range(100)} | {"7": 2}
     assert decoded.call_count == 1
@@ -189,17 +235,17 @@ async def test_a_value_that_violates_a_field_constraint_is_not_used(world: World
 @simulate(seeds=1)
 async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> None:
     """A new leader may send a large store in many pieces, and answer reads in between."""
-    watch = Watch(1, b"", b"")
+    watch = Watch(1, WatchSpec(b"", b""))
     client = mock.Mock(begin_watch=lambda *_: watch, get=mock.AsyncMock(), timeout=5)
-    watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1)]))
+    watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1, None)]))
     numbers = await open_mirror(client, b"", dict[str, int], None)
     await asyncio.sleep(3)
     assert numbers.age < 2
-    watch.request()
-    watch.take(messages.Changes(1, 9, True, [(b"a", (b"2", 1, 8, 2), 8)], True))
+    watch.request(LinkProgress())
+    watch.take(messages.Changes(1, 9, True, [(b"a", (b"2", 1, 8, 2), 8, None)], True))
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age > 2) == ({"a": 1}, True)
-    watch.take(messages.Changes(1, 9, True, [(b"b", (b"3", 9, 9, 1), 9)]))
+    watch.take(messages.Changes(1, 9, True, [(b"b", (b"3", 9, 9, 1), 9, None)]))
     await asyncio.sleep(3)
     assert (numbers.value, numbers.age < 2) == ({"a": 2, "b": 3}, True)
     awake = time.clock_gettime

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+from unittest import mock
 
 import pytest
 
-from quorate import Code, Unsupported
+from quorate import Code, Compacted, Unsupported
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Change
@@ -15,8 +16,10 @@ from quorate.service.api.messages import (
     RequestKind,
 )
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.dispatcher import Dispatcher
-from quorate.service.client.rpc.watch import ChangeStream, Watch
+from quorate.service.client.rpc.watch import ChangeStream, Watch, WatchSpec
+from quorate.service.store import history
 from quorate.testing import World, simulate
 from service.client.helpers import spy
 from service.client.scripted import ScriptedClient
@@ -44,9 +47,9 @@ async def test_a_watch_that_got_no_answer_can_be_continued(world: World) -> None
                 await anext(changes)
             assert asyncio.get_running_loop().time() > before + 1
         start_replicas(world)
-        assert (await anext(changes)).items == ()
+        assert (await anext(changes)).is_snapshot
         asyncio.get_running_loop().call_later(1, lambda: asyncio.ensure_future(client.put("a", "")))
-        assert (await anext(changes)).key == b"a"
+        assert (await anext(changes)).events[0].key == b"a"
 
 
 @simulate(seeds=1)
@@ -54,7 +57,7 @@ async def test_a_watch_continues_after_a_wait_timed_out(world: World) -> None:
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client, asyncio.TaskGroup() as tasks:
         news = client.watch("colour")
-        assert await tasks.create_task(anext(news)) == Change(b"", None, 0, ())
+        assert await tasks.create_task(anext(news)) == Change(0, (), True, news.store_id)
         for number in (1, 2):
             with pytest.raises(TimeoutError):
                 await asyncio.wait_for(anext(news), 1)
@@ -82,23 +85,70 @@ async def test_a_watch_is_resumed_only_in_the_same_store(world: World) -> None:
             await client.put("colour", colour)
         former = client.watch("colour", since=0)
         kept = (await anext(former)).revision
-        assert (await anext(client.watch("colour", kept, former.store_id))).revision == 2
-        present = await anext(client.watch("colour", kept, former.store_id - 1))
-        assert [item.value for item in present.items or ()] == [b"green"]
+        same = client.watch("colour", since=kept, store_id=former.store_id)
+        assert (await anext(same)).revision == 2
+        other_id = former.store_id - 1
+        for stale in (client.watch(since=kept, store_id=other_id), client.watch(since=3)):
+            with pytest.raises(Compacted, match="another store"):
+                await anext(stale)
+        present = await anext(client.watch("colour", since=kept, store_id=other_id, resync=True))
+        assert present.is_snapshot
+        assert [item and item.value for _, item, _ in present.events] == [b"green"]
+
+
+@simulate(seeds=1)
+async def test_a_watch_of_a_range_tells_what_each_event_replaced(world: World) -> None:
+    start_replicas(world)
+    async with AsyncClient(ENDPOINTS) as client:
+        for key, value in ("a1", "b1", "c1", "d1", "b2"):
+            await client.put(key, value)
+        await client.delete("c")
+        changes = client.watch("b", end="d", since=0, previous=True)
+        events = [(await anext(changes)).events[0] for _ in range(4)]
+        assert [(key, new and new.value, old and old.value) for key, new, old in events] == [
+            (b"b", b"1", None),
+            (b"c", b"1", None),
+            (b"b", b"2", b"1"),
+            (b"c", None, b"1"),
+        ]
+
+
+@simulate(seeds=2)
+async def test_a_quiet_watch_in_a_busy_store_outlives_its_leader(world: World) -> None:
+    with mock.patch.object(history, "HISTORY_MAX", 50):
+        start_replicas(world)
+        async with AsyncClient(ENDPOINTS, timeout=30) as client:
+            changes = client.watch("jobs/")
+            await anext(changes)
+            for _ in range(20):
+                await asyncio.gather(*(client.put("other", "") for _ in range(10)))
+            await client.put("other", "")
+            await asyncio.sleep(2)
+            assert changes.revision == 201
+            assert changes.store_id, "an empty store has no id yet, so progress must name it"
+            world.host((await status(ENDPOINTS[0])).leader).crash()
+            await asyncio.gather(client.put("jobs/short", ""), client.delete("jobs/short"))
+            await asyncio.sleep(1)
+            assert changes.revision is not None
+            assert changes.revision < 202, "it must not run ahead of unread changes"
+            assert [(await anext(changes)).revision for _ in range(2)] == [202, 203]
 
 
 def test_the_store_id_of_a_stream_is_that_of_the_latest_change_read() -> None:
     """With the id of a later store, a program would miss its snapshot after a restart."""
-    watch = Watch(1, b"", b"", since=0)
+    watch = Watch(1, WatchSpec(b"", b"", since=0))
 
     async def follow() -> None:
         changes = ChangeStream(lambda: watch, lambda _: None)
-        watch.take(messages.Changes(1, 2, False, [(b"a", None, 1), (b"b", None, 2)], False, 7))
+        events = [(b"a", None, 1, None), (b"b", None, 2, None)]
+        watch.take(messages.Changes(1, 2, False, events, False, 7))
         assert (await anext(changes)).revision == 1
         watch.take(messages.Changes(1, 1, True, [], True, 8))  # a part of what the new store holds
         assert changes.store_id == 7
         watch.take(messages.Changes(1, 1, True, [], False, 8))
-        assert (await anext(changes)).items == ()
+        assert changes.store_id == 7
+        assert (await anext(changes)).store_id == 7
+        assert (await anext(changes)).is_snapshot
         assert changes.store_id == 8
 
     asyncio.run(follow())

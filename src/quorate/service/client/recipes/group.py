@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from quorate.service.api.errors import ServiceError, Unavailable
+from quorate.service.api.errors import ServiceError
 from quorate.service.client.recipes.lease import Lease, key_prefix
 from quorate.service.client.recipes.store import Store
 
@@ -52,10 +52,7 @@ async def membership(store: Store, group: str, info: Any, ttl_s: float) -> Async
 async def _join(store: Store, group: str, value: bytes, ttl_s: float) -> Lease:
     lease = Lease(store, ttl_s)
     try:
-        await lease.begin()
-        joined = await lease.put(lease.key_in(group_prefix(group)), value)
-        if not joined.succeeded:
-            raise Unavailable(f"the lease in group {group!r} ran out before it was used")
+        await lease.begin(group_prefix(group), value)
     except BaseException:
         await lease.end()
         raise

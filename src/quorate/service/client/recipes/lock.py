@@ -20,15 +20,16 @@ class _Watchdog:
         self.lease = lease
         self.has_fired = False
         self.earlier_cancellations = task.cancelling()
-        self._waiting = asyncio.create_task(self._watch(task))
+        self._task = task
+        lease.on_end = self._on_lease_end
 
-    async def _watch(self, task: asyncio.Task[Any]) -> None:
-        await self.lease.expired.wait()
-        self.has_fired = True
-        task.cancel()
+    def _on_lease_end(self) -> None:
+        if self.lease.expired.is_set() and not self.has_fired:  # not if the task has released it
+            self.has_fired = True
+            self._task.cancel()
 
     def stop(self) -> None:
-        self._waiting.cancel()
+        self.lease.on_end = None
 
 
 class Lock:
@@ -55,7 +56,7 @@ class Lock:
         self._contender = contender
         self._watchdog: _Watchdog | None = None
         # The locks of other tasks that entered this object while it was in use.
-        self._siblings: list[tuple[asyncio.Task[Any] | None, Lock]] = []
+        self._siblings: dict[asyncio.Task[Any] | None, list[Lock]] = {}
 
     @property
     def name(self) -> str:
@@ -126,7 +127,7 @@ class Lock:
         assert task is not None
         if self._is_in_use:
             sibling = await type(self)(Contender(self._contender.spec)).__aenter__()
-            self._siblings.append((task, sibling))
+            self._siblings.setdefault(task, []).append(sibling)
             return sibling
         await self.acquire()
         assert self._contender.lease is not None
@@ -141,11 +142,12 @@ class Lock:
         traceback: TracebackType | None,
     ) -> None:
         task = asyncio.current_task()
-        for owner, sibling in reversed(self._siblings):
-            if owner is task:
-                self._siblings.remove((owner, sibling))
-                await sibling.__aexit__(kind, error, traceback)
-                return
+        if siblings := self._siblings.get(task):
+            sibling = siblings.pop()
+            if not siblings:
+                del self._siblings[task]
+            await sibling.__aexit__(kind, error, traceback)
+            return
 
         watchdog = self._watchdog
         assert watchdog is not None

@@ -1,19 +1,21 @@
 """The queue behind a lock or semaphore, shared by the asyncio and the blocking lock.
 
-Each contender creates a key that is bound to its lease, and those with the oldest keys hold the
-lock. A holder that was paused may write before it notices that it has lost the lock: only a fence
-refuses such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
+Each contender creates a key that is bound to its lease and sorts after all earlier ones, and those
+with the first keys hold the lock. A waiter reads and watches only the keys just ahead of its own,
+so its cost does not depend on the length of the queue. Source: Hunt et al., ZooKeeper, USENIX ATC
+2010, section 2.4.
+
+A holder that was paused may write before it notices that it has lost the lock: only a fence refuses
+such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
 """
 
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import os
 import socket
 import time
 from collections import Counter
-from collections.abc import Iterator
 from operator import index
 from urllib.parse import unquote
 from weakref import WeakValueDictionary
@@ -22,11 +24,13 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, Unavailable
+from quorate.service.api.items import Item
+from quorate.service.api.messages import Range, sequential_key
+from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import prefix_end, seconds
 from quorate.service.client.recipes.lease import Lease, key_prefix
 from quorate.service.client.recipes.store import Store, unavailable_after, watching
-from quorate.service.client.rpc.watch import Watch
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
@@ -175,52 +179,80 @@ class Contender:
     async def _queue(self) -> bool:
         """Join the end of the queue and wait for the lock. Returns False if the lease ran out."""
         spec = self.spec
-        self.lease = lease = Lease(spec.store, spec.ttl_s)
-        await lease.begin()
+        lease = Lease(spec.store, spec.ttl_s)
+        self.lease = lease
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
-        key = lease.key_in(spec.prefix)
-        queued = await lease.put(key, msgspec.json.encode(holder))
-        if not queued.succeeded:
-            return False
-        try:
-            return await self._wait_for_turn(key, queued.revision)
-        except LockLost:
-            return False
-
-    async def _wait_for_turn(self, key: bytes, revision: int) -> bool:
-        spec = self.spec
-        start = spec.prefix
-        end = prefix_end(spec.prefix)
-        while True:
-            # Unlike a range, the first event of a watch is one snapshot and names its store.
-            with self._watching(start, end) as watch:
-                items = (await watch.next()).items or ()
-            if all(item.key != key for item in items):
-                return False
-            in_order = sorted((item.create_revision, item.key) for item in items)
-            ahead = [other for created, other in in_order if created < revision]
-            if len(ahead) < spec.permits:
-                self.token = fencing_token(watch.store_id, revision)
-                return self.held
+        queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
+        store_id = queued.store_id
+        if queued.position >= spec.permits:
             self._saw_holder = True
             if spec.wait_s == 0:
                 raise self._not_free()
-            await self._refuse_self_deadlock()
-            # Watch only the nearest ones, so that a release does not wake every waiter.
-            await self._wait_for_vacancy(set(ahead[1 - 2 * spec.permits :]))
-            # Nobody else can get ahead of this contender, so the next look can be narrower.
-            start = min(key, *ahead)
-            end = max(key, *ahead) + b"\0"
+            key = sequential_key(spec.prefix, queued.revision)
+            try:
+                store_id = await self._wait_for_turn(lease, key)
+            except LockLost:
+                return False
+        self.token = fencing_token(store_id, queued.revision)
+        return self.held
 
-    async def _wait_for_vacancy(self, keys: set[bytes]) -> None:
+    async def _wait_for_turn(self, lease: Lease, key: bytes) -> int:
+        """Wait until fewer keys than permits are ahead, and return the id of the store in which
+        that is so. Raises LockLost if the lease ends."""
+        await self._refuse_self_deadlock()
+        while True:
+            ahead, store_id = await self._nearest_ahead(lease, key)
+            if len(ahead) < self.spec.permits:
+                return store_id
+            await self._wait_for_vacancy(lease, ahead)
+
+    async def _nearest_ahead(self, lease: Lease, key: bytes) -> tuple[set[bytes], int]:
+        """The keys just ahead of `key`, and the id of the store.
+
+        For a lock, that is one key. For a semaphore, it is almost twice the permits. As many as the
+        permits would do, but then each release would make that many waiters look again.
+        """
+        spec = self.spec
+        wanted = 2 * spec.permits  # including its own
+        items: list[Item] = []
+        end = key + b"\0"
+        # Keys ahead can only disappear, so several pages need not be of one revision.
+        while len(items) < wanted:
+            request = Range(spec.prefix, end, limit=wanted - len(items), reverse=True)
+            page = await self._read_while_live(lease, request)
+            items += page.items
+            if not page.more:
+                break
+            end = items[-1].key
+        if not items or items[0].lease != lease.id:
+            raise LockLost("its key is gone")
+        return {item.key for item in items[1:]}, page.store_id
+
+    async def _read_while_live(self, lease: Lease, request: Range) -> RangeResult:
+        """Read a page. An outage costs a waiter its place only if its lease runs out."""
+        while (remaining_s := lease.remaining_s) > 0:
+            try:
+                return await self.spec.store.page(request, remaining_s)
+            except Unavailable as error:
+                if not error.retryable:
+                    raise
+        raise LockLost("the lease ended")
+
+    async def _wait_for_vacancy(self, lease: Lease, keys: set[bytes]) -> None:
         """Wait until fewer of `keys` exist than there are permits."""
-        with self._watching(min(keys), max(keys) + b"\0") as watch:
-            while len(keys) >= self.spec.permits:
-                change = await watch.next()
-                if change.items is not None:
-                    keys &= {item.key for item in change.items}
-                elif change.item is None:
-                    keys.discard(change.key)
+        if lease.remaining_s <= 0:
+            return
+        with watching(self.spec.store, min(keys), max(keys) + b"\0") as watch:
+            lease.on_end = lambda: watch.fail(LockLost("the lease ended"))
+            try:
+                while len(keys) >= self.spec.permits:
+                    change = await watch.next()
+                    if change.is_snapshot:
+                        keys &= {event.key for event in change.events}
+                    else:
+                        keys -= {event.key for event in change.events if event.item is None}
+            finally:
+                lease.on_end = None
 
     async def _refuse_self_deadlock(self) -> None:
         spec = self.spec
@@ -229,23 +261,6 @@ class Contender:
             await asyncio.sleep(spec.store.timeout)  # a timeout of the caller may end the wait
             if outer.held:
                 raise UsageError(f"this task has lock {spec.name!r}, and waits for itself")
-
-    @contextlib.contextmanager
-    def _watching(self, start: bytes, end: bytes) -> Iterator[Watch]:
-        """A watch that raises LockLost when the lease ends, even if no replica can report that."""
-        assert self.lease is not None
-        renewal = self.lease.renewal
-        assert renewal is not None
-        with watching(self.spec.store, start, end) as watch:
-
-            def fail(_: asyncio.Task[None]) -> None:
-                watch.fail(LockLost("the lease ended"))
-
-            renewal.add_done_callback(fail)
-            try:
-                yield watch
-            finally:
-                renewal.remove_done_callback(fail)
 
     def _not_free(self) -> TimeoutError:
         return TimeoutError(f"lock {self.spec.name!r} is not free after {self.spec.wait_s} s")
@@ -256,13 +271,14 @@ async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
     start = NAMESPACE.encode()
     with watching(store, start, prefix_end(start)) as watch:
         async with unavailable_after(store, timeout):
-            items = (await watch.next()).items or ()
+            snapshot = await watch.next()
+    items = [event.item for event in snapshot.events if event.item]
     entries = []
     ahead = Counter[str]()
     for item in sorted(items, key=lambda item: item.create_revision):
         name = unquote(item.key.decode().removeprefix(NAMESPACE).rpartition("/")[0])
         holder = msgspec.json.decode(item.value, type=Holder)
-        token = fencing_token(watch.store_id, item.create_revision)
+        token = fencing_token(snapshot.store_id, item.create_revision)
         entries.append(QueueEntry(name, token, holder, holds=ahead[name] < holder.permits))
         ahead[name] += 1
     return sorted(entries, key=lambda entry: entry.lock)

@@ -14,6 +14,7 @@ from quorate.service.api.errors import RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
 from quorate.service.client.recipes.store import Store, unavailable_after
+from quorate.service.client.rpc.watch import WatchSpec
 
 log = logging.getLogger("quorate")
 
@@ -31,7 +32,8 @@ class Mirror(Generic[T]):
 
     Created by `AsyncClient.mirror` and `Client.mirror`.
 
-    Reading it does no I/O, and works during an outage; `age` tells how stale it may be.
+    Reading it does no I/O, and works during an outage; `age` tells how stale it may be. Its value
+    is always that of one revision, so it never shows a part of a transaction.
 
     Example:
         >>> revision = client.put("limits/uploads", "20")
@@ -110,18 +112,20 @@ class Decoder(Generic[T]):
         self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`
 
     def apply(self, change: Change) -> None:
-        """Take an event of the watch."""
-        if change.items is not None:
+        """Take a revision or a snapshot."""
+        if change.is_snapshot:
             old = self._raw
-            new = self._raw = {self._name(item.key): item.value for item in change.items}
+            new = {self._name(key): item.value for key, item, _ in change.events if item}
+            self._raw = new
             self._dirty |= {name: None for name in (*new, *old) if old.get(name) != new.get(name)}
             return
-        name = self._name(change.key)
-        self._dirty[name] = None
-        if change.item is None:
-            self._raw.pop(name, None)
-        else:
-            self._raw[name] = change.item.value
+        for key, item, _ in change.events:
+            name = self._name(key)
+            self._dirty[name] = None
+            if item is None:
+                self._raw.pop(name, None)
+            else:
+                self._raw[name] = item.value
 
     def build(self) -> T:
         """A new value. Raises whatever the type raises if the keys do not fit it."""
@@ -204,7 +208,7 @@ class _Follower(Generic[T]):
     def _begin_watch(self) -> None:
         prefix = self._decoder.prefix
         self._loop = asyncio.get_running_loop()
-        self._watch = self._store.begin_watch(prefix, prefix_end(prefix))
+        self._watch = self._store.begin_watch(WatchSpec(prefix, prefix_end(prefix)))
 
     def _start_tasks(self) -> None:
         following = self._loop.create_task(self._follow())

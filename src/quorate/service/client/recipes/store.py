@@ -12,9 +12,10 @@ from typing import Protocol
 
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.results import WriteResult
+from quorate.service.api.messages import Range
+from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import seconds
-from quorate.service.client.rpc.watch import Watch
+from quorate.service.client.rpc.watch import Watch, WatchSpec
 
 
 class Store(Protocol):
@@ -36,6 +37,10 @@ class Store(Protocol):
         """The id of the store that answered the latest read."""
 
     @property
+    def is_connected(self) -> bool:
+        """Whether requests are on their way to a leader, and not waiting for one to be found."""
+
+    @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
 
@@ -50,6 +55,9 @@ class Store(Protocol):
     async def get(self, key: bytes, timeout: float | None = None) -> Item | None:
         """Read a key. Watches have received all earlier changes when this returns."""
 
+    async def page(self, request: Range, timeout: float | None = None) -> RangeResult:
+        """Read one page of a range."""
+
     async def compare_and_set(
         self, key: bytes, expected: bytes | None, value: bytes, timeout: float | None = None
     ) -> WriteResult:
@@ -63,11 +71,11 @@ class Store(Protocol):
 
     # Leases.
 
-    async def grant(self, ttl_s: float) -> int:
-        """Create a lease, and return its id."""
+    def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
+        """Create a key that sorts after all others with this prefix, and a lease that ends with it.
 
-    async def put_leased(self, key: bytes, value: bytes, lease_id: int) -> WriteResult:
-        """Set a key until a lease ends. It does not succeed if the lease has ended."""
+        The result has the `lease`, the key's `position`, and the `revision` for `sequential_key`.
+        """
 
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has ended."""
@@ -77,8 +85,8 @@ class Store(Protocol):
 
     # Watches.
 
-    def begin_watch(self, start: bytes, end: bytes) -> Watch:
-        """Watch the keys from `start` up to, but not including, `end`."""
+    def begin_watch(self, spec: WatchSpec) -> Watch:
+        """Begin a watch."""
 
     def end_watch(self, watch: Watch) -> None:
         """End a watch."""
@@ -86,8 +94,8 @@ class Store(Protocol):
 
 @contextlib.contextmanager
 def watching(store: Store, start: bytes, end: bytes) -> Iterator[Watch]:
-    """A watch that ends with the `with` block."""
-    watch = store.begin_watch(start, end)
+    """A watch that begins with a snapshot, resynchronizes, and ends with the `with` block."""
+    watch = store.begin_watch(WatchSpec(start, end))
     try:
         yield watch
     finally:

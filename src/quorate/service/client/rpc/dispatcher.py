@@ -27,7 +27,7 @@ from quorate.service.api.results import WriteResult
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.leader import RETRY_S, Connector, LinkKeeper
 from quorate.service.client.rpc.session import Session
-from quorate.service.client.rpc.watch import Watch
+from quorate.service.client.rpc.watch import Watch, WatchSpec, WatchTable
 
 TICK_S = 0.01
 """The shortest time between two checks of pending calls."""
@@ -140,7 +140,7 @@ class Dispatcher:
         self._ids = count(1)  # of queries and watches
         self._session = Session(self._time())
         self._reads = _PendingReads(self._ids)
-        self._watches: dict[int, Watch] = {}
+        self._watches = WatchTable(self._ids, self._send_if_linked)
         self._flush_is_scheduled = False
         self._timer: asyncio.TimerHandle | None = None
         self._next_check = math.inf  # of pending writes and reads; infinite if there are none
@@ -158,8 +158,7 @@ class Dispatcher:
         self.keeper.stop()
         self._session.fail_all(why)
         self._reads.fail_all(Unavailable, why)
-        for watch in self._watches.values():
-            watch.fail(Unavailable(why))
+        self._watches.fail_all(why)
         if self._timer is not None:
             self._timer.cancel()
 
@@ -181,23 +180,21 @@ class Dispatcher:
         self._reads.unsent.append(read)
         return read.future
 
-    def begin_watch(self, start: bytes, end: bytes, since: int, store_id: int) -> Watch:
+    def begin_watch(self, spec: WatchSpec) -> Watch:
         """Begin a watch, which is resumed on each new link."""
         self._connector.check_watches_supported()
-        watch = Watch(next(self._ids), start, end, since, store_id)
-        self._watches[watch.id] = watch
-        if self.keeper.link is not None:
-            self.keeper.link.write(watch.request())
+        watch = self._watches.begin(spec)
         if self._timer is None:  # otherwise a silent replica would get more time
             self._check_by(math.inf)
         return watch
 
     def end_watch(self, watch: Watch) -> None:
         """End a watch, unless it has ended or belongs to another dispatcher."""
-        if self._watches.get(watch.id) is watch:
-            del self._watches[watch.id]
-            if self.keeper.link is not None:
-                self.keeper.link.write(messages.Unwatch(watch.id))
+        self._watches.end(watch)
+
+    def _send_if_linked(self, message: Any) -> None:
+        if self.keeper.link is not None:
+            self.keeper.link.write(message)
 
     def _schedule(self, timeout_s: float) -> float:
         """Make sure that a new request is sent and checked in time. Returns its deadline."""
@@ -235,8 +232,7 @@ class Dispatcher:
         self._waiting_since = link.hello_at
         self._resend(link)
         self._reads.requeue()
-        for watch in self._watches.values():
-            link.write(watch.request())
+        self._watches.on_connected()
         self._flush()
 
     def on_leaving(self, link: Link) -> None:
@@ -248,9 +244,7 @@ class Dispatcher:
         why = str(error)
         self._session.expire(math.inf, why, IncompatibleVersion)
         self._reads.fail_all(IncompatibleVersion, why)
-        for watch in self._watches.values():
-            if not watch.store_id:
-                watch.fail(IncompatibleVersion(why))
+        self._watches.expire(math.inf, why, IncompatibleVersion)
 
     def on_message(self, link: Link, message: Any) -> None:
         """Handle a message that came over `link`."""
@@ -267,9 +261,9 @@ class Dispatcher:
             self.store_id = message.store_id
             self._reads.on_answer(message)
         elif kind is messages.Changes:
-            watch = self._watches.get(message.id)
-            if watch is not None and watch.take(message):
-                link.write(watch.request())  # too many changes are unread: begin again
+            self._watches.on_changes(message)
+        elif kind is messages.Progress:
+            self._watches.on_progress(message)
         elif kind is messages.Refused:
             self._on_refused(link, message)
         elif kind is messages.Pong:
@@ -291,8 +285,8 @@ class Dispatcher:
             link.close()  # its other answers belong to the former session
         elif is_write:
             self._on_write_refused(link, refusal)
-        elif (watch := self._watches.get(refusal.id)) is not None:
-            watch.fail(refusal.error())
+        elif refusal.kind is messages.RequestKind.WATCH:
+            self._watches.on_refused(refusal)
         else:
             self._reads.on_refused(link, refusal)
 
@@ -341,8 +335,7 @@ class Dispatcher:
         why = self.timeout_message
         self.keeper.revive()
         due = min(self._session.expire(now, why), self._reads.expire(now, why))
-        for watch in self._watches.values():
-            watch.expire(now, why)
+        self._watches.expire(now, why, Unavailable)
 
         has_calls = bool(self._session or self._reads)
         due = min(due, self._check_silence(now, 1.0 if has_calls else WATCH_ONLY_FACTOR))

@@ -18,7 +18,7 @@ import msgspec
 from quorate._util.fork import cached_pid, current_pid
 from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import LeaseExpired, Unavailable, WrongStore
+from quorate.service.api.errors import Unavailable, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import seconds
@@ -26,7 +26,7 @@ from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
-from quorate.service.client.rpc.watch import NO_REVISION, Watch
+from quorate.service.client.rpc.watch import Watch, WatchSpec
 from quorate.service.config import (
     Members,
     Where,
@@ -101,6 +101,11 @@ class ServiceHandle:
     def store_id(self) -> int:
         """The id of the store that answered the latest read."""
         return 0 if self._dispatcher is None else self._dispatcher.store_id
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether requests are on their way to a leader, and not waiting for one to be found."""
+        return self._dispatcher is not None and self._dispatcher.keeper.link is not None
 
     @property
     def timeout_message(self) -> str:
@@ -223,16 +228,9 @@ class ServiceHandle:
         except WrongStore:
             return False
 
-    async def grant(self, ttl_s: float) -> int:
-        """Create a lease that ends with its last key, and return its id."""
-        return (await self.write(messages.Grant(int(ttl_s * 1000), ends_with_keys=True))).lease
-
-    async def put_leased(self, key: bytes, value: bytes, lease_id: int) -> WriteResult:
-        """Set a key until a lease ends."""
-        try:
-            return await self.write(messages.Put(key, value, lease_id))
-        except LeaseExpired:
-            return WriteResult(succeeded=False)
+    def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
+        """Create a key that sorts after all others with this prefix, with a lease of its own."""
+        return self.write(messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True))
 
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has ended."""
@@ -248,13 +246,11 @@ class ServiceHandle:
         async with ServiceHandle(self.location(), self.timeout / 2) as temporary:
             await temporary.write(command)
 
-    def begin_watch(
-        self, start: bytes, end: bytes, since: int = NO_REVISION, store_id: int = 0
-    ) -> Watch:
-        """Watch the keys from `start` up to, but not including, `end`."""
+    def begin_watch(self, spec: WatchSpec) -> Watch:
+        """Begin a watch."""
         dispatcher = self._bind()
-        messages.validate_bound(max(len(start), len(end)))
-        return dispatcher.begin_watch(start, end, since, store_id)
+        messages.validate_bound(max(len(spec.start), len(spec.end)))
+        return dispatcher.begin_watch(spec)
 
     def end_watch(self, watch: Watch) -> None:
         """End a watch."""

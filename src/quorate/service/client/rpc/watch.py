@@ -1,4 +1,4 @@
-"""Watches of keys: changes in order, resumed without a gap after a connection breaks."""
+"""Watches of keys: whole revisions in order, resumed without a gap after a connection breaks."""
 
 from __future__ import annotations
 
@@ -6,19 +6,54 @@ import asyncio
 import contextlib
 import math
 from collections import deque
-from collections.abc import AsyncGenerator, Callable
-from typing import Any
+from collections.abc import AsyncGenerator, Callable, Iterable, Iterator
+from itertools import groupby
+from operator import itemgetter
+from typing import Any, NamedTuple
+
+import msgspec
 
 from quorate.service.api import messages
-from quorate.service.api.errors import RequestFailed, Unavailable
-from quorate.service.api.items import Change, Item
+from quorate.service.api.errors import Code, RequestFailed, ServiceError, Unavailable
+from quorate.service.api.items import Change, Event, Item
+from quorate.service.api.messages import NO_REVISION
 
-NO_REVISION = -1
-"""The `since` of a watch that begins with a snapshot of all items."""
-WAITING_MAX = 100_000
-"""With more unread changes than this, a watch begins again with a snapshot."""
-WAITING_BYTES_MAX = 64 << 20
-"""The same limit for the bytes in their values."""
+UNREAD_BYTES_MAX = 64 << 20
+"""A watch is suspended while its unread changes take more memory than this."""
+EVENT_BYTES = 500
+"""About the memory that an event takes without its key and values."""
+
+
+class WatchSpec(msgspec.Struct, frozen=True):
+    """What to watch: the keys from `start` up to, but not including, `end` (b"": no end).
+
+    Attributes:
+        since: The revision after which to begin; NO_REVISION to begin with a snapshot.
+        store_id: The store to which `since` refers; 0 for any.
+        previous: Whether events include the items that they replace.
+        resync: Whether a new snapshot takes the place of changes that are gone. Otherwise the
+            watch ends with Compacted.
+    """
+
+    start: bytes
+    end: bytes
+    since: int = NO_REVISION
+    store_id: int = 0
+    previous: bool = False
+    resync: bool = True
+
+
+class Position(NamedTuple):
+    """A point in the history of a store."""
+
+    revision: int
+    store_id: int
+
+
+class LinkProgress:
+    """The position that the watches on one link have reached, unless they are catching up."""
+
+    position = Position(NO_REVISION, 0)
 
 
 class Watch:
@@ -26,69 +61,81 @@ class Watch:
 
     Attributes:
         id: The number by which messages refer to it.
+        spec: What it watches.
         changes: The unread changes.
-        store_id: The store that they are from; 0 until a replica has answered.
+        is_answered: Whether a replica has answered.
         deadline: It fails unless a replica has answered by then, on the event loop's clock.
         is_catching_up: Whether earlier changes may still be on their way.
+        resume: Set while the watch is suspended. It is called once all changes have been read.
     """
 
-    def __init__(
-        self, id: int, start: bytes, end: bytes, since: int = NO_REVISION, store_id: int = 0
-    ) -> None:
+    def __init__(self, id: int, spec: WatchSpec) -> None:
         self.id = id
+        self.spec = spec
         self.changes: deque[Change] = deque()
-        self.store_id = 0
+        self.is_answered = False
         self.deadline = math.inf
-        self.is_catching_up = False
-        self._start = start
-        self._end = end
-        self._since = since
-        self._expected_store_id = store_id
+        self.is_catching_up = True
+        self.resume: Callable[[Watch], None] | None = None
+        self._position = Position(spec.since, spec.store_id)
+        self._progress = LinkProgress()
         self._unread_bytes = 0
-        self._snapshot: list[Item] = []  # it may come in several messages
+        self._fragments: list[messages.WatchEvent] = []  # of a revision or snapshot
         self._wakeup = asyncio.Event()
         self._error: Exception | None = None
 
-    def request(self) -> messages.Watch:
-        """The request that resumes the watch from here."""
-        self._snapshot.clear()
+    @property
+    def position(self) -> Position:
+        """The point up to which all changes have arrived."""
+        reported = self._progress.position
+        if self.is_catching_up or reported.revision <= self._position.revision:
+            return self._position
+        return reported
+
+    @property
+    def is_full(self) -> bool:
+        """Whether too much is unread. A single change may be of any size."""
+        return self._unread_bytes > UNREAD_BYTES_MAX and len(self.changes) > 1
+
+    def interrupt(self) -> None:
+        """Note that no more messages will come for the latest request."""
+        self._position = self.position
         self.is_catching_up = True
-        store_id = self.store_id or self._expected_store_id
-        return messages.Watch(self.id, self._start, self._end, self._since, store_id)
+        self._fragments = []
 
-    def take(self, message: messages.Changes) -> bool:
-        """Take changes. Returns whether too many are unread, so that the watch must begin again."""
-        self.store_id = message.store_id
-        self.deadline = math.inf
-        if message.reset:
-            self._since = NO_REVISION
-            self.changes.clear()
-            self._unread_bytes = 0
-            self._snapshot += (Item(key, *item) for key, item, _ in message.events)
+    def request(self, progress: LinkProgress, *, snapshot: bool = False) -> messages.Watch:
+        """The request that resumes the watch from here, or from a new snapshot."""
+        self.interrupt()
+        self._progress = progress
+        spec = self.spec
+        since, store_id = (NO_REVISION, 0) if snapshot else self._position
+        return messages.Watch(self.id, spec.start, spec.end, since, store_id, spec.previous)
+
+    def take(self, message: messages.Changes) -> None:
+        """Take a page. The reader gets only revisions and snapshots that are complete."""
+        events = self._fragments
+        events += message.events
+        if message.is_snapshot:
             if message.more:
-                return False
-            self.changes.append(Change(b"", None, message.revision, tuple(self._snapshot)))
-            self._snapshot.clear()
-        elif self._since == NO_REVISION:
-            return False  # sent before the watch began again: a snapshot will follow
-        else:
-            for key, fields, revision in message.events:
-                if revision > self._since:
-                    item = None if fields is None else Item(key, *fields)
-                    self.changes.append(Change(key, item, revision))
-                    self._unread_bytes += len(item.value) if item else 0
-        self.is_catching_up = message.more
-        self._since = max(self._since, message.revision)
-        self._wakeup.set()
-        if len(self.changes) <= WAITING_MAX and self._unread_bytes <= WAITING_BYTES_MAX:
-            return False
-        self._since = NO_REVISION
-        return True
+                return
+            self._fragments = []
+            self._append(Change(message.revision, _events(events), True, message.store_id))
+        elif events and events[0][2] <= message.revision:
+            self._fragments = []
+            for revision, group in groupby(events, itemgetter(2)):
+                if revision <= message.revision:
+                    self._append(Change(revision, _events(group), False, message.store_id))
+                else:
+                    self._fragments += group
+        self._position = Position(message.revision, message.store_id)
+        self.is_answered = True
+        # A backlog may end before the revision of a Progress that has overtaken it.
+        self.is_catching_up = message.more or message.revision < self._progress.position.revision
 
-    def expire(self, now: float, why: str) -> None:
-        """End the watch if its deadline has passed."""
-        if self.deadline <= now:
-            self.fail(Unavailable(why))
+    def _append(self, change: Change) -> None:
+        self.changes.append(change)
+        self._unread_bytes += _size_bytes(change)
+        self._wakeup.set()
 
     def fail(self, error: Exception) -> None:
         """Let `next` raise `error` once all changes have been read."""
@@ -103,8 +150,111 @@ class Watch:
             self._wakeup.clear()
             await self._wakeup.wait()
         change = self.changes.popleft()
-        self._unread_bytes -= len(change.item.value) if change.item else 0
+        self._unread_bytes -= _size_bytes(change)
+        if self.resume is not None and not self.changes:
+            self.resume(self)
         return change
+
+
+def _events(events: Iterable[messages.WatchEvent]) -> tuple[Event, ...]:
+    return tuple(
+        Event(key, item and Item(key, *item), previous and Item(key, *previous))
+        for key, item, _, previous in events
+    )
+
+
+def _size_bytes(change: Change) -> int:
+    size = 0
+    for key, item, previous in change.events:
+        size += EVENT_BYTES + len(key)
+        size += (len(item.value) if item else 0) + (len(previous.value) if previous else 0)
+    return size
+
+
+class WatchTable:
+    """The watches of one client on one event loop. An idle watch costs no time.
+
+    Args:
+        ids: The source of ids for requests.
+        send: Sends a message to the leader, if there is a link.
+    """
+
+    def __init__(self, ids: Iterator[int], send: Callable[[Any], None]) -> None:
+        self._ids = ids
+        self._send = send
+        self._watches: dict[int, Watch] = {}
+        self._unanswered: dict[Watch, None] = {}
+        self._progress = LinkProgress()
+
+    def __bool__(self) -> bool:
+        return bool(self._watches)
+
+    def begin(self, spec: WatchSpec) -> Watch:
+        """Begin a watch, which is resumed on each new link."""
+        watch = Watch(next(self._ids), spec)
+        self._watches[watch.id] = watch
+        self._unanswered[watch] = None
+        self._send(watch.request(self._progress))
+        return watch
+
+    def end(self, watch: Watch) -> None:
+        """End a watch, unless it has ended or belongs to another table."""
+        if self._watches.get(watch.id) is watch:
+            del self._watches[watch.id]
+            self._unanswered.pop(watch, None)
+            watch.interrupt()
+            watch.resume = None
+            self._send(messages.Unwatch(watch.id))
+
+    def on_connected(self) -> None:
+        """Resume the watches on a new link."""
+        self._progress = LinkProgress()
+        for watch in self._watches.values():
+            if watch.resume is None:
+                self._send(watch.request(self._progress))
+
+    def on_changes(self, message: messages.Changes) -> None:
+        """Pass a page to its watch, and suspend that if its reader has fallen far behind."""
+        watch = self._watches.get(message.id)
+        if watch is None:
+            return
+        self._unanswered.pop(watch, None)
+        watch.take(message)
+        if watch.is_full:
+            self.end(watch)
+            watch.id = next(self._ids)  # pages for the old id may still be on their way
+            watch.resume = self._resume
+            self._watches[watch.id] = watch
+
+    def _resume(self, watch: Watch) -> None:
+        watch.resume = None
+        self._send(watch.request(self._progress))
+
+    def on_progress(self, message: messages.Progress) -> None:
+        """Advance all watches that are not catching up."""
+        self._progress.position = Position(message.revision, message.store_id)
+
+    def on_refused(self, refusal: messages.Refused) -> None:
+        """End a watch with the replica's error, or let it resynchronize."""
+        watch = self._watches.get(refusal.id)
+        if watch is None:
+            return
+        if refusal.code is Code.COMPACTED and watch.spec.resync:
+            self._send(watch.request(self._progress, snapshot=True))
+        else:
+            self.end(watch)
+            watch.fail(refusal.error())
+
+    def expire(self, now: float, why: str, failure: Callable[[str], ServiceError]) -> None:
+        """End the watches that no replica has answered by their deadline."""
+        for watch in [watch for watch in self._unanswered if watch.deadline <= now]:
+            self.end(watch)
+            watch.fail(failure(why))
+
+    def fail_all(self, why: str) -> None:
+        """End every watch: the client is closed."""
+        for watch in self._watches.values():
+            watch.fail(Unavailable(why))
 
 
 class ChangeStream(AsyncGenerator[Change, None]):
@@ -115,17 +265,34 @@ class ChangeStream(AsyncGenerator[Change, None]):
     The watch begins when the first change is awaited, and ends with `aclose` or when the stream is
     garbage-collected. Unlike a generator, the stream can be used again after a wait was cancelled,
     for example by a timeout.
-
-    Attributes:
-        store_id: The id of the store from which the latest change came; 0 before the first.
     """
 
     def __init__(self, begin: Callable[[], Watch], end: Callable[[Watch], None]) -> None:
-        self.store_id = 0
         self._begin = begin
         self._end = end
         self._watch: Watch | None = None
+        self._last_read = Position(NO_REVISION, 0)
         self._is_closed = False
+
+    @property
+    def revision(self) -> int | None:
+        """The revision up to which all changes have been read; None until that is known.
+
+        It also advances while only other keys change. So it is the best `since` for a later watch.
+        """
+        revision = self._position().revision
+        return None if revision == NO_REVISION else revision
+
+    @property
+    def store_id(self) -> int:
+        """The id of the store to which `revision` refers; 0 until that is known."""
+        return self._position().store_id
+
+    def _position(self) -> Position:
+        watch = self._watch
+        if watch is None or not watch.is_answered or watch.changes:
+            return self._last_read
+        return watch.position
 
     # The base class builds `__anext__` on `asend`, and `aclose` on `athrow`.
 
@@ -142,11 +309,11 @@ class ChangeStream(AsyncGenerator[Change, None]):
         try:
             change = await watch.next()
         except RequestFailed:
-            if watch is self._watch and not watch.store_id:  # no replica has answered: begin anew
+            if watch is self._watch and not watch.is_answered:  # the next call begins anew
                 self._end(watch)
                 self._watch = None
             raise
-        self.store_id = watch.store_id  # a copy: the watch may move on to another store meanwhile
+        self._last_read = Position(change.revision, change.store_id)
         return change
 
     async def athrow(self, error: Any, *_: Any) -> Change:
