@@ -19,7 +19,7 @@ from quorate.cli.service.failures import UNAVAILABLE
 from quorate.service.admin.backup import back_up
 from quorate.service.admin.backup_file import BackupWriter, read_backup
 from quorate.service.admin.restore import write_data_directory
-from quorate.service.api.messages import MemberAction, RaiseTokens
+from quorate.service.api.messages import Grant, MemberAction, Put, RaiseTokens
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.service.config import Members, Replica
@@ -139,6 +139,24 @@ async def test_a_restored_replica_passes_its_keys_on_but_has_no_locks(world: Wor
     async with AsyncClient(ADDRESSES["n2"].client, timeout=10) as client:
         assert await client.get("colour") == original
         assert await client.locks() == []
+
+
+@simulate(seeds=1)
+async def test_a_restored_key_ends_after_the_time_that_its_lease_had_left(world: World) -> None:
+    start(world, "old")
+    async with ServiceHandle("old", 10) as service:
+        lease = (await service.write(Grant(20_000))).lease
+        await service.write(Put(b"session", b"", lease))
+    await asyncio.sleep(10)
+    await back_up("old", backup_path(world), 10)
+    await asyncio.sleep(15)
+    await restore_on(world, "copy", backup_path(world))
+    start(world, "copy")
+    async with AsyncClient("copy", timeout=10) as client:
+        await asyncio.sleep(8)
+        assert await client.get("session") is not None
+        await asyncio.sleep(5)
+        assert await client.get("session") is None
 
 
 @pytest.mark.parametrize("order", [("monday", "tuesday"), ("tuesday", "monday")])
