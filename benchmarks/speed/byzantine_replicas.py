@@ -187,7 +187,9 @@ async def _use(
     ended = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         links = [
-            await stack.enter_async_context(AsyncClient(str(cluster.cluster_file), TIMEOUT_S))
+            await stack.enter_async_context(
+                AsyncClient(str(cluster.cluster_file), timeout=TIMEOUT_S)
+            )
             for _ in range(CONNECTIONS)
         ]
         users = [User(i, links[i % CONNECTIONS], recorder) for i in range(clients)]

@@ -38,12 +38,12 @@ def endpoints(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 def ready_client(source: str, endpoints: str, runner: asyncio.Runner, stack: ExitStack) -> object:
     """A client of the kind that an example needs, on an empty store."""
-    client = stack.enter_context(quorate.Client(endpoints, TIMEOUT_S))
+    client = stack.enter_context(quorate.Client(endpoints, timeout=TIMEOUT_S))
     for item in client.range():
         client.delete(item.key)
     if not re.search(r"\b(await|async)\b", source):
         return client
-    async_client = quorate.AsyncClient(endpoints, TIMEOUT_S)
+    async_client = quorate.AsyncClient(endpoints, timeout=TIMEOUT_S)
     stack.callback(lambda: runner.run(async_client.close()))
     return async_client
 

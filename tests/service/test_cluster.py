@@ -38,7 +38,7 @@ def cluster(tmp_path: Path) -> Iterator[LocalCluster]:
 
 
 def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "v") == 1
         item = client.get("k")
         assert item is not None
@@ -62,7 +62,7 @@ def test_put_get_range_compare_and_delete(cluster: LocalCluster) -> None:
 
 def test_many_callers_share_one_client(cluster: LocalCluster) -> None:
     async def work() -> list[int]:
-        async with AsyncClient(cluster.endpoints, HANG_S) as client:
+        async with AsyncClient(cluster.endpoints, timeout=HANG_S) as client:
             return list(await asyncio.gather(*(client.put(f"k{i}", "v") for i in range(2000))))
 
     assert sorted(asyncio.run(work())) == list(range(1, 2001))
@@ -76,7 +76,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
     done = threading.Event()
 
     def write() -> None:
-        with Client(cluster.endpoints, HANG_S) as client:
+        with Client(cluster.endpoints, timeout=HANG_S) as client:
             while not done.is_set():
                 number = attempted[0] = attempted[0] + 1
                 try:
@@ -103,7 +103,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
         done.set()
         writer.join()
     assert acknowledged
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         for key, number in acknowledged.items():
             item = client.get(key)
             assert item is not None
@@ -112,7 +112,7 @@ def test_kills_at_random_moments_lose_no_acknowledged_write(cluster: LocalCluste
 
 
 def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "1") == 1
         old = cluster.leader()
         cluster.crash(old)
@@ -124,20 +124,20 @@ def test_the_cluster_goes_on_without_its_leader(cluster: LocalCluster) -> None:
 
 
 def test_everything_is_there_after_all_were_killed_and_restarted(cluster: LocalCluster) -> None:
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         for number in range(100):
             client.put(f"k{number:02}", str(number))
     for node in sorted(cluster.processes):
         cluster.crash(node)
     cluster.start()
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert [int(item.value) for item in client.range("k")] == list(range(100))
 
 
 def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one(
     cluster: LocalCluster,
 ) -> None:
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         unknown = None
         while unknown is None:
             revision = client.put("k", "1")
@@ -149,7 +149,7 @@ def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one
             if isinstance(caught.value, OutcomeUnknown):
                 unknown = caught.value
             cluster.start()
-        happened = client.resolve(unknown, HANG_S)
+        happened = client.resolve(unknown, timeout=HANG_S)
         item = client.get("k")
     assert item is not None
     assert (item.value, happened) in [(b"1", None), (b"2", changed(revision + 1))]
@@ -162,7 +162,7 @@ def test_without_any_replica_a_write_certainly_does_not_happen() -> None:
 
 def test_a_value_that_is_too_long_is_refused_before_it_is_sent(cluster: LocalCluster) -> None:
     with (
-        Client(cluster.endpoints, HANG_S) as client,
+        Client(cluster.endpoints, timeout=HANG_S) as client,
         pytest.raises(InvalidArgument, match="at most 524288 bytes"),
     ):
         client.put("k", b"x" * (messages.VALUE_BYTES_MAX + 1))
@@ -179,7 +179,7 @@ def test_garbage_on_either_port_ends_only_its_own_connection(
             link.shutdown(socket.SHUT_WR)
             while link.recv(4096):
                 pass
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "v") == 1
 
 
@@ -187,7 +187,7 @@ def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with LocalCluster(tmp_path, 3, free_port(), record=True) as cluster:
-        with Client(cluster.endpoints, HANG_S) as client:
+        with Client(cluster.endpoints, timeout=HANG_S) as client:
             for number in range(50):
                 client.put(f"k{number}", "v")
                 client.get(f"k{number}")
@@ -252,7 +252,7 @@ def test_a_replica_with_another_secret_is_kept_out(tmp_path: Path) -> None:
         pass
     stranger = msgspec.structs.replace(cluster.configs[0], secret="x" * 32, directory="n1")
     save_config(stranger, cluster.directory / "n1.toml")
-    with cluster, Client(cluster.endpoints, HANG_S) as client:
+    with cluster, Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.put("k", "v") == 1
         report = wait_for_report(cluster.endpoints[0])
         assert (report.leads, report.revision) == (False, 0)

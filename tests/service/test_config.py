@@ -190,7 +190,10 @@ def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
 
 
 def test_the_error_for_an_unknown_host_mentions_folders() -> None:
-    with Client("no-such-host-or-folder", 0.3) as client, pytest.raises(Unavailable) as caught:
+    with (
+        Client("no-such-host-or-folder", timeout=0.3) as client,
+        pytest.raises(Unavailable) as caught,
+    ):
         client.get("colour")
     assert "a folder would be ./no-such-host-or-folder" in str(caught.value)
 

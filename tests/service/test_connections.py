@@ -53,7 +53,7 @@ def test_a_call_ends_with_its_timeout_although_others_may_wait_longer() -> None:
             for timeout in (1.0, 0.02, 0.3):
                 began = asyncio.get_running_loop().time()
                 with pytest.raises(Unavailable):
-                    await client.get("key", timeout)
+                    await client.get("key", timeout=timeout)
                 took = asyncio.get_running_loop().time() - began
                 assert timeout <= took < timeout + 0.02
             for name in NAMES:

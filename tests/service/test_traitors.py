@@ -35,7 +35,10 @@ async def use(members: Members, kill: Any = None) -> tuple[Operation, ...]:
     """What users see, each of whom does the same number of operations. `kill` runs halfway
     through."""
     recorder = Recorder()
-    async with AsyncClient(members, PATIENT_S) as one, AsyncClient(members, PATIENT_S) as other:
+    async with (
+        AsyncClient(members, timeout=PATIENT_S) as one,
+        AsyncClient(members, timeout=PATIENT_S) as other,
+    ):
         users = [User(number, (one, other)[number % 2], recorder) for number in range(USERS)]
 
         async def work(user: User) -> None:
@@ -84,13 +87,13 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
     """The replicas recover from the last checkpoint and from what they accepted after it."""
     count = CHECKPOINT_INTERVAL + 10
     with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster:
-        with Client(str(cluster.cluster_file), PATIENT_S) as client:
+        with Client(str(cluster.cluster_file), timeout=PATIENT_S) as client:
             for number in range(count):
                 client.put(f"k{number:03}", str(number))
         for node in sorted(cluster.processes):
             cluster.crash(node)
         cluster.start()
-        with Client(str(cluster.cluster_file), PATIENT_S) as client:
+        with Client(str(cluster.cluster_file), timeout=PATIENT_S) as client:
             assert [int(item.value) for item in client.range("k")] == list(range(count))
 
 
@@ -98,7 +101,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
 def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path: Path) -> None:
     with (
         LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
-        Client(cluster.cluster_file, PATIENT_S) as client,
+        Client(cluster.cluster_file, timeout=PATIENT_S) as client,
     ):
         client.put("key", "value")
         cluster.stop()
@@ -137,7 +140,10 @@ def test_one_liar_is_not_believed_but_two_are(tmp_path: Path, liars: int, seen: 
     """At least f + 1 replicas must agree. With that many liars, nothing is certain."""
 
     async def body() -> None:
-        async with replicas(tmp_path) as cluster, AsyncClient(cluster.members, PATIENT_S) as client:
+        async with (
+            replicas(tmp_path) as cluster,
+            AsyncClient(cluster.members, timeout=PATIENT_S) as client,
+        ):
             await client.put("colour", "green")
             servers = list(cluster.servers.values())
             for server in servers[:liars]:

@@ -118,7 +118,7 @@ class FaultyCluster(LocalCluster):
         self._run(self._clear())
 
     async def _clear(self) -> None:
-        async with AsyncClient(self.endpoints, LEADER_TIMEOUT_S) as client:
+        async with AsyncClient(self.endpoints, timeout=LEADER_TIMEOUT_S) as client:
             items = await client.range()
             await asyncio.gather(*(client.delete(item.key) for item in items))
 

@@ -28,7 +28,7 @@ def endpoints(cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture
 def client(cluster: LocalCluster) -> Iterator[Client]:
-    with Client(cluster.endpoints, HANG_S) as client:
+    with Client(cluster.endpoints, timeout=HANG_S) as client:
         yield client
 
 

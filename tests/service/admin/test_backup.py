@@ -201,7 +201,7 @@ def test_a_folder_is_backed_up_and_restored_as_a_cluster(
     backup = str(tmp_path / "backup")
     cluster = tmp_path / "cluster"
     items = {f"key{number}".encode(): 200_000 * (b"%d" % number) for number in range(3)}
-    with Client(folder, HANG_S) as client, client.lock("invoices") as former:
+    with Client(folder, timeout=HANG_S) as client, client.lock("invoices") as former:
         for key, value in items.items():
             client.put(key, value)
         assert quorate(["backup", backup, "--endpoints", str(folder), "--json"]) == 0
@@ -227,7 +227,7 @@ def test_the_command_in_the_error_of_a_fence_lets_new_holders_in(
     from_the_future = mock.Mock(token=1 << 52)
     with fence_file(report, from_the_future):
         pass
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         with pytest.raises(Fenced) as caught, client.lock("a") as lock, fence_file(report, lock):
             pass
         (command,) = re.findall("`quorate (.*)`", str(caught.value))

@@ -25,7 +25,7 @@ def test_a_folder_grows_into_a_cluster_with_its_data_whichever_replica_starts_fi
 ) -> None:
     """Two empty replicas are a majority of three, and so could lose everything."""
     port = free_port()
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
         assert quorate(["grow", str(folder), *(f"127.0.0.1:{port + i}" for i in range(3))]) == 0
         cluster = LocalCluster(folder)
@@ -55,7 +55,7 @@ def test_replicas_without_the_data_of_a_folder_do_not_found_a_cluster(
     folder: Path, has_data: bool
 ) -> None:
     """This happens if n1.toml was copied to its host, but the folder was not."""
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         assert client.put("colour", "green") if has_data else client.get("colour") is None
     assert quorate(["grow", str(folder), "host1", "host2", "host3"]) == 0
     for path in folder.glob("n*.toml"):
@@ -70,7 +70,7 @@ LOOPBACKS = ["127.0.0.1", "[::1]"] if Path("/proc/net/if_inet6").exists() else [
 def test_a_new_folder_becomes_an_empty_cluster(folder: Path, host: str) -> None:
     (folder / "lost+found").mkdir(parents=True)  # it may be a new disk
     assert quorate(["grow", str(folder), f"{host}:{free_port()}"]) == 0
-    with LocalCluster(folder) as cluster, Client(cluster.endpoints, HANG_S) as client:
+    with LocalCluster(folder) as cluster, Client(cluster.endpoints, timeout=HANG_S) as client:
         assert client.range("") == []
         client.put("colour", "green")
 
@@ -78,7 +78,7 @@ def test_a_new_folder_becomes_an_empty_cluster(folder: Path, host: str) -> None:
 def test_a_folder_that_was_grown_for_the_wrong_hosts_can_be_grown_again(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
         assert quorate(["grow", str(folder), "host2", "host1"]) == 0
         assert quorate(["grow", str(folder), "host1", "host2"]) == BAD_ARGUMENTS

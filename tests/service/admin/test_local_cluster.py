@@ -112,12 +112,15 @@ def test_a_replica_that_another_process_runs_does_not_stop_the_others_from_start
 def test_replicas_stop_when_asked_and_keep_everything(tmp_path: Path) -> None:
     port = free_port()
     with LocalCluster(tmp_path, 3, port) as cluster:
-        with Client(cluster.endpoints, HANG_S) as client:
+        with Client(cluster.endpoints, timeout=HANG_S) as client:
             client.put("k", "v")
         processes = list(cluster.processes.values())
         cluster.stop()
         assert [process.returncode for process in processes] == [0, 0, 0]
-    with LocalCluster(tmp_path, 3, port) as cluster, Client(cluster.endpoints, HANG_S) as client:
+    with (
+        LocalCluster(tmp_path, 3, port) as cluster,
+        Client(cluster.endpoints, timeout=HANG_S) as client,
+    ):
         item = client.get("k")
     assert item is not None
     assert item.value == b"v"

@@ -59,7 +59,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
     done = threading.Event()
 
     def write(writer: int) -> None:
-        with Client(cluster.endpoints, 2) as client:
+        with Client(cluster.endpoints, timeout=2) as client:
             for number in itertools.count():
                 if done.is_set():
                     return
@@ -99,7 +99,7 @@ def test_the_last_disk_has_all_acknowledged_writes_thanks_to_its_votes(
     assert "only the lost replicas had are missing" in " ".join(capsys.readouterr().err.split())
     assert contents(disk) == before
     assert run(["restore", str(tmp_path / "backup"), str(saved)]) == 0
-    with Client(saved, HANG_S) as client:
+    with Client(saved, timeout=HANG_S) as client:
         assert {*acknowledged} <= {item.key.decode() for item in client.range("")}
 
 

@@ -60,7 +60,7 @@ class ScriptedClient(AsyncClient):
     """A client for which `await client.next_replica()` gives the other end of each connection."""
 
     def __init__(self, timeout: float = 60) -> None:
-        super().__init__(["nowhere:1"], timeout)
+        super().__init__(["nowhere:1"], timeout=timeout)
         connector = ScriptedConnector()
         channel_of(self).new_connector = lambda: connector
         self.next_replica = connector.next_replica

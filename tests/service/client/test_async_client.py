@@ -79,7 +79,11 @@ def test_a_call_can_have_its_own_timeout() -> None:
         ):  # the client's own timeout is longer
             with pytest.raises(OutcomeUnknown):
                 await client.put("a", "1", timeout=0.1)
-            for call in (client.get("a", 0.1), client.range(timeout=0.1), client.locks(0.1)):
+            for call in (
+                client.get("a", timeout=0.1),
+                client.range(timeout=0.1),
+                client.locks(timeout=0.1),
+            ):
                 with pytest.raises(Unavailable):
                     await call
 

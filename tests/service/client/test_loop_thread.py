@@ -17,7 +17,8 @@ def call(runs, *work):
         said.add(str(error))
 
 said = set()
-client, other = quorate.Client("127.0.0.1:1", 0.1), quorate.AsyncClient("127.0.0.1:1", 0.1)
+client = quorate.Client("127.0.0.1:1", timeout=0.1)
+other = quorate.AsyncClient("127.0.0.1:1", timeout=0.1)
 with client, asyncio.Runner() as runner:
     call(client.get, "a")
     call(runner.run, other.get("a"))
@@ -53,7 +54,7 @@ def ask():
     except quorate.Unavailable as error:
         print(error, flush=True)
 
-client = quorate.Client("127.0.0.1:1", 0.1)
+client = quorate.Client("127.0.0.1:1", timeout=0.1)
 ask()
 time.sleep(0.1)  # until its thread waits, or else the child might miss what that had locked
 if not ctypes.PyDLL(None).fork():
@@ -79,7 +80,7 @@ async def serve():
     served.set()
     await asyncio.sleep(60)
 
-client, served = quorate.AsyncClient("127.0.0.1:1", 0.1), threading.Event()
+client, served = quorate.AsyncClient("127.0.0.1:1", timeout=0.1), threading.Event()
 threading.Thread(target=asyncio.run, args=[serve()], daemon=True).start()
 served.wait()
 time.sleep(0.1)
@@ -103,7 +104,7 @@ def test_a_fork_that_python_does_not_know_of_is_noticed(program: str) -> None:
 
 IDLE = """
 import time, quorate
-client = quorate.Client("127.0.0.1:1", 0.1)
+client = quorate.Client("127.0.0.1:1", timeout=0.1)
 try:
     client.get("a")
 except quorate.Unavailable:
@@ -124,7 +125,7 @@ import quorate, signal, time
 signal.alarm(20)
 time.monotonic = lambda: 0.0  # as freezegun does
 try:
-    quorate.Client("127.0.0.1:1", 0.1).get("a")
+    quorate.Client("127.0.0.1:1", timeout=0.1).get("a")
 except quorate.Unavailable as error:
     print(error)
 """

@@ -183,7 +183,7 @@ def run_program(endpoint: str) -> None:
 def test_an_invalid_timeout_is_refused() -> None:
     for time_out in (None, "3", math.nan):
         with pytest.raises(TypeError, match="number of seconds"):
-            Client(["host1"], time_out)  # type: ignore[arg-type]
+            Client(["host1"], timeout=time_out)  # type: ignore[arg-type]
 
 
 def test_an_invalid_cluster_argument_is_refused() -> None:
@@ -193,10 +193,10 @@ def test_an_invalid_cluster_argument_is_refused() -> None:
 
 
 def test_clients_and_their_errors_can_be_sent_to_other_processes() -> None:
-    sent = pickle.loads(pickle.dumps(Client(["127.0.0.1:1"], 0.1)))
+    sent = pickle.loads(pickle.dumps(Client(["127.0.0.1:1"], timeout=0.1)))
     with pytest.raises(Unavailable, match="in time"):
         sent.get("colour")
-    client = AsyncClient(["127.0.0.1:1"], 0.1)
+    client = AsyncClient(["127.0.0.1:1"], timeout=0.1)
     for _ in range(2):
         with pytest.raises(Unavailable, match="in time"):
             asyncio.run(client.get("colour"))

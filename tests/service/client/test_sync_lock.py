@@ -30,7 +30,7 @@ def test_locks_can_be_acquired_and_released_and_know_each_threads_place(
 
     monkeypatch.chdir(tmp_path)
     inside = threading.Barrier(2, timeout=20)
-    with Client("./folder", 30) as client, ThreadPoolExecutor(2) as threads:
+    with Client("./folder", timeout=30) as client, ThreadPoolExecutor(2) as threads:
         gate = client.semaphore("export", 2)
         assert len({work.result() for work in [threads.submit(work) for _ in range(2)]}) == 2
         lock = client.lock("invoices")
@@ -46,7 +46,7 @@ def test_a_block_may_end_in_another_thread_than_it_began_in(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    with Client("./folder", 30) as client, ExitStack() as stack:
+    with Client("./folder", timeout=30) as client, ExitStack() as stack:
         gate = client.semaphore("export", 2)
         threads = [stack.enter_context(ThreadPoolExecutor(1)) for _ in range(4)]
         for thread in threads[:2]:  # as FastAPI does with a dependency that yields
@@ -70,7 +70,7 @@ def test_a_coroutine_does_not_wait_for_a_lock_that_only_its_thread_can_release(
         lock.release()
 
     monkeypatch.chdir(tmp_path)
-    with Client("./folder", 30) as client:
+    with Client("./folder", timeout=30) as client:
         asyncio.run(handle_requests())
 
 
@@ -87,7 +87,7 @@ def test_an_interrupted_wait_for_a_lock_leaves_the_queue(
     monkeypatch.chdir(tmp_path)
     former = signal.signal(signal.SIGALRM, interrupt)
     try:
-        with Client("./folder", 30) as client, client.lock("invoices"):
+        with Client("./folder", timeout=30) as client, client.lock("invoices"):
             waiter = threading.Thread(target=alarm_when_two_are_there, args=(client,))
             waiter.start()
             with pytest.raises(Interrupted), client.lock("invoices"):

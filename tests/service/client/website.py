@@ -121,7 +121,7 @@ class Website:
 
     def judge(self) -> None:
         """Check that no order was lost, and that the singleton never ran twice at once."""
-        with Client(self._home / ".quorate", HANG_S) as client:
+        with Client(self._home / ".quorate", timeout=HANG_S) as client:
             items = client.range(ORDERS, "orders0")
         stored = {item.key.decode(): item.mod_revision for item in items}
         assert self.acknowledged.items() <= stored.items(), "an order was lost or written twice"

@@ -37,7 +37,7 @@ def expect_unavailable(folder: Path, reason: str) -> None:
     """
     timeout_s = 1.0
     while True:
-        with Client(folder, timeout_s) as client, pytest.raises(Unavailable) as caught:
+        with Client(folder, timeout=timeout_s) as client, pytest.raises(Unavailable) as caught:
             client.get("colour")
         if reason in str(caught.value):
             return
@@ -51,11 +51,11 @@ def add(client: Client, times: int) -> None:
 
 
 def add_as_a_new_process(folder: Path) -> None:
-    add(Client(folder, HANG_S), 10)
+    add(Client(folder, timeout=HANG_S), 10)
 
 
 def die_with_a_lock(folder: Path, ttl_s: float) -> None:
-    with Client(folder, HANG_S).lock("report", ttl=ttl_s):
+    with Client(folder, timeout=HANG_S).lock("report", ttl=ttl_s):
         os._exit(0)
 
 
@@ -70,7 +70,7 @@ def test_a_lock_runs_out_while_no_process_serves_the_folder(folder: Path) -> Non
     assert holder.exitcode == 0
     serving.stop_server(folder, HANG_S)
     time.sleep(ttl_s)
-    with Client(folder, HANG_S) as client, client.lock("report", wait=0):
+    with Client(folder, timeout=HANG_S) as client, client.lock("report", wait=0):
         pass
 
 
@@ -84,7 +84,7 @@ def test_a_client_without_endpoints_uses_a_folder(
     monkeypatch.delenv("QUORATE", raising=False)
     monkeypatch.chdir(folder.parent)
     asyncio.run(put())
-    with Client("./.quorate", HANG_S) as client:
+    with Client("./.quorate", timeout=HANG_S) as client:
         assert client.get("colour")
         monkeypatch.chdir("/")
         assert client.get("colour")
@@ -124,7 +124,7 @@ def test_commands_use_the_same_folder_and_only_writes_create_it(
 
 def test_processes_share_a_folder_however_they_were_started(folder: Path) -> None:
     """This includes clients that were used before a fork, as with gunicorn --preload."""
-    client = Client(folder, HANG_S)
+    client = Client(folder, timeout=HANG_S)
     add(client, 1)
     processes = [
         multiprocessing.get_context("fork").Process(target=add, args=(client, 10)),
@@ -164,10 +164,10 @@ def test_no_acknowledged_write_is_lost_or_repeated_when_servers_die_or_hang(
 
 def test_a_folder_is_served_again_when_its_socket_was_removed(folder: Path) -> None:
     """A program that cleans /tmp may remove it while the server runs."""
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
         (folder / "socket").unlink()
-        with Client(folder, HANG_S) as other:
+        with Client(folder, timeout=HANG_S) as other:
             item = other.get("colour")
     assert item is not None
     assert item.value == b"green"
@@ -184,7 +184,7 @@ def test_a_process_forked_while_a_server_started_does_not_block_the_client(
     monkeypatch.setattr(folder_launcher, "_python", lambda: str(python))
     monkeypatch.setattr(folder_launcher, "POLL_S", 0.1)
     try:
-        with Client(folder, HANG_S) as client:
+        with Client(folder, timeout=HANG_S) as client:
             assert client.put("colour", "green") == 1
     finally:
         os.close(os.open(pipe, os.O_WRONLY | os.O_NONBLOCK))  # raises if the process has ended
@@ -238,18 +238,18 @@ def test_a_server_that_sorts_millions_of_keys_is_not_taken_for_a_hung_one(
 
 def test_a_renamed_folder_keeps_its_data_when_its_server_dies(folder: Path) -> None:
     """A restored folder is renamed, because it has another name until it is complete."""
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
         present = folder.rename(folder.with_name("renamed"))
         os.kill(server_of(present), signal.SIGKILL)
-        with Client(present, HANG_S) as other:
+        with Client(present, timeout=HANG_S) as other:
             item = other.get("colour")
     assert item is not None
     assert item.value == b"green"
 
 
 def test_a_server_ends_when_its_folder_is_removed(folder: Path) -> None:
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
         server = server_of(folder)
         shutil.rmtree(folder)
@@ -290,7 +290,7 @@ def test_the_name_of_a_folder_need_not_be_valid_text(tmp_path: Path) -> None:
 
 
 def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
     # A server that is killed would be replaced, and its successor might read the log first.
     serving.stop_server(folder, HANG_S)
@@ -303,7 +303,7 @@ def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
 def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
     lost: str, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with Client(folder, HANG_S) as client:
+    with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
     serving.stop_server(folder, HANG_S)
     for path in [*folder.glob(lost)]:

@@ -42,7 +42,7 @@ def put_command(
     """
     data = sys.stdin.buffer.read() if value == "-" else _to_bytes(value)
     require_store(endpoints, may_create=True)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
         print(client.put(_to_bytes(key), data))
 
 
@@ -57,7 +57,7 @@ def get_command(
 ) -> int:
     """Print the value of a key; exit code 1 if there is no such key."""
     require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
         item = client.get(_to_bytes(key))
     if item is None:
         return fail(f"there is no key {key!r}", NOT_FOUND)
@@ -71,7 +71,7 @@ def get_command(
 def del_command(key: Key, endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0) -> int:
     """Remove a key, and print the new revision; exit code 1 if there was no such key."""
     require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
         revision = client.delete(_to_bytes(key))
     if not revision:
         return fail(f"there is no key {key!r}", NOT_FOUND)
@@ -92,8 +92,8 @@ def range_command(
     If values contain line breaks, use --json.
     """
     require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
-        items = client.range(_to_bytes(start), _to_bytes(end), limit)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+        items = client.range(_to_bytes(start), _to_bytes(end), limit=limit)
     if json:
         terminal.print_json([item_to_json(item) for item in items])
     else:
@@ -126,7 +126,7 @@ def watch_command(
     if resync and since is not None:
         raise UsageError("--resync needs the present keys to find differences: omit --since")
     require_store(endpoints)
-    client = AsyncClient(endpoints, timeout)
+    client = AsyncClient(endpoints, timeout=timeout)
     changes = client.watch(_to_bytes(prefix), since=since, resync=resync)
     with contextlib.suppress(KeyboardInterrupt), exit_on_service_error(endpoints):
         try:

@@ -70,7 +70,7 @@ def lock_command(
     if not hasattr(signal, "pthread_sigmask"):
         raise UsageError("Windows cannot run this; a program in Python can hold the lock there")
     require_store(endpoints, may_create=True)
-    client = AsyncClient(endpoints, timeout)
+    client = AsyncClient(endpoints, timeout=timeout)
     return asyncio.run(_LockedCommand(command, grace).run(client, name, ttl, wait))
 
 
@@ -83,7 +83,7 @@ def locks_command(
     semaphore.
     """
     require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout) as client:
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
         entries = client.locks()
     if json:
         terminal.print_json(entries)
@@ -119,7 +119,7 @@ class _LockedCommand:
             if signal.getsignal(number) != signal.SIG_IGN:  # under nohup, the command ignores it
                 asyncio.get_running_loop().add_signal_handler(number, self._forward, number, task)
         try:
-            async with client, client.lock(name, ttl, wait) as lock:
+            async with client, client.lock(name, ttl=ttl, wait=wait) as lock:
                 with _Watchdog(lock, self._grace_s) as dog:
                     return await self._run_command(lock, ttl, dog)
         except asyncio.CancelledError:

@@ -144,7 +144,7 @@ class LocalCluster:
             A new blocking client, which the caller closes.
         """
         needs_keys = self.configs[0].protocol == "pbft"
-        return Client(self.cluster_file if needs_keys else self.endpoints, timeout)
+        return Client(self.cluster_file if needs_keys else self.endpoints, timeout=timeout)
 
     def crash(self, node: str) -> None:
         """Crash a replica as `kill -9` does. It keeps its data, and `start` restarts it.

@@ -24,6 +24,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
 from quorate.errors import QuorateError, UsageError
+from quorate.service.api.values import Duration, optional_seconds
 
 if TYPE_CHECKING:
     from quorate.service.api.results import WriteResult
@@ -234,7 +235,7 @@ class OutcomeUnknown(ServiceError):
         # A worker may send the error to its parent, but not the client behind `_resolve`.
         return OutcomeUnknown, (str(self),)
 
-    async def resolve(self, timeout: float | None = 5.0) -> WriteResult | None:
+    async def resolve(self, timeout: Duration | None = 5.0) -> WriteResult | None:
         """Wait until it is known what became of the write.
 
         Args:
@@ -247,7 +248,7 @@ class OutcomeUnknown(ServiceError):
         Raises:
             OutcomeUnknown: After `timeout`, or if the service no longer knows.
         """
-        return await self._resolve(timeout)
+        return await self._resolve(optional_seconds(timeout))
 
 
 class LockLost(ServiceError):

@@ -10,12 +10,15 @@ import re
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from copy import deepcopy
+from datetime import timedelta
 from types import UnionType
 from typing import Annotated, Any, TypeVar, Union, get_args, get_origin
 
 import msgspec
 
 T = TypeVar("T")
+Duration = float | timedelta
+"""A length of time. A number counts seconds."""
 
 BYTES_TYPES = bytes, bytearray, memoryview
 TIME_WITHOUT_SECONDS = re.compile(r"([\d-]+[ T])?\d\d:\d\d")
@@ -23,11 +26,18 @@ FOREVER_S = 1e9
 """The finite number that replaces a timeout of `math.inf`: 30 years."""
 
 
-def seconds(time: float) -> float:
-    """A timeout as a finite number, which can be added to a time."""
+def seconds(time: Duration) -> float:
+    """A duration as a finite number, which can be added to a time."""
+    if isinstance(time, timedelta):
+        time = time.total_seconds()
     if not isinstance(time, int | float) or math.isnan(time):
-        raise TypeError(f"a time is a number of seconds, or math.inf, not {time!r}")
+        raise TypeError(f"a time is a number of seconds, a timedelta or math.inf, not {time!r}")
     return min(time, FOREVER_S)
+
+
+def optional_seconds(time: Duration | None) -> float | None:
+    """The same for a duration that may be left out."""
+    return None if time is None else seconds(time)
 
 
 def as_bytes(text: str | bytes) -> bytes:

@@ -13,7 +13,7 @@ from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from quorate.service.api import messages
 from quorate.service.api.items import Item
-from quorate.service.api.values import as_bytes, prefix_end
+from quorate.service.api.values import Duration, as_bytes, optional_seconds, prefix_end, seconds
 from quorate.service.client.recipes.group import group_prefix, membership
 from quorate.service.client.recipes.lock import Lock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec, QueueEntry, list_queues
@@ -45,7 +45,7 @@ class AsyncClient:
     """A client of the coordination service for asyncio programs.
 
     Keys and values are bytes; text is encoded as UTF-8. Each change to the store has a number,
-    called its revision.
+    called its revision. A duration is a number of seconds or a `datetime.timedelta`.
 
     A call that fails raises a `RequestFailed` if it had no effect and never will, and
     `OutcomeUnknown` if it is a write that may have happened.
@@ -78,13 +78,14 @@ class AsyncClient:
         b'green'
     """
 
-    def __init__(self, endpoints: Where | Members = None, timeout: float = 5.0) -> None:
+    def __init__(self, endpoints: Where | Members = None, *, timeout: Duration = 5.0) -> None:
         self._service = ServiceHandle(endpoints, timeout)
         self._updater = Updater(self._service)
         self._runner = TaskRunner(self._service)
 
-    def __reduce__(self) -> tuple[type[Self], tuple[Any, float]]:
-        return type(self), (self._service.location(), self._service.timeout)
+    def __reduce__(self) -> tuple[Callable[[Any], Self], tuple[Any]]:
+        construct = functools.partial(type(self), timeout=self._service.timeout)
+        return construct, (self._service.location(),)
 
     async def __aenter__(self) -> Self:
         await self._service.__aenter__()
@@ -102,7 +103,9 @@ class AsyncClient:
 
     # Keys.
 
-    async def put(self, key: str | bytes, value: str | bytes, timeout: float | None = None) -> int:
+    async def put(
+        self, key: str | bytes, value: str | bytes, *, timeout: Duration | None = None
+    ) -> int:
         """Set a key to a value.
 
         Args:
@@ -127,7 +130,7 @@ class AsyncClient:
         command = messages.Put(writable_key(self._service, key), as_bytes(value))
         return (await self._service.write(command, timeout)).revision
 
-    async def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
+    async def get(self, key: str | bytes, *, timeout: Duration | None = None) -> Item | None:
         """Read a key. The read is linearizable: it sees every write that has completed before.
 
         Args:
@@ -153,7 +156,7 @@ class AsyncClient:
         found = await self._service.read(request, timeout)
         return None if found is None else Item(request.key, *found)
 
-    async def delete(self, key: str | bytes, timeout: float | None = None) -> int:
+    async def delete(self, key: str | bytes, *, timeout: Duration | None = None) -> int:
         """Delete a key.
 
         Args:
@@ -184,7 +187,8 @@ class AsyncClient:
         key: str | bytes,
         expected: str | bytes | None,
         value: str | bytes,
-        timeout: float | None = None,
+        *,
+        timeout: Duration | None = None,
     ) -> int:
         """Set a key only if it has the expected value.
 
@@ -221,8 +225,9 @@ class AsyncClient:
         self,
         start: str | bytes = b"",
         end: str | bytes = b"",
+        *,
         limit: int | None = 0,
-        timeout: float | None = None,
+        timeout: Duration | None = None,
     ) -> list[Item]:
         """Read the keys from `start` up to, but not including, `end`.
 
@@ -267,7 +272,12 @@ class AsyncClient:
     # Changes that depend on what the store holds.
 
     async def update(
-        self, key: str | bytes, function: Callable[[T], T], default: T, timeout: float | None = None
+        self,
+        key: str | bytes,
+        function: Callable[[T], T],
+        default: T,
+        *,
+        timeout: Duration | None = None,
     ) -> T:
         """Replace a value by what a function makes of it, without losing concurrent updates.
 
@@ -295,7 +305,7 @@ class AsyncClient:
             >>> await client.update("visits", lambda n: n + 1, default=0)
             2
         """
-        return await self._updater.update(key, function, default, timeout)
+        return await self._updater.update(key, function, default, optional_seconds(timeout))
 
     def atomic(
         self, function: Callable[Concatenate[Transaction, P], Awaitable[T]]
@@ -407,7 +417,7 @@ class AsyncClient:
         return ChangeStream(begin, service.end_watch)
 
     async def mirror(
-        self, prefix: str | bytes, kind: type[T], timeout: float | None = None
+        self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
     ) -> Mirror[T]:
         """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
 
@@ -437,11 +447,11 @@ class AsyncClient:
             >>> config.value
             Settings(colour='red', workers=8)
         """
-        return await open_mirror(self._service, as_bytes(prefix), kind, timeout)
+        return await open_mirror(self._service, as_bytes(prefix), kind, optional_seconds(timeout))
 
     # Locks and groups.
 
-    def lock(self, name: str, ttl: float = 10.0, wait: float | None = None) -> Lock:
+    def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
         """Return a cluster-wide lock, to be used in an `async with` block.
 
         Clients get the lock in the order in which they ask for it. Its lease is renewed in the
@@ -466,10 +476,10 @@ class AsyncClient:
             ...     print(lock.held)
             True
         """
-        return Lock(Contender(LockSpec(self._service, name, ttl, wait)))
+        return Lock(Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait))))
 
     def semaphore(
-        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
+        self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
     ) -> Lock:
         """Return a cluster-wide lock that several clients can hold at once.
 
@@ -495,9 +505,11 @@ class AsyncClient:
             ...     print([entry.holds for entry in await client.locks()])
             [True, True]
         """
-        return Lock(Contender(LockSpec(self._service, name, ttl, wait, permits)))
+        return Lock(
+            Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait), permits))
+        )
 
-    async def locks(self, timeout: float | None = None) -> list[QueueEntry]:
+    async def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
 
         Args:
@@ -514,10 +526,10 @@ class AsyncClient:
             ...     print([(entry.lock, entry.holds) for entry in await client.locks()])
             [('invoices', True)]
         """
-        return await list_queues(self._service, timeout)
+        return await list_queues(self._service, optional_seconds(timeout))
 
     def join_group(
-        self, group: str, info: Any, ttl: float = 10.0
+        self, group: str, info: Any, *, ttl: Duration = 10.0
     ) -> contextlib.AbstractAsyncContextManager[None]:
         """Be a member of a group for the duration of an `async with` block.
 
@@ -539,9 +551,9 @@ class AsyncClient:
             ...     print(await client.members("web"))
             [{'url': 'http://host1:8000'}]
         """
-        return membership(self._service, group, info, ttl)
+        return membership(self._service, group, info, seconds(ttl))
 
-    async def members(self, group: str, timeout: float | None = None) -> list[Any]:
+    async def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
 
         Args:
@@ -567,7 +579,7 @@ class AsyncClient:
     # Functions that run in one of many processes.
 
     def singleton(
-        self, name: str, ttl: float = 10.0
+        self, name: str, *, ttl: Duration = 10.0
     ) -> Callable[[SingletonFunction], SingletonFunction]:
         """Decorate a coroutine function so that it runs in only one of many processes.
 
@@ -606,7 +618,7 @@ class AsyncClient:
             raise TypeError('a singleton needs a name: @client.singleton("mailer")')
 
         def decorate(function: SingletonFunction) -> SingletonFunction:
-            self._runner.add_singleton(name, function, ttl)
+            self._runner.add_singleton(name, function, seconds(ttl))
             return function
 
         return decorate
@@ -614,10 +626,10 @@ class AsyncClient:
     def cron(
         self,
         expression: str,
-        tz: str = "UTC",
         *,
+        tz: str = "UTC",
         name: str = "",
-        ttl: float = 10.0,
+        ttl: Duration = 10.0,
         attempts: int = 3,
         catch_up: int = 1,
     ) -> Callable[[JobFunction], JobFunction]:
@@ -662,7 +674,7 @@ class AsyncClient:
             if not job:  # such as functools.partial
                 raise TypeError(f"{function!r} has no name: give it one with cron(…, name=…)")
             self._runner.add_job(
-                job, schedule, function, ttl=ttl, attempts=attempts, catch_up=catch_up
+                job, schedule, function, ttl=seconds(ttl), attempts=attempts, catch_up=catch_up
             )
             return function
 

@@ -8,7 +8,7 @@ from typing import Any, Self, TypeVar
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.items import Item
 from quorate.service.api.results import WriteResult
-from quorate.service.api.values import apply_update, as_bytes
+from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds, seconds
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
@@ -23,7 +23,7 @@ class Client:
     """A client of the coordination service for blocking code.
 
     Keys and values are bytes; text is encoded as UTF-8. Each change to the store has a number,
-    called its revision.
+    called its revision. A duration is a number of seconds or a `datetime.timedelta`.
 
     A call that fails raises a `RequestFailed` if it had no effect and never will, and
     `OutcomeUnknown` if it is a write that may have happened.
@@ -54,8 +54,8 @@ class Client:
         b'green'
     """
 
-    def __init__(self, endpoints: Where | Members = None, timeout: float = 5.0) -> None:
-        self._wrap(AsyncClient(endpoints, timeout))
+    def __init__(self, endpoints: Where | Members = None, *, timeout: Duration = 5.0) -> None:
+        self._wrap(AsyncClient(endpoints, timeout=timeout))
 
     def _wrap(self, client: AsyncClient) -> None:
         self._client = client
@@ -79,7 +79,7 @@ class Client:
 
     # Keys.
 
-    def put(self, key: str | bytes, value: str | bytes, timeout: float | None = None) -> int:
+    def put(self, key: str | bytes, value: str | bytes, *, timeout: Duration | None = None) -> int:
         """Set a key to a value.
 
         Args:
@@ -101,9 +101,9 @@ class Client:
             >>> client.put("colour", "red") > revision
             True
         """
-        return self._loop.call(self._client.put(key, value, timeout))
+        return self._loop.call(self._client.put(key, value, timeout=timeout))
 
-    def get(self, key: str | bytes, timeout: float | None = None) -> Item | None:
+    def get(self, key: str | bytes, *, timeout: Duration | None = None) -> Item | None:
         """Read a key. The read is linearizable: it sees every write that has completed before.
 
         Args:
@@ -125,9 +125,9 @@ class Client:
             >>> print(client.get("size"))
             None
         """
-        return self._loop.call(self._client.get(key, timeout))
+        return self._loop.call(self._client.get(key, timeout=timeout))
 
-    def delete(self, key: str | bytes, timeout: float | None = None) -> int:
+    def delete(self, key: str | bytes, *, timeout: Duration | None = None) -> int:
         """Delete a key.
 
         Args:
@@ -149,14 +149,15 @@ class Client:
             >>> client.delete("colour")
             0
         """
-        return self._loop.call(self._client.delete(key, timeout))
+        return self._loop.call(self._client.delete(key, timeout=timeout))
 
     def compare_and_set(
         self,
         key: str | bytes,
         expected: str | bytes | None,
         value: str | bytes,
-        timeout: float | None = None,
+        *,
+        timeout: Duration | None = None,
     ) -> int:
         """Set a key only if it has the expected value.
 
@@ -181,14 +182,15 @@ class Client:
             >>> bool(client.compare_and_set("owner", None, "bob"))
             False
         """
-        return self._loop.call(self._client.compare_and_set(key, expected, value, timeout))
+        return self._loop.call(self._client.compare_and_set(key, expected, value, timeout=timeout))
 
     def range(
         self,
         start: str | bytes = b"",
         end: str | bytes = b"",
+        *,
         limit: int | None = 0,
-        timeout: float | None = None,
+        timeout: Duration | None = None,
     ) -> list[Item]:
         """Read the keys from `start` up to, but not including, `end`.
 
@@ -216,10 +218,15 @@ class Client:
             >>> [item.key for item in client.range("jobs/", "jobs0")]
             [b'jobs/1', b'jobs/2']
         """
-        return self._loop.call(self._client.range(start, end, limit, timeout))
+        return self._loop.call(self._client.range(start, end, limit=limit, timeout=timeout))
 
     def update(
-        self, key: str | bytes, function: Callable[[T], T], default: T, timeout: float | None = None
+        self,
+        key: str | bytes,
+        function: Callable[[T], T],
+        default: T,
+        *,
+        timeout: Duration | None = None,
     ) -> T:
         """Replace a value by what a function makes of it, without losing concurrent updates.
 
@@ -248,13 +255,15 @@ class Client:
             2
         """
         while True:  # in the caller's thread, so that the function may use the client
-            item = self.get(key, timeout)
+            item = self.get(key, timeout=timeout)
             old = None if item is None else item.value
             value, new = apply_update(old, function, default)
-            if self.compare_and_set(key, old, new, timeout):
+            if self.compare_and_set(key, old, new, timeout=timeout):
                 return value
 
-    def resolve(self, error: OutcomeUnknown, timeout: float | None = 5.0) -> WriteResult | None:
+    def resolve(
+        self, error: OutcomeUnknown, *, timeout: Duration | None = 5.0
+    ) -> WriteResult | None:
         """Wait until it is known what became of a write that raised `OutcomeUnknown`.
 
         Args:
@@ -283,7 +292,9 @@ class Client:
         except RequestFailed as closed:  # passing this on would say that the write did not happen
             raise OutcomeUnknown(str(closed), error.resolve) from None
 
-    def mirror(self, prefix: str | bytes, kind: type[T], timeout: float | None = None) -> Mirror[T]:
+    def mirror(
+        self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
+    ) -> Mirror[T]:
         """Keep a local, typed copy of all keys with a prefix, such as shared configuration.
 
         Args:
@@ -313,11 +324,15 @@ class Client:
             Settings(colour='red', workers=8)
         """
         call = self._loop.call
-        return call(open_mirror(channel_of(self._client), as_bytes(prefix), kind, timeout, call))
+        return call(
+            open_mirror(
+                channel_of(self._client), as_bytes(prefix), kind, optional_seconds(timeout), call
+            )
+        )
 
     # Locks and groups.
 
-    def lock(self, name: str, ttl: float = 10.0, wait: float | None = None) -> HeldLock:
+    def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> HeldLock:
         """Return a cluster-wide lock, to be used in a `with` block.
 
         Clients get the lock in the order in which they ask for it. Its lease is renewed by a
@@ -342,10 +357,13 @@ class Client:
             ...     print(lock.held)
             True
         """
-        return HeldLock(self._loop, LockSpec(channel_of(self._client), name, ttl, wait))
+        return HeldLock(
+            self._loop,
+            LockSpec(channel_of(self._client), name, seconds(ttl), optional_seconds(wait)),
+        )
 
     def semaphore(
-        self, name: str, permits: int, ttl: float = 10.0, wait: float | None = None
+        self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
     ) -> HeldLock:
         """Return a cluster-wide lock that several clients can hold at once.
 
@@ -371,9 +389,12 @@ class Client:
             ...     print([entry.holds for entry in client.locks()])
             [True, True]
         """
-        return HeldLock(self._loop, LockSpec(channel_of(self._client), name, ttl, wait, permits))
+        return HeldLock(
+            self._loop,
+            LockSpec(channel_of(self._client), name, seconds(ttl), optional_seconds(wait), permits),
+        )
 
-    def locks(self, timeout: float | None = None) -> list[QueueEntry]:
+    def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
 
         Args:
@@ -390,9 +411,9 @@ class Client:
             ...     print([(entry.lock, entry.holds) for entry in client.locks()])
             [('invoices', True)]
         """
-        return self._loop.call(self._client.locks(timeout))
+        return self._loop.call(self._client.locks(timeout=timeout))
 
-    def members(self, group: str, timeout: float | None = None) -> list[Any]:
+    def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
 
         Args:
@@ -409,4 +430,4 @@ class Client:
             >>> client.members("web")
             []
         """
-        return self._loop.call(self._client.members(group, timeout))
+        return self._loop.call(self._client.members(group, timeout=timeout))

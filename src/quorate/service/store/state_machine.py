@@ -33,6 +33,7 @@ STORE_BYTES_MAX = 4 << 30
 RESERVE_BYTES = 8 << 20
 """How far the service's own keys and leases may exceed the quota, so that locks keep working."""
 _UNDO_CHUNK_CHANGES = 2_000
+_SUCCEEDED = WriteResult(succeeded=True)
 
 
 class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -369,7 +370,6 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.CloseSession: lambda *_: _SUCCEEDED,
     messages.NoOp: lambda *_: Code.ABANDONED,
 }
-_SUCCEEDED = WriteResult(succeeded=True)
 
 
 def _lease_chunks(leases: list[Lease]) -> Iterator[SnapshotChunk]:

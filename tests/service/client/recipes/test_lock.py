@@ -155,7 +155,7 @@ async def test_the_holder_of_a_lock_notices_that_its_key_was_deleted(world: Worl
     """Otherwise, two clients would hold the lock from then on."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        lock = client.lock("a", TTL_S)
+        lock = client.lock("a", ttl=TTL_S)
         await lock.acquire()
         for item in await client.range():
             await client.delete(item.key)
@@ -166,9 +166,12 @@ async def test_the_holder_of_a_lock_notices_that_its_key_was_deleted(world: Worl
 @simulate(seeds=2)
 async def test_waiting_for_a_lock_fails_when_all_replicas_are_gone(world: World) -> None:
     start_replicas(world)
-    async with AsyncClient(ENDPOINTS, TTL_S) as holder, AsyncClient(ENDPOINTS, TTL_S) as client:
+    async with (
+        AsyncClient(ENDPOINTS, timeout=TTL_S) as holder,
+        AsyncClient(ENDPOINTS, timeout=TTL_S) as client,
+    ):
         await holder.lock("a").acquire()
-        waiting = asyncio.create_task(client.lock("a", TTL_S).acquire())
+        waiting = asyncio.create_task(client.lock("a", ttl=TTL_S).acquire())
         await asyncio.sleep(TTL_S)
         for name in NAMES:
             world.host(name).crash()
@@ -205,7 +208,7 @@ async def test_losing_a_lock_to_a_blocked_loop_says_why(world: World) -> None:
     async def work() -> None:
         async with AsyncClient(ENDPOINTS, timeout=TTL_S) as client:
             with pytest.raises(LockLost) as lost:
-                async with client.lock("a", TTL_S):
+                async with client.lock("a", ttl=TTL_S):
                     await asyncio.sleep(20)
             told.append(str(lost.value))
 

@@ -193,7 +193,7 @@ class Crowd(dict[str, bytes]):
 def test_reading_a_mirror_that_no_longer_follows_the_store_logs_a_warning(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    client = AsyncClient(tmp_path / "folder", 30)
+    client = AsyncClient(tmp_path / "folder", timeout=30)
     config = asyncio.run(client.mirror("config/", dict[str, str]))
     with mock.patch.object(clock, "now", return_value=clock.now() - config.age):
         assert config.value == {}  # a read soon afterwards causes no warning

@@ -28,7 +28,7 @@ Work = Callable[[Lock], Awaitable[None]]
 async def worker(work: Work, ttl: float = TTL_S) -> None:
     """The program of each worker."""
     client = AsyncClient(ENDPOINTS, timeout=TTL_S)
-    client.singleton("mailer", ttl)(work)
+    client.singleton("mailer", ttl=ttl)(work)
     async with client:
         await client.run()
 

@@ -85,7 +85,7 @@ async def test_a_call_times_out_however_many_short_ones_there_are(world: World) 
 
         async def ask(timeout_s: float) -> None:
             with pytest.raises(Unavailable):
-                await client.get("key", timeout_s)
+                await client.get("key", timeout=timeout_s)
 
         call = tasks.create_task(ask(0.5))
         for _ in range(200):

@@ -21,7 +21,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
-from quorate.service.api.values import seconds
+from quorate.service.api.values import Duration, seconds
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
@@ -52,7 +52,7 @@ class ServiceHandle:
     new_connector: Callable[[], Connector]
     _dispatcher: Dispatcher | None = None  # for `__del__`, even if `__init__` raises
 
-    def __init__(self, endpoints: Where | Members, timeout: float) -> None:
+    def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
         self._locate(endpoints)
         self.timeout = seconds(timeout)
         self.closed = False
@@ -180,14 +180,14 @@ class ServiceHandle:
     # Requests. `write` and `read` return futures, which saves each call a coroutine.
 
     def write(
-        self, command: messages.Command, timeout: float | None = None
+        self, command: messages.Command, timeout: Duration | None = None
     ) -> asyncio.Future[WriteResult]:
         """The result of a command. Raises RequestFailed and OutcomeUnknown."""
         dispatcher = self._bind()
         messages.validate(command)
         return dispatcher.write(command, self.timeout if timeout is None else seconds(timeout))
 
-    def read(self, request: messages.Read, timeout: float | None = None) -> asyncio.Future[Any]:
+    def read(self, request: messages.Read, timeout: Duration | None = None) -> asyncio.Future[Any]:
         """The answer to a read, as it is on the wire. Raises RequestFailed."""
         dispatcher = self._bind()
         if isinstance(request, messages.Get):
@@ -196,17 +196,17 @@ class ServiceHandle:
             messages.validate(request)
         return dispatcher.read(request, self.timeout if timeout is None else seconds(timeout))
 
-    async def get(self, key: bytes, timeout: float | None = None) -> Item | None:
+    async def get(self, key: bytes, timeout: Duration | None = None) -> Item | None:
         """Read a key."""
         found = await self.read(messages.Get(key), timeout)
         return None if found is None else Item(key, *found)
 
-    async def page(self, request: messages.Range, timeout: float | None = None) -> RangeResult:
+    async def page(self, request: messages.Range, timeout: Duration | None = None) -> RangeResult:
         """Read one page of a range."""
         return msgspec.convert(await self.read(request, timeout), RangeResult)
 
     async def compare_and_set(
-        self, key: bytes, expected: bytes | None, value: bytes, timeout: float | None = None
+        self, key: bytes, expected: bytes | None, value: bytes, timeout: Duration | None = None
     ) -> WriteResult:
         """Set a key if it holds `expected`."""
         return await self.write(messages.compare_and_set(key, expected, value), timeout)
