@@ -85,3 +85,18 @@ def test_a_damaged_snapshot_is_written_again(tmp_path: Path) -> None:
     asyncio.run(apply(compactor, 0))
     assert node.submitted == [Truncate(2, b"members")]
     assert snapshots.serve(FetchRecord(0, 0)).slot == 2
+
+
+@pytest.mark.parametrize(("store_mib", "log_mib"), [(40, 20), (400, 64), (1600, 200)])
+def test_the_log_of_a_large_store_is_a_small_share_of_it(
+    tmp_path: Path, store_mib: int, log_mib: int
+) -> None:
+    node = fake_node()
+    store = store_at(1)
+    store.keyspace.size_bytes = store_mib << 20
+    compactor = compactor_of(store, saved(tmp_path), node)
+    with mock.patch("shutil.disk_usage", return_value=SimpleNamespace(free=1 << 40)):
+        asyncio.run(apply(compactor, (log_mib - 1) << 20))
+        assert not node.submitted
+        asyncio.run(apply(compactor, 1 << 20))
+    assert node.submitted

@@ -1,8 +1,9 @@
 """When to write a snapshot and truncate the log.
 
-A replica writes a snapshot when its log has grown by half the size of the store. If the log grows
-by another eighth meanwhile, it writes faster. Replicas take turns, so that a majority can
-acknowledge writes without delay.
+A replica writes a snapshot when its log has grown by half the size of the store, or by an eighth if
+the store is large, because the log is also held in memory. If the log grows by a quarter of that
+meanwhile, it writes faster. Replicas take turns, so that a majority can acknowledge writes without
+delay.
 """
 
 from __future__ import annotations
@@ -21,8 +22,10 @@ log = logging.getLogger(__name__)
 
 LOG_BYTES_MIN = 4 << 20
 """How much the log grows between two snapshots, however small the store is."""
+LARGE_LOG_BYTES = 64 << 20
+"""From this size on, saving memory matters more than writing few snapshots."""
 FULL_DISK_LOG_BYTES_MIN = 4 << 10
-"""The same on a full disk, where a snapshot may free space."""
+"""The least growth on a full disk, where a snapshot may free space."""
 SLOT_BYTES = 200
 """The memory for a slot of the log, without its value. It matters for many renewals of leases."""
 FETCH_FACTOR = 4
@@ -88,18 +91,22 @@ class Compactor:
         scarce = logged > store_bytes // 8 and not self._quota.fits(2 * logged)
         if self._node.disk_is_full or scarce:  # deleted data takes space until the log is cut
             return self._snapshot_fits()
-        enough = max(LOG_BYTES_MIN, store_bytes // 2)
+        enough = max(LOG_BYTES_MIN, self._usual_log_bytes())
         if self._snapshots.recently_fetched:
             enough *= FETCH_FACTOR
         # In the order of their names, each replica waits a quarter longer than the one before it.
         rank = sum(peer < self._me for peer in self._node.transport.peers)
         return logged > enough * (1 + rank / 4)
 
+    def _usual_log_bytes(self) -> int:
+        store_bytes = self._machine.keyspace.size_bytes
+        return min(store_bytes // 2, max(LARGE_LOG_BYTES, store_bytes // 8))
+
     def _snapshot_fits(self) -> bool:
         return self._snapshots.spare_bytes(self._machine) > 0
 
     def _is_urgent(self) -> bool:
-        return self._logged_bytes > max(LOG_BYTES_MIN, self._machine.keyspace.size_bytes // 8)
+        return self._logged_bytes > max(LOG_BYTES_MIN, self._usual_log_bytes() // 4)
 
     async def _save(self) -> None:
         """Write a snapshot, then truncate the log up to it."""

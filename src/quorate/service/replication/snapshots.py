@@ -171,6 +171,8 @@ class SnapshotReader:
         """Yield each record from an offset on, with the offset of the next one. Raises StorageError
         where the file is damaged."""
         for body, end in wal_segment.records(self._data, self._salt, start or self._first):
+            # Pages that were read would count as this process's memory, and nearly double it.
+            self._data.madvise(mmap.MADV_DONTNEED)
             yield body, end
             if not body:
                 return
