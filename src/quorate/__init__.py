@@ -34,15 +34,20 @@ if TYPE_CHECKING:
     from quorate.service.api.items import Change as Change
     from quorate.service.api.items import Event as Event
     from quorate.service.api.items import Item as Item
+    from quorate.service.api.items import Items as Items
     from quorate.service.api.results import RangeResult as RangeResult
     from quorate.service.api.results import StoreInfo as StoreInfo
     from quorate.service.api.results import WriteResult as WriteResult
     from quorate.service.client.async_client import AsyncClient as AsyncClient
+    from quorate.service.client.async_lease import AsyncLease as AsyncLease
     from quorate.service.client.fencing.database import create_fence as create_fence
     from quorate.service.client.fencing.database import fence as fence
     from quorate.service.client.fencing.files import fence_file as fence_file
     from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.tokens import fence_headers as fence_headers
+    from quorate.service.client.operations import Key as Key
+    from quorate.service.client.operations import KeyRange as KeyRange
+    from quorate.service.client.operations import branch as branch
     from quorate.service.client.recipes.lock import Lock as Lock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
@@ -51,6 +56,7 @@ if TYPE_CHECKING:
     from quorate.service.client.recipes.transaction import Transaction as Transaction
     from quorate.service.client.rpc.watch import ChangeStream as ChangeStream
     from quorate.service.client.sync_client import Client as Client
+    from quorate.service.client.sync_lease import Lease as Lease
     from quorate.service.client.sync_lock import HeldLock as HeldLock
 
 _EXPORTS = {
@@ -67,6 +73,9 @@ _EXPORTS = {
     "quorate.service.client.rpc.watch": ("ChangeStream",),
     "quorate.service.client.sync_client": ("Client",),
     "quorate.service.client.sync_lock": ("HeldLock",),
+    "quorate.service.client.async_lease": ("AsyncLease",),
+    "quorate.service.client.sync_lease": ("Lease",),
+    "quorate.service.client.operations": ("Key", "KeyRange", "branch"),
     "quorate.service.api.errors": (
         "Code",
         "Compacted",
@@ -86,7 +95,7 @@ _EXPORTS = {
         "WrongStore",
     ),
     "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),
-    "quorate.service.api.items": ("Change", "Event", "Item"),
+    "quorate.service.api.items": ("Change", "Event", "Item", "Items"),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

@@ -47,23 +47,48 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "put": Command(
             f"{SERVICE}.keys:put_command",
             "Set a key to a value.",
-            ["quorate put colour green", "quorate put config/app - < app.json"],
+            [
+                "quorate put colour green",
+                "quorate put cache/rate 1.08 --ttl 60 --prev",
+                "quorate put config/app - < app.json",
+            ],
         ),
         "get": Command(
             f"{SERVICE}.keys:get_command",
             "Print the value of a key.",
-            ["quorate get colour", "quorate get config/app --raw > app.json"],
+            [
+                "quorate get colour",
+                "quorate get colour --revision 17",
+                "quorate get jobs/ --prefix --count",
+                "quorate get config/app --raw > app.json",
+            ],
         ),
-        "del": Command(f"{SERVICE}.keys:del_command", "Remove a key.", ["quorate del colour"]),
+        "del": Command(
+            f"{SERVICE}.keys:del_command",
+            "Remove a key.",
+            ["quorate del colour", "quorate del jobs/ --prefix"],
+        ),
         "range": Command(
             f"{SERVICE}.keys:range_command",
             "Print keys and values in key order.",
-            ["quorate range", "quorate range a n --limit 10 --json"],
+            [
+                "quorate range",
+                "quorate range jobs/ --prefix",
+                "quorate range a n --limit 10 --json",
+            ],
         ),
         "watch": Command(
             f"{SERVICE}.keys:watch_command",
             "Print each change to keys.",
             ["quorate watch config/", "quorate watch jobs/ --since 1200 --json"],
+        ),
+        "limits": Command(
+            f"{SERVICE}.limits:limits_command",
+            "Show or set the quota and the history.",
+            ["quorate limits", "quorate limits --quota 2GiB --history-changes 50000"],
+        ),
+        "compact": Command(
+            f"{SERVICE}.limits:compact_command", "Forget old revisions.", ["quorate compact 1200"]
         ),
         "lock": Command(
             f"{SERVICE}.locks:lock_command",

@@ -5,10 +5,12 @@ from __future__ import annotations
 import io
 import os
 import signal
+from datetime import timedelta
 
 import pytest
 
 from cli.service.processes import Spawn, first_line
+from quorate import Key
 from quorate.cli import run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
@@ -84,3 +86,37 @@ def test_a_watch_shows_what_another_store_has_at_the_same_revision() -> None:
         present = Change(1, (Event(b"key", item),), is_snapshot=True)
         assert [*seen.updates(present)] == [(b"key", item, 1)]
         assert [*seen.updates(present)] == []
+
+
+def test_prefixes_revisions_and_previous_values(
+    client: Client, capfd: pytest.CaptureFixture[str]
+) -> None:
+    def printed(line: str) -> list[str]:
+        assert run(line.split()) == 0
+        return capfd.readouterr().out.splitlines()
+
+    first = client.put("p/1", "old")
+    assert printed("put p/1 new --prev") == [str(first + 1), "p/1\told"]
+    printed("put p/2 leased --ttl 600")
+    assert client.range(prefix="p/2")[0].lease
+    assert printed(f"get p/1 --revision {first}") == ["old"]
+    assert printed("get p/ --prefix") == ["p/1\tnew", "p/2\tleased"]
+    assert printed("get p/ --prefix --count") == ["2"]
+    assert printed("get p/ --count") == ["0"]
+    assert printed("range p/ --prefix --reverse --limit 1") == ["p/2\tleased"]
+    assert printed("del p/ --prefix --prev") == [str(first + 3), "p/1\tnew", "p/2\tleased"]
+    assert run(["del", "p/", "--prefix"]) == 1
+    printed(f"compact {first + 1}")
+    assert run(["get", "p/1", "--revision", str(first)]) == 3
+    assert "compacted" in capfd.readouterr().err
+    assert printed("limits --quota 2GiB")[2].endswith("of 2,048.0 MiB")
+    assert client.info().quota_bytes == 2 << 30
+
+
+def test_the_blocking_client_has_transactions_and_leases(client: Client) -> None:
+    key = Key("blocking")
+    with client.lease(timedelta(minutes=5)) as lease:
+        assert client.txn(key.version == 0, then=[key.put("1", lease=lease)]).succeeded
+        assert client.txn(key.lease == lease.id).succeeded
+        assert 0 < (lease.time_to_live() or 0) <= 300
+    assert client.pop("blocking") is None

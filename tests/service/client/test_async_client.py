@@ -35,7 +35,7 @@ def test_a_long_range_is_read_page_by_page_up_to_the_limit() -> None:
             replica = await client.next_replica()
             pages = [page_of(b"b", b"c"), page_of(b"d")]
             for page, expected in zip(
-                pages, (Range(b"a", b"z", 3), Range(b"c\0", b"z", 1)), strict=True
+                pages, (Range(b"a", b"z", 3), Range(b"c\0", b"z", 1, revision=1)), strict=True
             ):
                 query = await replica.asked.get()
                 assert query.reads == [expected]

@@ -9,7 +9,7 @@ import errno
 import os
 import stat
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Annotated, NamedTuple
 
 import msgspec
@@ -20,19 +20,35 @@ from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_erro
 from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.cli.streams import write_bytes
 from quorate.errors import UsageError
-from quorate.service.api.errors import Compacted
+from quorate.service.api.errors import Compacted, ResultTruncated
 from quorate.service.api.items import Change, Item
+from quorate.service.api.messages import Operation
+from quorate.service.api.results import WriteResult
+from quorate.service.api.values import prefix_end
+from quorate.service.client import operations
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.watch import ChangeStream
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
 Key = Annotated[str, typer.Argument(help="The key.")]
+Prefix = Annotated[bool, typer.Option("--prefix", help="Take all keys that begin with the key.")]
+Revision = Annotated[
+    int | None, typer.Option(min=0, help="Read the store as it was at this revision.")
+]
+Count = Annotated[bool, typer.Option("--count", help="Print only the number of keys.")]
+Previous = Annotated[
+    bool, typer.Option("--prev", help="Also print each key and value that was there before.")
+]
 
 
 def put_command(
     key: Key,
     value: Annotated[str, typer.Argument(help="The value as text; - reads it from stdin.")],
+    ttl: Annotated[
+        float | None, typer.Option(help="Delete the key after this many seconds.")
+    ] = None,
+    previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: TimeoutS = 5.0,
 ) -> None:
@@ -40,14 +56,22 @@ def put_command(
 
     Exit code 2: the write may have happened, or not; 3: it did not happen.
     """
+    if ttl is not None and not ttl > 0:
+        raise UsageError(f"--ttl is a positive number of seconds, not {ttl}")
     data = sys.stdin.buffer.read() if value == "-" else _to_bytes(value)
+    put = operations.Key(_to_bytes(key)).put(data, ttl=ttl, previous=previous)
     require_store(endpoints, may_create=True)
     with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        print(client.put(_to_bytes(key), data))
+        result = _apply(client, put)
+    write_bytes(b"%d\n" % result.revision)
+    _print_items(result.previous)
 
 
 def get_command(
     key: Key,
+    prefix: Prefix = False,
+    revision: Revision = None,
+    count: Count = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: TimeoutS = 5.0,
     json: terminal.Json = False,
@@ -55,10 +79,21 @@ def get_command(
         bool, typer.Option("--raw", help="Print the value without a line end after it.")
     ] = False,
 ) -> int:
-    """Print the value of a key; exit code 1 if there is no such key."""
+    """Print the value of a key; exit code 1 if there is no such key.
+
+    With --prefix, print keys and values as `quorate range` does.
+    """
+    if raw and (prefix or count):
+        raise UsageError("--raw prints one value: leave out --prefix and --count")
+    if prefix or count:
+        end = "" if prefix else f"{key}\0"
+        range_command(
+            key, end, prefix, revision, count, endpoints=endpoints, timeout=timeout, json=json
+        )
+        return 0
     require_store(endpoints)
     with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        item = client.get(_to_bytes(key))
+        item = client.get(_to_bytes(key), revision=revision)
     if item is None:
         return fail(f"there is no key {key!r}", NOT_FOUND)
     if json:
@@ -68,37 +103,83 @@ def get_command(
     return 0
 
 
-def del_command(key: Key, endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0) -> int:
-    """Remove a key, and print the new revision; exit code 1 if there was no such key."""
+def del_command(
+    key: Key,
+    prefix: Prefix = False,
+    limit: Annotated[
+        int, typer.Option(min=0, help="With --prefix: the most keys to remove; 0: all.")
+    ] = 0,
+    previous: Previous = False,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+) -> int:
+    """Remove a key, and print the new revision; exit code 1 if there was no such key.
+
+    With --prefix, up to 10,000 keys are removed together. For more, repeat the command with
+    --limit 10000 until its exit code is 1.
+    """
+    if prefix:
+        delete = operations.KeyRange(prefix=_to_bytes(key)).delete(limit=limit, previous=previous)
+    else:
+        delete = operations.Key(_to_bytes(key)).delete(previous=previous)
     require_store(endpoints)
     with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        revision = client.delete(_to_bytes(key))
-    if not revision:
-        return fail(f"there is no key {key!r}", NOT_FOUND)
-    print(revision)
+        result = _apply(client, delete)
+    if not result.succeeded:
+        missing = f"key that begins with {key!r}" if prefix else f"key {key!r}"
+        return fail(f"there is no {missing}", NOT_FOUND)
+    write_bytes(b"%d\n" % result.revision)
+    _print_items(result.previous)
     return 0
+
+
+def _apply(client: Client, operation: Operation) -> WriteResult:
+    """The result of a put or delete. Warns if it lacks some of the previous items."""
+    try:
+        outer = client.txn(then=[operation])
+    except ResultTruncated as error:
+        terminal.warn("The change was made, but not all previous values can be shown.")
+        outer = error.result
+    result = outer.results[0] if outer.results else outer
+    assert isinstance(result, WriteResult)
+    return result
 
 
 def range_command(
     start: Annotated[str, typer.Argument(help="The first key.")] = "",
     end: Annotated[str, typer.Argument(help="The key before which to stop; none: no end.")] = "",
+    prefix: Prefix = False,
+    revision: Revision = None,
+    count: Count = False,
     limit: Annotated[int, typer.Option(min=0, help="The most keys to print; 0: all.")] = 0,
+    reverse: Annotated[bool, typer.Option("--reverse", help="Begin with the last key.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
     timeout: TimeoutS = 5.0,
     json: terminal.Json = False,
 ) -> None:
-    """Print keys and values in key order, one line each.
+    """Print keys and values in key order, one line each, all as of one revision.
 
     If values contain line breaks, use --json.
     """
+    if prefix and end:
+        raise UsageError("--prefix takes one key, and no end")
+    first = _to_bytes(start)
+    after = prefix_end(first) if prefix else _to_bytes(end)
     require_store(endpoints)
     with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        items = client.range(_to_bytes(start), _to_bytes(end), limit=limit)
+        if count:
+            write_bytes(b"%d\n" % client.count(first, after, revision=revision))
+            return
+        items = client.range(first, after, limit=limit, reverse=reverse, revision=revision)
     if json:
         terminal.print_json([item_to_json(item) for item in items])
     else:
-        for item in items:
-            write_bytes(item.key + b"\t" + item.value + b"\n")
+        _print_items(items)
+
+
+def _print_items(items: Iterable[Item]) -> None:
+    for item in items:
+        write_bytes(item.key + b"\t" + item.value + b"\n")
 
 
 def watch_command(

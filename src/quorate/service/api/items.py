@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import NamedTuple
 
 
@@ -37,6 +38,22 @@ class Event(NamedTuple):
     key: bytes
     item: Item | None
     previous: Item | None = None
+
+
+class Items(list[Item]):
+    """A list of items, all read at one revision of one store.
+
+    Created by `AsyncClient.range` and `Client.range`.
+
+    Attributes:
+        revision: The revision at which they were read.
+        store_id: The store in which they were read.
+    """
+
+    def __init__(self, items: Iterable[Item] = (), *, revision: int = 0, store_id: int = 0) -> None:
+        super().__init__(items)
+        self.revision = revision
+        self.store_id = store_id
 
 
 class Change(NamedTuple):

@@ -75,6 +75,7 @@ class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
         previous: Return the item that is replaced.
         sequential: Append the new revision to the key; see `sequential_key`. The keys with one
             prefix then sort in the order of their creation, and the result has the `position`.
+        store_id: As in Txn.
     """
 
     key: bytes
@@ -83,6 +84,7 @@ class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
     ttl_ms: int = 0
     previous: bool = False
     sequential: bool = False
+    store_id: int = 0
 
 
 def sequential_key(prefix: bytes, revision: int) -> bytes:
@@ -98,12 +100,14 @@ class Delete(StrictStruct, frozen=True, array_like=True, tag=2, gc=False):
         end: None for one key. Otherwise the key after the range, or b"" for no end.
         previous: Return the items that are removed.
         limit: Remove only this many, the first ones; 0 for all.
+        store_id: As in Txn.
     """
 
     key: bytes
     end: bytes | None = None
     previous: bool = False
     limit: int = 0
+    store_id: int = 0
 
 
 class Range(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):

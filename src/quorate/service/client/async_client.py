@@ -7,13 +7,29 @@ import contextlib
 import functools
 import json
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from operator import index
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
+import msgspec
+
 from quorate.service.api import messages
-from quorate.service.api.items import Item
+from quorate.service.api.errors import ResultTruncated
+from quorate.service.api.items import Item, Items
+from quorate.service.api.messages import Operation
+from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, prefix_end, seconds
+from quorate.service.client.async_lease import AsyncLease
+from quorate.service.client.operations import (
+    Condition,
+    HasLeaseId,
+    Key,
+    KeyRange,
+    branch,
+    in_store,
+    put_command,
+)
+from quorate.service.client.paging import read_range
 from quorate.service.client.recipes.group import group_prefix, membership
 from quorate.service.client.recipes.lock import Lock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec, QueueEntry, list_queues
@@ -37,7 +53,7 @@ SingletonFunction = TypeVar("SingletonFunction", bound=Callable[[Lock], Awaitabl
 JobFunction = TypeVar("JobFunction", bound=Callable[..., Awaitable[None]])
 
 _NUMBER_MAX = 1 << 60
-"""Limits and revisions are capped at this, so that they fit the integers of the wire protocol."""
+"""Revisions are capped at this, so that they fit the integers of the wire protocol."""
 _STORE_IDS = 1 << 63
 
 
@@ -104,13 +120,23 @@ class AsyncClient:
     # Keys.
 
     async def put(
-        self, key: str | bytes, value: str | bytes, *, timeout: Duration | None = None
+        self,
+        key: str | bytes,
+        value: str | bytes,
+        *,
+        ttl: Duration | None = None,
+        lease: HasLeaseId | int | None = None,
+        store_id: int | None = None,
+        timeout: Duration | None = None,
     ) -> int:
-        """Set a key to a value.
+        """Set a key to a value. This replaces any time to live or lease that the key had.
 
         Args:
             key: The key, of 1 to 4,096 bytes.
             value: The value, of at most 512 KiB.
+            ttl: Seconds after which the key is deleted, unless it is set again before.
+            lease: Instead of `ttl`: a lease, or its id, with which the key ends.
+            store_id: Write only to this store, and not to one that has replaced it.
             timeout: Seconds to wait for the result. None uses the client's timeout.
 
         Returns:
@@ -121,20 +147,29 @@ class AsyncClient:
             OutcomeUnknown: If the write was sent, but its result did not come in time.
             StoreFull: If there is no room for the value.
             InvalidArgument: If the key is empty or reserved, or key or value is too long.
+            LeaseExpired: If `lease` has ended.
+            WrongStore: If the store is not `store_id`.
 
         Example:
             >>> revision = await client.put("colour", "green")
-            >>> await client.put("colour", "red") > revision
+            >>> await client.put("colour", "red", ttl=60) > revision
             True
         """
-        command = messages.Put(writable_key(self._service, key), as_bytes(value))
-        return (await self._service.write(command, timeout)).revision
+        raw_key = writable_key(self._service, key)
+        if ttl is None and lease is None and store_id is None:  # the usual case saves two calls
+            command = messages.Put(raw_key, as_bytes(value))
+            return (await self._service.write(command, timeout)).revision
+        command = put_command(raw_key, value, ttl, lease)
+        return (await self._service.write(in_store(command, store_id), timeout)).revision
 
-    async def get(self, key: str | bytes, *, timeout: Duration | None = None) -> Item | None:
+    async def get(
+        self, key: str | bytes, *, revision: int | None = None, timeout: Duration | None = None
+    ) -> Item | None:
         """Read a key. The read is linearizable: it sees every write that has completed before.
 
         Args:
             key: The key.
+            revision: Read the key as it was then. None reads the present.
             timeout: Seconds to wait for the answer. None uses the client's timeout.
 
         Returns:
@@ -142,34 +177,44 @@ class AsyncClient:
 
         Raises:
             Unavailable: If no leader answered in time.
-            InvalidArgument: If the key is too long.
+            Compacted: If `revision` is older than the store's history.
+            InvalidArgument: If the key is too long, or `revision` lies in the future.
 
         Example:
-            >>> revision = await client.put("colour", "green")
-            >>> item = await client.get("colour")
-            >>> item.value, item.mod_revision == revision
-            (b'green', True)
+            >>> first = await client.put("colour", "green")
+            >>> second = await client.put("colour", "red")
+            >>> (await client.get("colour")).value
+            b'red'
+            >>> (await client.get("colour", revision=first)).value
+            b'green'
             >>> print(await client.get("size"))
             None
         """
+        if revision is not None:
+            page = await self._service.page(Key(key).get(revision=revision), timeout)
+            return page.items[0] if page.items else None
         request = messages.Get(as_bytes(key))
         found = await self._service.read(request, timeout)
         return None if found is None else Item(request.key, *found)
 
-    async def delete(self, key: str | bytes, *, timeout: Duration | None = None) -> int:
+    async def delete(
+        self, key: str | bytes, *, store_id: int | None = None, timeout: Duration | None = None
+    ) -> int:
         """Delete a key.
 
         Args:
             key: The key.
+            store_id: Write only to this store, and not to one that has replaced it.
             timeout: Seconds to wait for the result. None uses the client's timeout.
 
         Returns:
             The revision of the change, or 0 if the key did not exist.
 
         Raises:
-            Unavailable: If no leader was reached in time. Nothing was deleted.
-            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
             InvalidArgument: If the key is empty or too long.
+            WrongStore: If the store is not `store_id`.
 
         Example:
             >>> revision = await client.put("colour", "green")
@@ -179,8 +224,72 @@ class AsyncClient:
             0
         """
         command = messages.Delete(writable_key(self._service, key))
-        result = await self._service.write(command, timeout)
-        return result.revision if result.succeeded else 0
+        result = await self._service.write(in_store(command, store_id), timeout)
+        return result.revision if result.deleted else 0
+
+    async def swap(
+        self,
+        key: str | bytes,
+        value: str | bytes,
+        *,
+        ttl: Duration | None = None,
+        lease: HasLeaseId | int | None = None,
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> Item | None:
+        """Set a key like `put`, and return the item that it had.
+
+        Args:
+            key: The key.
+            value: The new value.
+            ttl: Seconds after which the key is deleted, unless it is set again before.
+            lease: Instead of `ttl`: a lease, or its id, with which the key ends.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The previous item, or None if the key did not exist.
+
+        Raises:
+            ServiceError: As `put` does.
+            ResultTruncated: If the key was set, but the previous item was lost with an answer.
+
+        Example:
+            >>> revision = await client.put("colour", "green")
+            >>> (await client.swap("colour", "red")).value
+            b'green'
+        """
+        command = put_command(writable_key(self._service, key), value, ttl, lease, previous=True)
+        result = _complete(await self._service.write(in_store(command, store_id), timeout))
+        return result.previous[0] if result.previous else None
+
+    async def pop(
+        self, key: str | bytes, *, store_id: int | None = None, timeout: Duration | None = None
+    ) -> Item | None:
+        """Delete a key, and return its item. Of several clients that try, only one gets it.
+
+        Args:
+            key: The key.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The item, or None if the key did not exist.
+
+        Raises:
+            ServiceError: As `delete` does.
+            ResultTruncated: If the key was deleted, but its item was lost with an answer.
+
+        Example:
+            >>> revision = await client.put("jobs/1", "resize")
+            >>> (await client.pop("jobs/1")).value
+            b'resize'
+            >>> print(await client.pop("jobs/1"))
+            None
+        """
+        command = messages.Delete(writable_key(self._service, key), previous=True)
+        result = _complete(await self._service.write(in_store(command, store_id), timeout))
+        return result.previous[0] if result.previous else None
 
     async def compare_and_set(
         self,
@@ -226,48 +335,265 @@ class AsyncClient:
         start: str | bytes = b"",
         end: str | bytes = b"",
         *,
-        limit: int | None = 0,
+        prefix: str | bytes | None = None,
+        limit: int | None = None,
+        reverse: bool = False,
+        revision: int | None = None,
         timeout: Duration | None = None,
-    ) -> list[Item]:
-        """Read the keys from `start` up to, but not including, `end`.
+    ) -> Items:
+        """Read the keys with a prefix, or from `start` up to, but not including, `end`.
 
-        A result of more than 10,000 items or 1 MiB is read in pages. Each page is a snapshot of its
-        own, so the store may change between them.
+        The result is one snapshot of the store, even if it is so long that it comes in pages.
 
         Args:
             start: The first key. Empty means from the beginning.
             end: The key after the last. Empty means to the end.
+            prefix: Instead of `start` and `end`: all keys that begin with this.
             limit: The most items to return. 0 or None means all.
+            reverse: Begin with the last key.
+            revision: Read the keys as they were then. None reads the present.
             timeout: Seconds to wait for each page. None uses the client's timeout.
 
         Returns:
-            The items, sorted by key.
+            A list of items, sorted by key, which also has their `revision` and `store_id`.
 
         Raises:
             Unavailable: If no leader answered in time.
+            Compacted: If `revision` is older than the store's history, or the store changes so
+                fast that its history repeatedly loses the snapshot before the last page.
             ValueError: If `limit` is negative.
 
         Example:
-            The character after "/" is "0", so this reads all keys that begin with "jobs/":
-
             >>> for key in ("jobs/2", "jobs/1", "users/1"):
             ...     revision = await client.put(key, "")
-            >>> [item.key for item in await client.range("jobs/", "jobs0")]
-            [b'jobs/1', b'jobs/2']
+            >>> jobs = await client.range(prefix="jobs/")
+            >>> [item.key for item in jobs], jobs.revision == revision
+            ([b'jobs/1', b'jobs/2'], True)
         """
-        limit = min(index(limit or 0), _NUMBER_MAX)
-        if limit < 0:
-            raise ValueError(f"a limit is at least 0, which means none, not {limit}")
-        start = as_bytes(start)
-        end = as_bytes(end)
-        items: list[Item] = []
-        while True:
-            remaining = limit - len(items) if limit else 0
-            page = await self._service.page(messages.Range(start, end, remaining), timeout)
-            items += page.items
-            if not page.more or len(items) == limit:
-                return items
-            start = items[-1].key + b"\0"
+        keys = KeyRange(start, end, prefix=prefix)
+        query = keys.get(limit=limit, reverse=reverse, revision=revision)
+        return await read_range(self._service, query, timeout)
+
+    async def count(
+        self,
+        start: str | bytes = b"",
+        end: str | bytes = b"",
+        *,
+        prefix: str | bytes | None = None,
+        revision: int | None = None,
+        timeout: Duration | None = None,
+    ) -> int:
+        """Count the keys in a range, without reading them.
+
+        Args:
+            start: The first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end.
+            prefix: Instead of `start` and `end`: all keys that begin with this.
+            revision: Count the keys as they were then. None counts the present ones.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The number of keys.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            Compacted: If `revision` is older than the store's history.
+
+        Example:
+            >>> revision = await client.put("jobs/1", "")
+            >>> await client.count(prefix="jobs/")
+            1
+        """
+        query = KeyRange(start, end, prefix=prefix).count(revision=revision)
+        return (await self._service.page(query, timeout)).count
+
+    async def delete_range(
+        self,
+        start: str | bytes = b"",
+        end: str | bytes = b"",
+        *,
+        prefix: str | bytes | None = None,
+        limit: int | None = None,
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> int:
+        """Delete the keys in a range, all in one revision.
+
+        One call deletes at most 10,000 keys. For more, repeat it with a `limit` until it returns 0.
+
+        Args:
+            start: The first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end.
+            prefix: Instead of `start` and `end`: all keys that begin with this. To delete
+                every key of the store, pass an empty prefix.
+            limit: Delete only the first keys, this many. 0 or None means all.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The number of keys that were deleted.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            InvalidArgument: If it would delete more than 10,000 keys. None was deleted.
+            WrongStore: If the store is not `store_id`.
+            TypeError: If no range is given.
+
+        Example:
+            >>> for key in ("jobs/1", "jobs/2", "users/1"):
+            ...     revision = await client.put(key, "")
+            >>> await client.delete_range(prefix="jobs/")
+            2
+        """
+        if prefix is None and not (start or end):
+            raise TypeError('name the keys to delete; prefix="" stands for all of them')
+        command = KeyRange(start, end, prefix=prefix).delete(limit=limit)
+        return (await self._service.write(in_store(command, store_id), timeout)).deleted
+
+    # Transactions and leases.
+
+    async def txn(
+        self,
+        *conditions: Condition,
+        then: Iterable[Operation] = (),
+        otherwise: Iterable[Operation] = (),
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> WriteResult:
+        """Check conditions and apply one of two lists of operations, all in one step.
+
+        Each operation sees the effects of the earlier ones, and all changes have one revision. A
+        transaction has at most 1 MiB, touches at most 10,000 keys, and returns about 1 MiB.
+
+        Args:
+            *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
+            then: The operations if all conditions hold. They come from the methods of `Key` and
+                `KeyRange`, or from `branch`.
+            otherwise: The operations if a condition does not hold.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            A result that has `succeeded` if the conditions held, with the `results` of the
+            operations that were applied.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            RequestFailed: If one of the operations cannot be applied. Then none is.
+            ResultTruncated: If it was applied, but items are missing from its result.
+
+        Example:
+            >>> from quorate import Key
+            >>> owner = Key("owner")
+            >>> for name in ("alice", "bob"):
+            ...     result = await client.txn(
+            ...         owner.version == 0, then=[owner.put(name)], otherwise=[owner.get()]
+            ...     )
+            >>> result.succeeded, result.results[0].items[0].value
+            (False, b'alice')
+        """
+        command = branch(*conditions, then=then, otherwise=otherwise)
+        for part in messages.parts_of(command):
+            if isinstance(part, messages.Put):
+                writable_key(self._service, part.key)
+        return _complete(await self._service.write(in_store(command, store_id), timeout))
+
+    def lease(self, ttl: Duration, *, id: int | None = None) -> AsyncLease:
+        """Return a lease, with which up to 10,000 keys can end together.
+
+        Args:
+            ttl: Seconds after which it ends unless it is renewed.
+            id: The id of an existing lease with this `ttl`, such as one of another process.
+
+        Returns:
+            The lease. Unless `id` is given, it is granted by entering a block or calling `grant`.
+
+        Raises:
+            InvalidArgument: If `ttl` is not positive.
+
+        Example:
+            >>> async with client.lease(ttl=10) as lease:
+            ...     revision = await client.put("workers/1", "busy", lease=lease)
+            ...     print(await lease.time_to_live() <= 10)
+            True
+        """
+        return AsyncLease(self._service, ttl, id)
+
+    # The store as a whole.
+
+    async def info(self, *, timeout: Duration | None = None) -> StoreInfo:
+        """Read the id, revision, size and limits of the store.
+
+        Args:
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The figures, all of one moment.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> revision = await client.put("colour", "green")
+            >>> info = await client.info()
+            >>> info.keys, info.revision == revision
+            (1, True)
+        """
+        return msgspec.convert(await self._service.read(messages.Info(), timeout), StoreInfo)
+
+    async def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
+        """Forget the history before a revision. The store also does so when its history is full.
+
+        Args:
+            revision: The oldest revision that can be read afterwards, or watched from.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            InvalidArgument: If `revision` lies in the future.
+
+        Example:
+            >>> revision = await client.put("colour", "green")
+            >>> await client.compact(revision)
+            >>> (await client.info()).compacted == revision
+            True
+        """
+        await self._service.write(messages.Compact(index(revision)), timeout)
+
+    async def set_limits(
+        self,
+        *,
+        quota_bytes: int | None = None,
+        history_changes: int | None = None,
+        history_bytes: int | None = None,
+        timeout: Duration | None = None,
+    ) -> None:
+        """Change the limits of the store, on all replicas. A limit that is None stays as it is.
+
+        Args:
+            quota_bytes: The memory for keys, values and leases. A new store has 4 GiB.
+            history_changes: The most changes that the history keeps, up to 250,000. A new store
+                keeps 100,000.
+            history_bytes: The memory for the history. A new store has 64 MiB.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            InvalidArgument: If a limit is negative or too high.
+            Unsupported: On a PBFT cluster, whose limits are fixed.
+
+        Example:
+            >>> await client.set_limits(quota_bytes=2**30)
+            >>> (await client.info()).quota_bytes
+            1073741824
+        """
+        limits = (quota_bytes, history_changes, history_bytes)
+        command = messages.SetLimits(*(None if it is None else index(it) for it in limits))
+        await self._service.write(command, timeout)
 
     # Changes that depend on what the store holds.
 
@@ -571,8 +897,7 @@ class AsyncClient:
             ...     print(await client.members("web"))
             ['first', 'second']
         """
-        prefix = group_prefix(group)
-        items = await self.range(prefix, prefix_end(prefix), timeout=timeout)
+        items = await self.range(prefix=group_prefix(group), timeout=timeout)
         items.sort(key=lambda item: item.create_revision)
         return [json.loads(item.value) for item in items]
 
@@ -721,6 +1046,14 @@ class AsyncClient:
             finally:
                 running.cancel()
                 await asyncio.gather(running, return_exceptions=True)
+
+
+def _complete(result: WriteResult) -> WriteResult:
+    """A result that has all its items. Raises ResultTruncated."""
+    if result.truncated:
+        why = "the write was applied, but its result lacks items: ask for fewer at once"
+        raise ResultTruncated(why, result)
+    return result
 
 
 def channel_of(client: AsyncClient) -> ServiceHandle:

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any, Self, TypeVar
 
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
-from quorate.service.api.items import Item
-from quorate.service.api.results import WriteResult
+from quorate.service.api.items import Item, Items
+from quorate.service.api.messages import Operation
+from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds, seconds
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.loop_thread import LoopThread
+from quorate.service.client.operations import Condition, HasLeaseId
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
+from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import HeldLock
 from quorate.service.config import Members, Where
 
@@ -30,7 +33,7 @@ class Client:
 
     The client connects when it is first used, and again whenever the leader changes. Threads may
     share it. It can be pickled; in another process, forked or not, it connects anew. Leaving a
-    `with` block closes it. Watches, transactions, joining a group and jobs need an `AsyncClient`.
+    `with` block closes it. Watches, `atomic`, joining a group and jobs need an `AsyncClient`.
 
     Args:
         endpoints: Where the service is. One of:
@@ -79,12 +82,24 @@ class Client:
 
     # Keys.
 
-    def put(self, key: str | bytes, value: str | bytes, *, timeout: Duration | None = None) -> int:
-        """Set a key to a value.
+    def put(
+        self,
+        key: str | bytes,
+        value: str | bytes,
+        *,
+        ttl: Duration | None = None,
+        lease: HasLeaseId | int | None = None,
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> int:
+        """Set a key to a value. This replaces any time to live or lease that the key had.
 
         Args:
             key: The key, of 1 to 4,096 bytes.
             value: The value, of at most 512 KiB.
+            ttl: Seconds after which the key is deleted, unless it is set again before.
+            lease: Instead of `ttl`: a lease, or its id, with which the key ends.
+            store_id: Write only to this store, and not to one that has replaced it.
             timeout: Seconds to wait for the result. None uses the client's timeout.
 
         Returns:
@@ -95,19 +110,26 @@ class Client:
             OutcomeUnknown: If the write was sent, but its result did not come in time.
             StoreFull: If there is no room for the value.
             InvalidArgument: If the key is empty or reserved, or key or value is too long.
+            LeaseExpired: If `lease` has ended.
+            WrongStore: If the store is not `store_id`.
 
         Example:
             >>> revision = client.put("colour", "green")
-            >>> client.put("colour", "red") > revision
+            >>> client.put("colour", "red", ttl=60) > revision
             True
         """
-        return self._loop.call(self._client.put(key, value, timeout=timeout))
+        return self._loop.call(
+            self._client.put(key, value, ttl=ttl, lease=lease, store_id=store_id, timeout=timeout)
+        )
 
-    def get(self, key: str | bytes, *, timeout: Duration | None = None) -> Item | None:
+    def get(
+        self, key: str | bytes, *, revision: int | None = None, timeout: Duration | None = None
+    ) -> Item | None:
         """Read a key. The read is linearizable: it sees every write that has completed before.
 
         Args:
             key: The key.
+            revision: Read the key as it was then. None reads the present.
             timeout: Seconds to wait for the answer. None uses the client's timeout.
 
         Returns:
@@ -115,32 +137,39 @@ class Client:
 
         Raises:
             Unavailable: If no leader answered in time.
-            InvalidArgument: If the key is too long.
+            Compacted: If `revision` is older than the store's history.
+            InvalidArgument: If the key is too long, or `revision` lies in the future.
 
         Example:
-            >>> revision = client.put("colour", "green")
-            >>> item = client.get("colour")
-            >>> item.value, item.mod_revision == revision
-            (b'green', True)
+            >>> first = client.put("colour", "green")
+            >>> second = client.put("colour", "red")
+            >>> (client.get("colour")).value
+            b'red'
+            >>> (client.get("colour", revision=first)).value
+            b'green'
             >>> print(client.get("size"))
             None
         """
-        return self._loop.call(self._client.get(key, timeout=timeout))
+        return self._loop.call(self._client.get(key, revision=revision, timeout=timeout))
 
-    def delete(self, key: str | bytes, *, timeout: Duration | None = None) -> int:
+    def delete(
+        self, key: str | bytes, *, store_id: int | None = None, timeout: Duration | None = None
+    ) -> int:
         """Delete a key.
 
         Args:
             key: The key.
+            store_id: Write only to this store, and not to one that has replaced it.
             timeout: Seconds to wait for the result. None uses the client's timeout.
 
         Returns:
             The revision of the change, or 0 if the key did not exist.
 
         Raises:
-            Unavailable: If no leader was reached in time. Nothing was deleted.
-            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
             InvalidArgument: If the key is empty or too long.
+            WrongStore: If the store is not `store_id`.
 
         Example:
             >>> revision = client.put("colour", "green")
@@ -149,7 +178,69 @@ class Client:
             >>> client.delete("colour")
             0
         """
-        return self._loop.call(self._client.delete(key, timeout=timeout))
+        return self._loop.call(self._client.delete(key, store_id=store_id, timeout=timeout))
+
+    def swap(
+        self,
+        key: str | bytes,
+        value: str | bytes,
+        *,
+        ttl: Duration | None = None,
+        lease: HasLeaseId | int | None = None,
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> Item | None:
+        """Set a key like `put`, and return the item that it had.
+
+        Args:
+            key: The key.
+            value: The new value.
+            ttl: Seconds after which the key is deleted, unless it is set again before.
+            lease: Instead of `ttl`: a lease, or its id, with which the key ends.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The previous item, or None if the key did not exist.
+
+        Raises:
+            ServiceError: As `put` does.
+            ResultTruncated: If the key was set, but the previous item was lost with an answer.
+
+        Example:
+            >>> revision = client.put("colour", "green")
+            >>> (client.swap("colour", "red")).value
+            b'green'
+        """
+        return self._loop.call(
+            self._client.swap(key, value, ttl=ttl, lease=lease, store_id=store_id, timeout=timeout)
+        )
+
+    def pop(
+        self, key: str | bytes, *, store_id: int | None = None, timeout: Duration | None = None
+    ) -> Item | None:
+        """Delete a key, and return its item. Of several clients that try, only one gets it.
+
+        Args:
+            key: The key.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The item, or None if the key did not exist.
+
+        Raises:
+            ServiceError: As `delete` does.
+            ResultTruncated: If the key was deleted, but its item was lost with an answer.
+
+        Example:
+            >>> revision = client.put("jobs/1", "resize")
+            >>> (client.pop("jobs/1")).value
+            b'resize'
+            >>> print(client.pop("jobs/1"))
+            None
+        """
+        return self._loop.call(self._client.pop(key, store_id=store_id, timeout=timeout))
 
     def compare_and_set(
         self,
@@ -189,36 +280,282 @@ class Client:
         start: str | bytes = b"",
         end: str | bytes = b"",
         *,
-        limit: int | None = 0,
+        prefix: str | bytes | None = None,
+        limit: int | None = None,
+        reverse: bool = False,
+        revision: int | None = None,
         timeout: Duration | None = None,
-    ) -> list[Item]:
-        """Read the keys from `start` up to, but not including, `end`.
+    ) -> Items:
+        """Read the keys with a prefix, or from `start` up to, but not including, `end`.
 
-        A result of more than 10,000 items or 1 MiB is read in pages. Each page is a snapshot of its
-        own, so the store may change between them.
+        The result is one snapshot of the store, even if it is so long that it comes in pages.
 
         Args:
             start: The first key. Empty means from the beginning.
             end: The key after the last. Empty means to the end.
+            prefix: Instead of `start` and `end`: all keys that begin with this.
             limit: The most items to return. 0 or None means all.
+            reverse: Begin with the last key.
+            revision: Read the keys as they were then. None reads the present.
             timeout: Seconds to wait for each page. None uses the client's timeout.
 
         Returns:
-            The items, sorted by key.
+            A list of items, sorted by key, which also has their `revision` and `store_id`.
 
         Raises:
             Unavailable: If no leader answered in time.
+            Compacted: If `revision` is older than the store's history, or the store changes so
+                fast that its history repeatedly loses the snapshot before the last page.
             ValueError: If `limit` is negative.
 
         Example:
-            The character after "/" is "0", so this reads all keys that begin with "jobs/":
-
             >>> for key in ("jobs/2", "jobs/1", "users/1"):
             ...     revision = client.put(key, "")
-            >>> [item.key for item in client.range("jobs/", "jobs0")]
-            [b'jobs/1', b'jobs/2']
+            >>> jobs = client.range(prefix="jobs/")
+            >>> [item.key for item in jobs], jobs.revision == revision
+            ([b'jobs/1', b'jobs/2'], True)
         """
-        return self._loop.call(self._client.range(start, end, limit=limit, timeout=timeout))
+        return self._loop.call(
+            self._client.range(
+                start,
+                end,
+                prefix=prefix,
+                limit=limit,
+                reverse=reverse,
+                revision=revision,
+                timeout=timeout,
+            )
+        )
+
+    def count(
+        self,
+        start: str | bytes = b"",
+        end: str | bytes = b"",
+        *,
+        prefix: str | bytes | None = None,
+        revision: int | None = None,
+        timeout: Duration | None = None,
+    ) -> int:
+        """Count the keys in a range, without reading them.
+
+        Args:
+            start: The first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end.
+            prefix: Instead of `start` and `end`: all keys that begin with this.
+            revision: Count the keys as they were then. None counts the present ones.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The number of keys.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            Compacted: If `revision` is older than the store's history.
+
+        Example:
+            >>> revision = client.put("jobs/1", "")
+            >>> client.count(prefix="jobs/")
+            1
+        """
+        return self._loop.call(
+            self._client.count(start, end, prefix=prefix, revision=revision, timeout=timeout)
+        )
+
+    def delete_range(
+        self,
+        start: str | bytes = b"",
+        end: str | bytes = b"",
+        *,
+        prefix: str | bytes | None = None,
+        limit: int | None = None,
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> int:
+        """Delete the keys in a range, all in one revision.
+
+        One call deletes at most 10,000 keys. For more, repeat it with a `limit` until it returns 0.
+
+        Args:
+            start: The first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end.
+            prefix: Instead of `start` and `end`: all keys that begin with this. To delete
+                every key of the store, pass an empty prefix.
+            limit: Delete only the first keys, this many. 0 or None means all.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The number of keys that were deleted.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            InvalidArgument: If it would delete more than 10,000 keys. None was deleted.
+            WrongStore: If the store is not `store_id`.
+            TypeError: If no range is given.
+
+        Example:
+            >>> for key in ("jobs/1", "jobs/2", "users/1"):
+            ...     revision = client.put(key, "")
+            >>> client.delete_range(prefix="jobs/")
+            2
+        """
+        return self._loop.call(
+            self._client.delete_range(
+                start, end, prefix=prefix, limit=limit, store_id=store_id, timeout=timeout
+            )
+        )
+
+    # Transactions and leases.
+
+    def txn(
+        self,
+        *conditions: Condition,
+        then: Iterable[Operation] = (),
+        otherwise: Iterable[Operation] = (),
+        store_id: int | None = None,
+        timeout: Duration | None = None,
+    ) -> WriteResult:
+        """Check conditions and apply one of two lists of operations, all in one step.
+
+        Each operation sees the effects of the earlier ones, and all changes have one revision. A
+        transaction has at most 1 MiB, touches at most 10,000 keys, and returns about 1 MiB.
+
+        Args:
+            *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
+            then: The operations if all conditions hold. They come from the methods of `Key` and
+                `KeyRange`, or from `branch`.
+            otherwise: The operations if a condition does not hold.
+            store_id: Write only to this store, and not to one that has replaced it.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            A result that has `succeeded` if the conditions held, with the `results` of the
+            operations that were applied.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            RequestFailed: If one of the operations cannot be applied. Then none is.
+            ResultTruncated: If it was applied, but items are missing from its result.
+
+        Example:
+            >>> from quorate import Key
+            >>> owner = Key("owner")
+            >>> for name in ("alice", "bob"):
+            ...     result = client.txn(
+            ...         owner.version == 0, then=[owner.put(name)], otherwise=[owner.get()]
+            ...     )
+            >>> result.succeeded, result.results[0].items[0].value
+            (False, b'alice')
+        """
+        return self._loop.call(
+            self._client.txn(
+                *conditions, then=then, otherwise=otherwise, store_id=store_id, timeout=timeout
+            )
+        )
+
+    def lease(self, ttl: Duration, *, id: int | None = None) -> Lease:
+        """Return a lease, with which up to 10,000 keys can end together.
+
+        Args:
+            ttl: Seconds after which it ends unless it is renewed.
+            id: The id of an existing lease with this `ttl`, such as one of another process.
+
+        Returns:
+            The lease. Unless `id` is given, it is granted by entering a block or calling `grant`.
+
+        Raises:
+            InvalidArgument: If `ttl` is not positive.
+
+        Example:
+            >>> with client.lease(ttl=10) as lease:
+            ...     revision = client.put("workers/1", "busy", lease=lease)
+            ...     print(lease.time_to_live() <= 10)
+            True
+        """
+        return Lease(self._loop, self._client.lease(ttl, id=id))
+
+    # The store as a whole.
+
+    def info(self, *, timeout: Duration | None = None) -> StoreInfo:
+        """Read the id, revision, size and limits of the store.
+
+        Args:
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The figures, all of one moment.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> revision = client.put("colour", "green")
+            >>> info = client.info()
+            >>> info.keys, info.revision == revision
+            (1, True)
+        """
+        return self._loop.call(self._client.info(timeout=timeout))
+
+    def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
+        """Forget the history before a revision. The store also does so when its history is full.
+
+        Args:
+            revision: The oldest revision that can be read afterwards, or watched from.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            InvalidArgument: If `revision` lies in the future.
+
+        Example:
+            >>> revision = client.put("colour", "green")
+            >>> client.compact(revision)
+            >>> (client.info()).compacted == revision
+            True
+        """
+        self._loop.call(self._client.compact(revision, timeout=timeout))
+
+    def set_limits(
+        self,
+        *,
+        quota_bytes: int | None = None,
+        history_changes: int | None = None,
+        history_bytes: int | None = None,
+        timeout: Duration | None = None,
+    ) -> None:
+        """Change the limits of the store, on all replicas. A limit that is None stays as it is.
+
+        Args:
+            quota_bytes: The memory for keys, values and leases. A new store has 4 GiB.
+            history_changes: The most changes that the history keeps, up to 250,000. A new store
+                keeps 100,000.
+            history_bytes: The memory for the history. A new store has 64 MiB.
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was written.
+            OutcomeUnknown: If the write was sent, but its result did not come in time.
+            InvalidArgument: If a limit is negative or too high.
+            Unsupported: On a PBFT cluster, whose limits are fixed.
+
+        Example:
+            >>> client.set_limits(quota_bytes=2**30)
+            >>> (client.info()).quota_bytes
+            1073741824
+        """
+        self._loop.call(
+            self._client.set_limits(
+                quota_bytes=quota_bytes,
+                history_changes=history_changes,
+                history_bytes=history_bytes,
+                timeout=timeout,
+            )
+        )
+
+    # Updates, outcomes and mirrors.
 
     def update(
         self,

@@ -231,7 +231,7 @@ class StateMachine:
         if put.previous:
             return self._transact(put)
         keyspace = self.keyspace
-        has_options = put.lease or put.ttl_ms or put.sequential
+        has_options = put.lease or put.ttl_ms or put.sequential or put.store_id
         if has_options or keyspace.memory_bytes + self.leases.memory_bytes > self.quota_bytes:
             return Transaction(self).run(put)
         # The most frequent command cannot fail from here on, and so needs no plan.

@@ -77,6 +77,11 @@ class Transaction:
     # The first phase.
 
     def _plan(self, operation: messages.Operation) -> _Step:
+        if not isinstance(operation, Range) and operation.store_id not in (
+            0,
+            self._machine.store_id,
+        ):
+            raise error_for(Code.WRONG_STORE)
         match operation:
             case Put():
                 self._plan_put(operation)
@@ -89,8 +94,6 @@ class Transaction:
         return operation
 
     def _plan_txn(self, txn: Txn) -> _Branch:
-        if txn.store_id not in (0, self._machine.store_id):
-            raise error_for(Code.WRONG_STORE)
         if not txn.compares:
             self._spend(1)
         succeeded = all(map(self._holds, txn.compares))

@@ -1,0 +1,159 @@
+"""The leases that programs hold, for the asyncio client."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from operator import index
+from types import TracebackType
+from typing import Self
+
+from quorate._util.fork import current_pid
+from quorate.errors import UsageError
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
+from quorate.service.api.values import Duration
+from quorate.service.client.operations import milliseconds_to_live
+from quorate.service.client.rpc.service_handle import ServiceHandle
+
+RENEWALS_PER_TTL = 3
+
+
+class AsyncLease:
+    """A time limit on up to 10,000 keys: when it ends, they are deleted together.
+
+    Created by `AsyncClient.lease`.
+
+    An `async with` block grants the lease, renews it in the background, and revokes it at the end.
+    If it ran out meanwhile, the block is not interrupted, and raises `LeaseExpired` at its end.
+    Without a block, call `grant`, `keep_alive` and `revoke` yourself. Like any write, these may
+    raise `Unavailable` or `OutcomeUnknown`.
+
+    A lease outlives its keys. It is no lock: a paused process does not notice at once that its
+    lease has ended.
+
+    Example:
+        >>> async with client.lease(ttl=10) as lease:
+        ...     revision = await client.put("workers/1", "busy", lease=lease)
+        ...     print(await client.count(prefix="workers/"))
+        1
+        >>> await client.count(prefix="workers/")
+        0
+    """
+
+    def __init__(self, service: ServiceHandle, ttl: Duration, id: int | None) -> None:
+        self._service = service
+        self._ttl_ms = milliseconds_to_live(ttl)
+        self._id = index(id or 0)
+        self._is_revoked = False
+        self._renewal: asyncio.Task[None] | None = None
+        self._pid = 0  # of the process that has entered the block
+
+    @property
+    def id(self) -> int:
+        """The store's number for the lease; 0 until it has been granted."""
+        return self._id
+
+    async def grant(self, *, timeout: Duration | None = None) -> int:
+        """Begin the lease. It then ends after its `ttl`, unless `keep_alive` is called.
+
+        Args:
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The id of the lease.
+
+        Raises:
+            UsageError: If it has been granted before.
+            Unsupported: On a PBFT cluster.
+        """
+        if self._id:
+            raise UsageError("this lease has been granted already: make a new one")
+        self._id = (await self._service.write(messages.Grant(self._ttl_ms), timeout)).lease
+        return self._id
+
+    async def keep_alive(self, *, timeout: Duration | None = None) -> None:
+        """Renew the lease for its full `ttl`.
+
+        Args:
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Raises:
+            LeaseExpired: If it has ended.
+        """
+        result = await self._service.write(messages.KeepAlive(self._granted_id()), timeout)
+        if not result.succeeded:
+            raise error_for(Code.LEASE_EXPIRED)
+
+    async def time_to_live(self, *, timeout: Duration | None = None) -> float | None:
+        """Ask the store how long the lease has left.
+
+        Args:
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            The seconds until it ends unless it is renewed, or None if it has ended.
+        """
+        result = await self._service.write(messages.TimeToLive(self._granted_id()), timeout)
+        return result.ttl_ms / 1000 if result.succeeded else None
+
+    async def revoke(self, *, timeout: Duration | None = None) -> bool:
+        """End the lease, and delete its keys in one revision.
+
+        Args:
+            timeout: Seconds to wait for the result. None uses the client's timeout.
+
+        Returns:
+            False if it had ended before.
+        """
+        command = messages.Revoke(self._granted_id())
+        self._is_revoked = True
+        return (await self._service.write(command, timeout)).succeeded
+
+    async def __aenter__(self) -> Self:
+        if self._renewal is not None:
+            raise UsageError("a lease serves one `with` block: make a new one")
+        if self._id:
+            await self.keep_alive()
+        else:
+            await self.grant()
+        self._pid = current_pid()
+        self._renewal = asyncio.create_task(self._renew())
+        return self
+
+    async def __aexit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        if self._renewal is None or self._pid != current_pid():  # a forked child does not own it
+            return
+        has_expired = self._renewal.done()
+        self._renewal.cancel()
+        if self._is_revoked:
+            return
+        with contextlib.suppress(ServiceError):  # the lease then runs out
+            has_expired = not await self.revoke()
+        if has_expired and kind is None:
+            raise LeaseExpired("the lease ended before its block did, and its keys were deleted")
+
+    async def _renew(self) -> None:
+        """Renew the lease until the store reports its end."""
+        loop = asyncio.get_running_loop()
+        interval_s = self._ttl_ms / 1000 / RENEWALS_PER_TTL
+        asked_at = loop.time()
+        while True:
+            await asyncio.sleep(asked_at + interval_s - loop.time())
+            asked_at = loop.time()
+            try:
+                await self.keep_alive(timeout=max(interval_s, self._service.timeout))
+            except LeaseExpired:
+                return
+            except ServiceError:
+                pass  # the lease may outlast the outage
+
+    def _granted_id(self) -> int:
+        if not self._id:
+            raise UsageError("this lease has not been granted: call its grant() first")
+        return self._id
