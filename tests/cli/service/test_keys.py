@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import io
+import json
 import os
 import signal
+from collections.abc import AsyncIterator
 from datetime import timedelta
 
 import pytest
 
 from cli.service.processes import Spawn, first_line
-from quorate import Key
+from quorate import AsyncClient, Key
 from quorate.cli import run
 from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
@@ -70,6 +72,39 @@ def test_a_watch_shows_each_change_once_although_the_leader_is_killed(
     process.send_signal(signal.SIGINT)
     assert process.wait() == 0
     assert process.communicate() == ("", "")
+
+
+def test_a_watch_marks_the_end_of_a_revision(client: Client, spawn: Spawn) -> None:
+    before = client.put("other", "")
+    client.txn(then=[Key("marked/a").put("1"), Key("marked/b").put("2")])
+    process = spawn("watch", "marked/", "--since", str(before), "--json")
+    assert process.stdout is not None
+    lines = [json.loads(first_line(process)), json.loads(process.stdout.readline())]
+    assert [(line["revision"] - before, line["last"]) for line in lines] == [(1, False), (1, True)]
+
+
+def test_a_watch_says_that_changes_are_gone(client: Client, spawn: Spawn) -> None:
+    client.compact(client.put("gone", ""))
+    process = spawn("watch", "gone", "--since", "0")
+    output, errors = process.communicate(timeout=HANG_S)
+    assert (process.returncode, output) == (4, "")
+    assert "changes were missed" in errors
+
+
+def test_a_watch_that_resynchronizes_warns_and_prints_the_differences(
+    monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    async def snapshots(*_: object, since: int | None, resync: bool) -> AsyncIterator[Change]:
+        assert resync
+        for revision, key in ((1, b"old"), (9, b"new")):
+            item = Item(key, b"x", revision, revision, 1)
+            yield Change(revision, (Event(key, item),), is_snapshot=True)
+
+    monkeypatch.setattr(AsyncClient, "watch", snapshots)
+    assert run(["watch", "--resync"]) == 0
+    output, errors = capfd.readouterr()
+    assert output.splitlines() == ["1\told\tx", "9\tnew\tx", "9\told"]
+    assert errors.count("changes were missed") == 1
 
 
 def test_json_names_a_key_the_same_whatever_its_value() -> None:
