@@ -3,7 +3,12 @@
 from __future__ import annotations
 
 import cProfile
+from pathlib import Path
 from typing import Self
+
+import quorate
+
+PACKAGE = Path(quorate.__file__).parent
 
 
 class CallCounter:
@@ -22,3 +27,17 @@ class CallCounter:
     @property
     def count(self) -> int:
         return sum(entry.callcount for entry in self._profile.getstats())
+
+    @property
+    def count_in_service(self) -> int:
+        """Only the calls that Quorate's own code makes, without the simulator and the tests."""
+        return sum(
+            callee.callcount
+            for entry in self._profile.getstats()
+            if not isinstance(entry.code, str) and _is_shipped(Path(entry.code.co_filename))
+            for callee in entry.calls or ()
+        )
+
+
+def _is_shipped(file: Path) -> bool:
+    return file.is_relative_to(PACKAGE) and not file.is_relative_to(PACKAGE / "testing")

@@ -93,7 +93,7 @@ def test_the_log_of_a_large_store_is_a_small_share_of_it(
 ) -> None:
     node = fake_node()
     store = store_at(1)
-    store.keyspace.size_bytes = store_mib << 20
+    store.keyspace.memory_bytes = store_mib << 20
     compactor = compactor_of(store, saved(tmp_path), node)
     with mock.patch("shutil.disk_usage", return_value=SimpleNamespace(free=1 << 40)):
         asyncio.run(apply(compactor, (log_mib - 1) << 20))

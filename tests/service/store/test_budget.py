@@ -138,9 +138,9 @@ def test_deleting_a_large_value_does_not_read_it() -> None:
     writer = Writer()
     writer(Put(b"a", BIG))
     writer.store = StateMachine.from_bytes(writer.store.to_bytes())
-    with mock.patch.object(keyspace, "item_digest", side_effect=AssertionError):
+    with mock.patch.object(keyspace, "crc32", wraps=keyspace.crc32) as crc32:
         writer(Delete(b"a"))
-    assert writer.store.keyspace.digest == 0
+    assert [call.args[0] for call in crc32.call_args_list] == [b"a"]
 
 
 def test_the_results_of_a_batch_fit_a_frame() -> None:

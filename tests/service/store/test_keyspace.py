@@ -78,6 +78,15 @@ def test_stores_that_differ_in_a_value_or_a_key_have_different_digests() -> None
     assert len(digests) == 4
 
 
+def test_the_digest_tells_a_deletion_from_an_empty_value_and_remembers_the_past() -> None:
+    digests = set()
+    for first, second in ((b"1", Delete(b"a")), (b"2", Delete(b"a")), (b"1", Put(b"a", b""))):
+        store = opened()
+        write(store, 2, Put(b"a", first), second)
+        digests.add(store.keyspace.digest)
+    assert len(digests) == 3
+
+
 def test_resuming_a_watch_costs_no_more_than_the_new_changes() -> None:
     """Thousands may be resumed at once after an election, which must not block the leader."""
     machine = store_of(1000)

@@ -160,9 +160,9 @@ def test_a_restored_store_goes_on_as_the_old_one_would(
 
 
 @given(COMMANDS)
-def test_size_and_digest_are_those_of_the_items(commands: list[Command]) -> None:
+def test_the_size_is_that_of_the_items(commands: list[Command]) -> None:
     store = opened()
     write(store, 2, OpenSession(), *commands)
     assert store.keyspace.size_bytes == sum(len(item.key) + len(item.value) for item in page(store))
     write(store, 100, OpenSession(), *(Delete(key) for key in keys(page(store))))
-    assert (store.keyspace.size_bytes, store.keyspace.digest) == (0, 0)
+    assert store.keyspace.size_bytes == 0

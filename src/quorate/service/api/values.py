@@ -42,6 +42,8 @@ def optional_seconds(time: Duration | None) -> float | None:
 
 def as_bytes(text: str | bytes) -> bytes:
     """A key or value as bytes."""
+    if type(text) is bytes:
+        return text
     if isinstance(text, str):
         return text.encode()
     if isinstance(text, BYTES_TYPES):

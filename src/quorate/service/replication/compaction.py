@@ -15,7 +15,7 @@ from quorate.kernel import NodeId
 from quorate.protocols import multi_paxos
 from quorate.runtime import Node
 from quorate.service.replication.quota import DiskQuota
-from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.replication.snapshots import SnapshotStore, snapshot_bytes
 from quorate.service.store.state_machine import StateMachine
 
 log = logging.getLogger(__name__)
@@ -99,7 +99,7 @@ class Compactor:
         return logged > enough * (1 + rank / 4)
 
     def _usual_log_bytes(self) -> int:
-        store_bytes = self._machine.keyspace.size_bytes
+        store_bytes = snapshot_bytes(self._machine)
         return min(store_bytes // 2, max(LARGE_LOG_BYTES, store_bytes // 8))
 
     def _snapshot_fits(self) -> bool:

@@ -190,6 +190,13 @@ class SnapshotReader:
         return Record(self.slot, offset, body, end)
 
 
+def snapshot_bytes(machine: StateMachine) -> int:
+    """About how large a snapshot of the store is, with its leases and its history."""
+    keyspace = machine.keyspace
+    records = len(keyspace) + len(keyspace.history) + len(machine.leases)
+    return keyspace.size_bytes + keyspace.history.size_bytes + ITEM_BYTES * records
+
+
 class SnapshotStore:
     """The snapshots of one replica."""
 
@@ -325,6 +332,4 @@ class SnapshotStore:
         free = free_bytes(self._directory)
         with contextlib.suppress(FileNotFoundError):
             free += os.stat(self._directory / SAVING_FILE).st_size
-        keyspace = machine.keyspace
-        records = len(keyspace) + len(keyspace.history) + len(machine.leases)
-        return free - keyspace.size_bytes - keyspace.history.size_bytes - ITEM_BYTES * records
+        return free - snapshot_bytes(machine)

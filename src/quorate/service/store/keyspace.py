@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import contextlib
 import heapq
-import zlib
 from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any
+from zlib import crc32
 
 from sortedcontainers import SortedDict
 
@@ -18,8 +18,6 @@ from quorate.service.store.history import History
 
 ITEM_BYTES = 300
 """The memory for an item, without its key and value."""
-LARGE_VALUE_BYTES = 4 << 10
-"""The digest of a larger value is remembered, so that deleting it costs no more than any other."""
 
 
 class Keyspace:
@@ -30,9 +28,8 @@ class Keyspace:
     Attributes:
         revision: The revision of the latest change.
         next_revision: The revision that a change gets now.
-        size_bytes: The size of all keys and values.
         memory_bytes: The memory that the items take.
-        digest: A checksum of all items, which is the same on each replica at the same slot.
+        digest: A checksum of all changes so far, which is the same on each replica at one slot.
         history: The latest changes.
     """
 
@@ -44,20 +41,22 @@ class Keyspace:
         revision: int = 0,
         size_bytes: int = 0,
         digest: int = 0,
-        large_digests: Mapping[bytes, int] | None = None,
     ) -> None:
         self.revision = revision
         self.next_revision = revision + 1
-        self.size_bytes = size_bytes
         self.digest = digest
         self.history = History(compacted=revision) if history is None else history
         self._items: Any = SortedDict(items or {})
-        self._large_digests = dict(large_digests or {})
         self._cursors: list[Cursor] = []
         self.memory_bytes = size_bytes + ITEM_BYTES * len(self._items)
 
     def __len__(self) -> int:
         return len(self._items)
+
+    @property
+    def size_bytes(self) -> int:
+        """The size of all keys and values."""
+        return self.memory_bytes - ITEM_BYTES * len(self._items)
 
     def get(self, key: bytes) -> StoredItem | None:
         """The item at a key."""
@@ -90,27 +89,22 @@ class Keyspace:
         """Make a change, and keep cursors, sizes, digest and history in step with it."""
         for cursor in self._cursors:
             cursor.preserve(key, old)
-        old_size = key_size = len(key)
+        key_size = len(key)
+        old_size = key_size
         if old is not None:
-            value_size = len(old[0])
-            old_size += value_size
-            self.size_bytes -= old_size
+            old_size += len(old[0])
             self.memory_bytes -= old_size + ITEM_BYTES
-            if value_size > LARGE_VALUE_BYTES:
-                self.digest ^= self._large_digests.pop(key)
-            else:
-                self.digest ^= item_digest(key, old)
+        digest = crc32(key, self.digest) ^ key_size
         if new is None:
             del self._items[key]
         else:
-            self._items[key] = new
-            value_size = len(new[0])
-            self.size_bytes += key_size + value_size
-            self.memory_bytes += key_size + value_size + ITEM_BYTES
-            digest = item_digest(key, new)
-            self.digest ^= digest
-            if value_size > LARGE_VALUE_BYTES:
-                self._large_digests[key] = digest
+            if old is None:
+                self._items[key] = new
+            else:  # the order of keys stays, so skip the Python code of SortedDict
+                dict.__setitem__(self._items, key, new)
+            self.memory_bytes += key_size + len(new[0]) + ITEM_BYTES
+            digest = crc32(new[0], digest + 1) ^ new[4]
+        self.digest = digest & 0xFFFFFFFF
         self.revision = self.next_revision
         self.history.append((key, new, self.revision, old), old_size)
 
@@ -180,10 +174,3 @@ class Keyspace:
             yield cursor.chunks()
         finally:
             self._cursors.remove(cursor)
-
-
-def item_digest(key: bytes, item: StoredItem) -> int:
-    """The digest of an item. The digests of all items are combined by XOR, so that a change updates
-    the total without reading other items."""
-    checksum = zlib.crc32(item[0], zlib.crc32(key) ^ len(key))
-    return (checksum + 1) * (item[2] * 0x9E3779B97F4A7C15 + item[4] + 1) & 0xFFFFFFFFFFFFFFFF

@@ -22,7 +22,7 @@ from quorate.service.store import cursor
 from quorate.service.store.budget import Budget
 from quorate.service.store.cursor import StoredItem
 from quorate.service.store.history import Change, History, change_size
-from quorate.service.store.keyspace import LARGE_VALUE_BYTES, Keyspace, item_digest
+from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Lease, Leases
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.sessions import Details, Session, Sessions
@@ -399,7 +399,6 @@ class Restorer:
         self._header = header
         self._items: dict[bytes, StoredItem] = {}  # sorting once at the end is faster
         self._size_bytes = 0
-        self._large_digests: dict[bytes, int] = {}
         self._leases: dict[int, Lease] = {}
         self._leased_keys: dict[int, set[bytes]] = {}
         self._undo: list[tuple[bytes, int, StoredItem | None]] = []
@@ -409,8 +408,6 @@ class Restorer:
         self._items.update(chunk.items)
         for key, item in chunk.items:
             self._size_bytes += len(key) + len(item[0])
-            if len(item[0]) > LARGE_VALUE_BYTES:
-                self._large_digests[key] = item_digest(key, item)
             if item[4]:
                 self._leased_keys.setdefault(item[4], set()).add(key)
         self._leases.update((lease.id, lease) for lease in chunk.leases)
@@ -432,7 +429,6 @@ class Restorer:
             revision=header.revision,
             size_bytes=self._size_bytes,
             digest=header.digest,
-            large_digests=self._large_digests,
         )
         # What is salvaged of a damaged snapshot may have keys without their leases. They stay.
         for id in self._leased_keys.keys() - self._leases.keys():
