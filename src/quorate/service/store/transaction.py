@@ -7,7 +7,7 @@ cannot fail. So a command takes effect entirely or not at all.
 from __future__ import annotations
 
 import operator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple, Protocol
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, error_for
@@ -16,9 +16,8 @@ from quorate.service.api.messages import KEYS_MAX, Compare, Delete, Put, Range, 
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.store.budget import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
 from quorate.service.store.cursor import StoredItem
-
-if TYPE_CHECKING:
-    from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.keyspace import Keyspace
+from quorate.service.store.leases import Leases
 
 RESULT_ITEM_BYTES = 48
 """The most that an item takes in a result, without its key and value."""
@@ -44,6 +43,24 @@ class _Branch(NamedTuple):
 _Step = Put | Delete | Range | _Branch
 
 
+class Machine(Protocol):
+    """The parts of the state machine that a transaction uses."""
+
+    keyspace: Keyspace
+    leases: Leases
+    store_id: int
+    now_ms: int
+
+    def has_room(self, *, reserved: bool) -> bool:
+        """Whether the store may grow."""
+
+    def check_revision(self, revision: int) -> Code | None:
+        """Why a revision cannot be read, or None if it can."""
+
+    def read_range(self, query: Range, page_bytes: int) -> RangeResult:
+        """A page of a range."""
+
+
 class Transaction:
     """The execution of one command.
 
@@ -51,7 +68,7 @@ class Transaction:
         work: What it has cost, in the units of a Budget, even if it was refused.
     """
 
-    def __init__(self, machine: StateMachine) -> None:
+    def __init__(self, machine: Machine) -> None:
         self.work = 0
         self._machine = machine
         self._keyspace = machine.keyspace
@@ -77,10 +94,8 @@ class Transaction:
     # The first phase.
 
     def _plan(self, operation: messages.Operation) -> _Step:
-        if not isinstance(operation, Range) and operation.store_id not in (
-            0,
-            self._machine.store_id,
-        ):
+        store_id = self._machine.store_id
+        if not isinstance(operation, Range) and operation.store_id not in (0, store_id):
             raise error_for(Code.WRONG_STORE)
         match operation:
             case Put():
