@@ -29,7 +29,7 @@ check: $(READY)
 	$(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
-NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds
+NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
@@ -46,6 +46,8 @@ nightly-campaigns: $(READY)
 	$(PY) benchmarks/campaigns.py seeds traitors ablation coverage
 nightly-seeds: $(READY)
 	$(PY) benchmarks/campaigns.py simulated guards
+nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
+	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 
 bench: $(READY)
 	$(PY) -m benchmarks.speed simulate

@@ -93,7 +93,7 @@ def simulated() -> dict[str, Any]:
         parts = os.cpu_count() or 1
         bounds = [SERVICE_SEEDS * part // parts for part in range(parts + 1)]
         commands = [
-            ["tests/service/campaign.py", str(first), str(end), str(at_once)]
+            ["tests/service/seeded_faults.py", str(first), str(end), str(at_once)]
             for first, end in pairwise(bounds)
         ]
         rows.append(added(at_once, [json.loads(text) for text in beside_each_other(commands)]))
@@ -106,8 +106,10 @@ def added(at_once: int, parts: list[dict[str, Any]]) -> dict[str, Any]:
     row: dict[str, Any] = {"at_once": at_once}
     for name in ("seeds", "operations", "virtual_seconds", "cpu_seconds", "failures"):
         row[name] = sum((part[name] for part in parts[1:]), start=parts[0][name])
-    struck = sum((Counter(part["struck"]) for part in parts), start=Counter[str]())
-    return row | {"struck": dict(sorted(struck.items()))}
+    for name in ("struck", "done"):
+        counts = sum((Counter(part[name]) for part in parts), start=Counter[str]())
+        row[name] = dict(sorted(counts.items()))
+    return row
 
 
 def guards() -> dict[str, Any]:

@@ -1,7 +1,7 @@
 """Guards of the shipped service. Removing any of them makes some seed fail.
 
 To find the first seed that detects a missing guard:
-`python tests/service/guards.py [SEEDS [NAME…]]`.
+`PYTHONPATH=tests python -m service.guards [SEEDS [NAME…]]`.
 """
 
 from __future__ import annotations
@@ -15,6 +15,8 @@ from functools import partial
 from typing import Any, NamedTuple
 from unittest import mock
 
+from msgspec.structs import replace
+
 from quorate.kernel import Context, Emit, Send
 from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.multi_paxos import CatchUp, Learn
@@ -23,11 +25,11 @@ from quorate.service.api import messages
 from quorate.service.client.recipes import lease, lock_queue
 from quorate.service.client.rpc import connection, dispatcher, session
 from quorate.service.client.rpc import watch as watching
-from quorate.service.replication import watchers
-from quorate.service.store import sessions
+from quorate.service.replication import lease_clock, watchers
+from quorate.service.store import cursor, keyspace, sessions, state_machine, transaction
 from quorate.testing import Run, SimulationError, run_seed
-from service.campaign import judged
-from service.simulated import Violated
+from service.seeded_faults import scenario
+from service.workload.setting import Violated
 
 SEEDS = 1_000
 Patch = tuple[Any, str, Callable[[Any], Any]]
@@ -35,8 +37,8 @@ Patch = tuple[Any, str, Callable[[Any], Any]]
 
 
 class Guard(NamedTuple):
-    """A guard: how to remove it, the faults that reveal its absence (as arguments of `judged`), and
-    a seed that does."""
+    """A guard: how to remove it, the faults and parts of the workload that reveal its absence (as
+    arguments of `scenario`), and a seed that does."""
 
     patch: Patch
     faults: dict[str, Any]
@@ -139,13 +141,63 @@ def numbered_by_lease(queue: Any) -> Any:
     return mutant
 
 
+def key_by_key(delete: Any) -> Any:
+    def mutant(self: keyspace.Keyspace, key: bytes) -> Any:
+        self.commit()
+        return delete(self, key)
+
+    return mutant
+
+
+# Transactions and ranges.
+
+
+def commits_each_put(put: Any) -> Any:
+    def mutant(self: transaction.Transaction, command: messages.Put) -> Any:
+        self._keyspace.commit()
+        return put(self, command)
+
+    return mutant
+
+
+def later_pages_of_the_present(page: Any) -> Any:
+    def mutant(self: keyspace.Keyspace, query: messages.Range, *args: Any) -> Any:
+        is_later = query.start.endswith(b"\0")
+        return page(self, replace(query, revision=None) if is_later else query, *args)
+
+    return mutant
+
+
 # Watches.
+
+
+def drops_one_event(send_news: Any) -> Any:
+    def mutant(self: Any, watch: Any, changes: list[Any], before: int) -> None:
+        send_news(self, watch, changes[1:] if before == 20 else changes, before)
+
+    return mutant
+
+
+def delivers_fragments(take: Any) -> Any:
+    def mutant(self: watching.Watch, message: messages.Changes) -> None:
+        if message.events and not message.is_snapshot:
+            message = replace(message, revision=max(message.revision, message.events[-1][2]))
+        take(self, message)
+
+    return mutant
+
+
+def skips_what_is_gone(changes_since: Any) -> Any:
+    def mutant(self: Any, request: messages.Watch, since: int) -> Any:
+        return changes_since(self, request, max(since, self._machine.keyspace.history.compacted))
+
+    return mutant
 
 
 def begins_now(add: Any) -> Any:
     def mutant(self: Any, requester: Any, watch: messages.Watch) -> None:
         since = watch.since if watch.since < 0 else self._machine.revision
-        add(self, requester, messages.Watch(watch.id, watch.start, watch.end, since))
+        add(self, requester, replace(watch, since=since))
 
     return mutant
 
@@ -165,6 +217,13 @@ def nothing(_: Any) -> Any:
     return lambda *_: None
 
 
+def returns(result: Any) -> Callable[[Any], Any]:
+    return lambda _: lambda *_: result
+
+
+DEFAULTS: dict[str, Any] = {"parts": ("registers", "locks"), "faults_s": 10.0}
+BANK: dict[str, Any] = {"kinds": (), "parts": ("bank",), "faults_s": 2.0, "think_s": 0.05}
+LEASES: dict[str, Any] = {"parts": ("leases",)}
 OUTAGES: dict[str, Any] = {"kinds": ("outages",), "at_once": 3}
 SILENT: dict[str, Any] = {"kinds": ("pause", "isolation", "connection drop")}
 LONG: dict[str, Any] = {"kinds": ("isolation",), "lasts_s": (8.0,)}
@@ -178,7 +237,7 @@ LOST: dict[str, Any] = {
 
 GUARDS = {
     "messages and answers wait until what they promise is forced to disk": Guard(
-        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=0
+        (node.Node, "_perform", leaves_at_once), OUTAGES, seed=1
     ),
     "the disk is told to write": Guard(
         (disk.Disk, "sync", nothing), OUTAGES
@@ -197,17 +256,17 @@ GUARDS = {
         (reconfigurable_paxos, "Replica", asks_again), LOST, seed=82
     ),
     "a write that is sent again takes effect once": Guard(
-        (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=1
+        (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=2
     ),
     "a write that was given up takes no effect afterwards": Guard(
-        (session.Call, "give_up", may_happen_later), SILENT, seed=11
+        (session.Call, "give_up", may_happen_later), SILENT, seed=13
     ),
     "a client leaves a replica that is silent": Guard(
         (dispatcher, "SILENCE_S", lambda _: 1e9), LONG, seed=3
     ),
     "a client cut off from the leader is carried on by another replica": Guard(
         (connection.Connection, "request_relay", leads_nowhere),
-        {"kinds": ("unreachable",)}, seed=11
+        {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
     ),
     "a holder renews its lease": Guard(
         (lease.Lease, "_renew", never_renews), {"kinds": ()}
@@ -217,6 +276,47 @@ GUARDS = {
     ),
     "the token of a lock is the revision of its place": Guard(
         (lock_queue.Contender, "_queue", numbered_by_lease), {"kinds": ()}
+    ),
+    "a replica counts from a reading of a boot clock only if that is its own": Guard(
+        (lease_clock, "_clock_id", returns(1)), LEASES | {"kinds": ("crash",), "lasts_s": (1.5,)}
+    ),
+    "the time is written into the log while there are leases": Guard(
+        (lease_clock, "CHECKPOINT_MS", lambda _: 1 << 40), LEASES | OUTAGES | {"faults_s": 30.0}
+    ),
+    "the keys of a lease end in one revision": Guard(
+        (keyspace.Keyspace, "delete", key_by_key), LEASES | {"kinds": (), "faults_s": 1.0}
+    ),
+    "a transaction is one revision": Guard(
+        (transaction.Transaction, "_put", commits_each_put), BANK
+    ),
+    "a transaction writes only if its comparisons hold": Guard(
+        (transaction.Transaction, "_holds", returns(True)), BANK
+    ),
+    "a read of the past undoes the changes since": Guard(
+        (keyspace.Keyspace, "_undone", returns({})), BANK
+    ),
+    "the pages of a range are of one revision": Guard(
+        (keyspace.Keyspace, "page", later_pages_of_the_present), BANK
+    ),
+    "the history is part of a snapshot": Guard(
+        (state_machine, "_undo_chunks", returns(())), OUTAGES | {"parts": ("bank",)}
+    ),
+    "a backup keeps the items that change while it is read": Guard(
+        (cursor.Cursor, "preserve", nothing), BANK | {"parts": ("bank", "backups"), "think_s": 0.01}
+    ),
+    "a watch gets every event": Guard(
+        (watchers.Watchers, "_send_news", drops_one_event), BANK
+    ),
+    "a client holds back a revision until it is whole": Guard(
+        (watching.Watch, "take", delivers_fragments), OUTAGES | {"parts": ("bank",)}
+    ),
+    "a watch is told when its changes are gone": Guard(
+        (watchers.Watchers, "_changes_since", skips_what_is_gone),
+        {"kinds": ("unreachable",), "parts": ("registers",), "think_s": 0.05}, seed=3
+    ),
+    "a quiet watch is told how far it has come": Guard(
+        (watchers.Watchers, "_report_progress", nothing),
+        {"kinds": (), "parts": ("registers",), "think_s": 0.05}, seed=2
     ),
     "a watch goes on from the revision that it names": Guard(
         (watchers.Watchers, "add", begins_now), RESTARTS
@@ -238,7 +338,7 @@ def removed(guard: Guard) -> Iterator[None]:
 
 def run(guard: Guard, seed: int) -> Run[int]:
     """Run one seed of the world in which the guard is needed."""
-    return run_seed(partial(judged, **guard.faults), seed)
+    return run_seed(partial(scenario, **DEFAULTS | guard.faults), seed)
 
 
 def finds(guard: Guard, seed: int) -> str:

@@ -12,7 +12,7 @@ from typing import Any
 
 import quorate
 from quorate.testing import run_seed
-from service.campaign import judged
+from service.seeded_faults import scenario
 
 PACKAGE = Path(quorate.__file__).parent
 SHIPPED = (
@@ -70,7 +70,7 @@ def main(seeds: int) -> None:
     lines = Lines()
     sys.settrace(lines.trace)
     for seed in range(seeds):
-        run_seed(partial(judged, at_once=1 + seed % 2), seed)
+        run_seed(partial(scenario, at_once=1 + seed % 2), seed)
     sys.settrace(None)
     missed: dict[str, list[int]] = {}
     for (name, _), left in sorted(lines.left.items()):

@@ -10,24 +10,18 @@ from functools import partial
 from typing import Any
 from unittest import mock
 
+from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import compaction, corruption
-from quorate.service.store import history
+from quorate.service.store import history, keyspace
 from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
+from service.workload.setting import Violated
 
 NAMES = ("n1", "n2", "n3")
 ENDPOINTS = [f"{name}:7001" for name in NAMES]
 TIMEOUT_S = 1.0
 WAIT_MAX_S = 10.0  # for a client, while a majority is up and connected
-
-
-class Violated(AssertionError):
-    """The service broke a promise."""
-
-    def __init__(self, promise: str, text: str) -> None:
-        super().__init__(f"{promise}: {text}")
-        self.promise = promise
 
 
 def start_replicas(world: World) -> None:
@@ -36,13 +30,15 @@ def start_replicas(world: World) -> None:
 
 @contextlib.contextmanager
 def limits(world: World) -> Iterator[None]:
-    """Make some seeds truncate their logs and forget their history early."""
+    """Make pages small, and make some seeds truncate their logs and forget their history early."""
     log_bytes = world.draw.choice((4 << 20, 20_000, 2_000))
     changes = world.draw.choice((10_000, 50))
     with (
         mock.patch.object(compaction, "LOG_BYTES_MIN", log_bytes),
         mock.patch.object(corruption, "COMPARE_EVERY", 16),
         mock.patch.object(history, "HISTORY_MAX", changes),
+        mock.patch.object(messages, "PAGE_MAX", 4),
+        mock.patch.object(keyspace, "PAGE_MAX", 4),
     ):
         yield
 
@@ -105,7 +101,7 @@ async def unreachable(world: World, until_s: float) -> None:
     """Cut off clients from one replica after another, which the other replicas still reach."""
     while world.now < until_s:
         one = random.choice(NAMES)
-        for client in ("w1", "w2", "l1", "l2", "v1"):
+        for client in ("writer1", "writer2", "teller1", "holder1", "holder2", "watcher1"):
             ends = random.sample((client, one), 2)
             world.link(*ends).partition(one_way=random.random() < 0.5)
         await asyncio.sleep(min(random.choice((1, 3, 12)), until_s - world.now))

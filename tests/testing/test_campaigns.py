@@ -26,8 +26,8 @@ SEEDS = 4
 DIGESTS = f"""
 from functools import partial
 from quorate.testing import run_seed
-from service.campaign import judged
-print(*(run_seed(partial(judged, faults_s=4.0), seed).digest for seed in range({SEEDS})))
+from service.seeded_faults import scenario
+print(*(run_seed(partial(scenario, faults_s=4.0), seed).digest for seed in range({SEEDS})))
 """
 
 

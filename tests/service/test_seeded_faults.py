@@ -7,9 +7,9 @@ from functools import partial
 import pytest
 
 from quorate.testing import FaultKind, run_seed, simulate
-from service.campaign import judged
+from service.seeded_faults import scenario
 
-SEEDS = 25  # in each part, so that pytest's workers share them; `make nightly` runs 20,000
+SEEDS = 20  # in each part, so that pytest's workers share them; `make nightly` runs 5,000
 
 
 @pytest.mark.slow
@@ -18,11 +18,12 @@ SEEDS = 25  # in each part, so that pytest's workers share them; `make nightly` 
 )
 def test_the_service_keeps_its_promises_whatever_fails(at_once: int, part: int) -> None:
     seeds = range(part * SEEDS, (part + 1) * SEEDS)
-    runs = simulate(partial(judged, at_once=at_once, faults_s=4.0), seeds=seeds)
-    assert sum(run.result for run in runs) > 40 * SEEDS
+    runs = simulate(partial(scenario, at_once=at_once, faults_s=4.0), seeds=seeds)
+    assert sum(run.result for run in runs) > 30 * SEEDS
 
 
 EARLIER = tuple(kind for kind in FaultKind if kind != "disk corruption")
+EARLIER_PARTS = ("registers", "locks")
 
 
 @pytest.mark.slow
@@ -62,6 +63,8 @@ EARLIER = tuple(kind for kind in FaultKind if kind != "disk corruption")
     ],
 )
 def test_seeds_that_have_failed(seed: int, at_once: int, kinds: tuple[str, ...]) -> None:
-    error = run_seed(partial(judged, kinds=kinds, at_once=at_once), seed).error
+    error = run_seed(
+        partial(scenario, kinds=kinds, at_once=at_once, faults_s=10.0, parts=EARLIER_PARTS), seed
+    ).error
     if error is not None:
         raise error

@@ -1,0 +1,267 @@
+"""The workload on real processes with uvloop, while they are killed, paused and cut off.
+
+Besides the promises of the workload, this checks that no replica exits by itself, and that no log
+has a traceback. No check depends on the speed of the machine.
+
+To run it: `PYTHONPATH=tests python -m service.live_faults SECONDS [SEED]`. The seed decides the
+faults, but not their timing.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import gc
+import json
+import logging
+import os
+import random
+import shutil
+import signal
+import sys
+import tempfile
+import time
+from collections import Counter
+from collections.abc import AsyncIterator, Callable, Iterator
+from pathlib import Path
+
+import uvloop
+
+from quorate import AsyncClient
+from quorate.runtime.disk import used_mark
+from quorate.service.api.messages import PAGE_BYTES
+from quorate.testing import FaultyCluster
+from service.workload import replicas
+from service.workload.clients import Workload
+from service.workload.setting import Setting, Violated
+
+WAIT_MAX_S = 120.0
+SIZES = (0,) * 80 + (1_000,) * 10 + (50_000,) * 9 + (400_000,)  # a snapshot or two each minute
+HISTORY_BYTES = 8 << 20  # so that it is compacted, and backups stay small
+LASTS_S = (0.1, 0.7, 2.0, 4.0)
+PAUSE_S = 1.5
+OVERLAP = 0.25
+"""The share of faults during which another one strikes."""
+POLL_S = 0.1
+REVISIONS_MIN = 300
+NODES = ("n1", "n2", "n3")
+SPARE = "n4"
+"""The replica that is a member only now and then."""
+
+Fault = Callable[[str], contextlib.AbstractAsyncContextManager[None]]
+
+
+class Nemesis:
+    """Causes faults. Each kind is a context that lasts as long as the fault."""
+
+    def __init__(self, cluster: FaultyCluster, setting: Setting, seed: int) -> None:
+        self._cluster = cluster
+        self._setting = setting
+        self._draw = random.Random(seed)
+        self._spare = cluster.configs[-1]
+        self._overlapping = (self.kill, self.pause, self.isolation, self.one_way_partition)
+        self._kinds = (*self._overlapping, self.restart, self.outage, self.member_change)
+
+    async def strike(self, seconds: float) -> None:
+        """Cause faults for so many seconds, or on a slow machine until each kind has occurred, and
+        clients have done enough."""
+        setting = self._setting
+        end_s = setting.now() + seconds
+        await self._await_progress()
+        await self._remove_spare()
+        kinds = self._shuffled()
+        is_first_round = True
+        while (
+            is_first_round
+            or setting.now() < end_s
+            or setting.counts["watched revisions"] < REVISIONS_MIN
+        ):
+            await self._await_progress()
+            await asyncio.sleep(self._draw.uniform(0, 2 * PAUSE_S))
+            victim, other = await self._victims()
+            faults = [(kinds.pop(), victim)]
+            if self._draw.random() < OVERLAP and faults[0][0] != self.outage:
+                faults.append((self._draw.choice(self._overlapping), other))
+            async with contextlib.AsyncExitStack() as stack:
+                for kind, node in faults:
+                    logging.getLogger(__name__).warning("%s (%s)", kind.__name__, node)
+                    setting.counts[kind.__name__.replace("_", " ")] += 1
+                    await stack.enter_async_context(kind(node))
+                await asyncio.sleep(self._draw.choice(LASTS_S))
+            if not kinds:
+                kinds = self._shuffled()
+                is_first_round = False
+        setting.until_s = setting.now()
+
+    def _shuffled(self) -> list[Fault]:
+        return self._draw.sample(self._kinds, len(self._kinds))
+
+    async def _victims(self) -> tuple[str, str]:
+        """Two replicas, of which the first is usually the leader."""
+        nodes = self._draw.sample(NODES, len(NODES))
+        if self._draw.random() < 0.7 and (leader := await replicas.leader_report(self._setting)):
+            nodes.sort(key=lambda node: node != leader.node)
+        return nodes[0], nodes[1]
+
+    async def _await_progress(self) -> None:
+        """Wait until clients get on again, so that faults do not pile up on a slow machine."""
+        setting = self._setting
+        since_s = setting.now()
+        while not any(times and times[-1] > since_s for times in setting.successes.values()):
+            if setting.now() > since_s + WAIT_MAX_S:
+                raise Violated("progress", "no client gets on, although there is no fault")
+            await asyncio.sleep(POLL_S)
+
+    @contextlib.asynccontextmanager
+    async def kill(self, node: str) -> AsyncIterator[None]:
+        self._cluster.crash(node)
+        yield
+        self._cluster.start(wait=False)
+
+    @contextlib.asynccontextmanager
+    async def outage(self, _: str) -> AsyncIterator[None]:
+        for node in NODES:
+            self._cluster.crash(node)
+        yield
+        self._cluster.start(wait=False)
+
+    @contextlib.asynccontextmanager
+    async def restart(self, node: str) -> AsyncIterator[None]:
+        with self._cluster.processes.pop(node) as process:
+            process.terminate()
+            code = await asyncio.to_thread(process.wait, WAIT_MAX_S)
+        if code not in (0, -signal.SIGTERM):  # it has no handler while it starts
+            raise Violated("crash", f"{node} was asked to stop, and exited with {code}")
+        yield
+        self._cluster.start(wait=False)
+
+    @contextlib.asynccontextmanager
+    async def pause(self, node: str) -> AsyncIterator[None]:
+        with self._cluster.pause(node):
+            yield
+
+    @contextlib.asynccontextmanager
+    async def isolation(self, node: str) -> AsyncIterator[None]:
+        with self._cluster.partition(node):
+            yield
+
+    @contextlib.asynccontextmanager
+    async def one_way_partition(self, node: str) -> AsyncIterator[None]:
+        other = self._draw.choice([name for name in (*NODES, "clients") if name != node])
+        with self._cluster.partition(*self._draw.sample((node, other), 2), one_way=True):
+            yield
+
+    @contextlib.asynccontextmanager
+    async def member_change(self, _: str) -> AsyncIterator[None]:
+        """A replica with an empty disk joins, takes over, and is removed."""
+        cluster = self._cluster
+        cluster.configs.append(self._spare)
+        cluster.start(wait=False)
+        peer = self._spare.replicas[SPARE].peer
+        async with asyncio.timeout(2 * WAIT_MAX_S):
+            await replicas.add_member(self._setting, SPARE, peer, cluster.endpoints[-1])
+        await replicas.transfer_leadership(self._setting, SPARE)
+        yield
+        await self._remove_spare()
+
+    async def _remove_spare(self) -> None:
+        async with asyncio.timeout(2 * WAIT_MAX_S):
+            await replicas.remove_member(self._setting, SPARE)
+        self._cluster.crash(SPARE)
+        self._cluster.configs.remove(self._spare)
+        data = Path(self._spare.directory)
+        shutil.rmtree(data, ignore_errors=True)
+        used_mark(data).unlink(missing_ok=True)
+
+
+def check_processes(cluster: FaultyCluster) -> None:
+    """Raise Violated if a replica has exited by itself."""
+    for node, process in cluster.processes.items():
+        if (code := process.poll()) is not None:
+            log = (cluster.directory / f"{node}.log").read_text()
+            raise Violated("crash", f"{node} exited with {code}:\n{log[-2_000:]}")
+
+
+def check_logs(directory: Path) -> None:
+    """Raise Violated if a log has a traceback."""
+    for path in sorted(directory.rglob("*log")):
+        _, found, rest = path.read_text(errors="replace").partition("Traceback")
+        if found:
+            raise Violated("crash", f"{path} has a traceback{rest[:2_000]}")
+
+
+@contextlib.contextmanager
+def logging_to(path: Path) -> Iterator[None]:
+    """Write the log of this process to a file. It has the faults, and the errors of clients."""
+    handler = logging.FileHandler(path)
+    handler.setFormatter(logging.Formatter("%(asctime)s %(levelname)s %(name)s: %(message)s"))
+    gc.collect()  # asyncio logs the error of a forgotten task when it is collected
+    logging.root.addHandler(handler)
+    try:
+        yield
+        gc.collect()
+    finally:
+        logging.root.removeHandler(handler)
+        handler.close()
+
+
+async def _limit_history(setting: Setting) -> None:
+    async with AsyncClient(setting.endpoints, timeout=WAIT_MAX_S) as client:
+        await client.set_limits(history_bytes=HISTORY_BYTES)
+
+
+async def _run(cluster: FaultyCluster, seconds: float, seed: int) -> Counter[str]:
+    setting = Setting(
+        cluster.endpoints,
+        time.monotonic,
+        Counter(),
+        timeout_s=2.0,
+        wait_max_s=WAIT_MAX_S,
+        think_s=0.07,
+        backup_s=10.0,
+        sizes=SIZES,
+        ballast_bytes=PAGE_BYTES * 2 // 5,
+    )
+    workload = Workload(setting, cluster.directory / "backup", has_folders=True)
+
+    async def supervise() -> None:
+        while True:
+            check_processes(cluster)
+            await asyncio.sleep(POLL_S)
+
+    try:
+        async with asyncio.TaskGroup() as tasks:
+            supervisor = tasks.create_task(supervise())
+            tasks.create_task(_limit_history(setting))
+            faults = tasks.create_task(Nemesis(cluster, setting, seed).strike(seconds))
+            await workload.run(lambda _, program: tasks.create_task(program()), faults)
+            supervisor.cancel()
+    except ExceptionGroup as errors:
+        raise errors.exceptions[0] from None
+    check_processes(cluster)
+    return setting.counts
+
+
+def run(cluster: FaultyCluster, seconds: float, seed: int) -> Counter[str]:
+    """Run the test on a new cluster of four. Returns how often each thing has happened."""
+    with logging_to(cluster.directory / "clients.log"), contextlib.ExitStack() as stack:
+        stack.callback(cluster.stop)
+        cluster.start(wait=False)
+        counts = uvloop.run(_run(cluster, seconds, seed))
+    check_logs(cluster.directory)
+    return counts
+
+
+def main(seconds: float, seed: int) -> None:
+    """Print the counts. The data and the logs are kept if the test fails."""
+    directory = Path(tempfile.mkdtemp(prefix="quorate-live-"))
+    print(f"seed {seed}; data and logs are in {directory}", file=sys.stderr, flush=True)
+    began_s = time.monotonic()
+    counts = run(FaultyCluster(directory, 4), seconds, seed)
+    shutil.rmtree(directory)
+    took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
+    print(json.dumps({"seed": seed, **took, "counts": dict(sorted(counts.items()))}, indent=1))
+
+
+if __name__ == "__main__":
+    main(float(sys.argv[1]), int(sys.argv[2]) if sys.argv[2:] else random.randrange(1 << 32))

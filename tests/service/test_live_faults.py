@@ -1,0 +1,78 @@
+"""Real replicas keep their promises under faults, and the test notices when they do not."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from pathlib import Path
+
+import pytest
+
+from quorate.testing import FaultyCluster
+from service import live_faults
+from service.workload.setting import Violated
+
+pytestmark = pytest.mark.slow
+
+HAPPENED = (
+    *("kill", "restart", "outage", "pause", "isolation", "one way partition"),
+    *("member add", "member remove", "backups", "leases", "locks", "transfers"),
+    *("history holds", "watched revisions", "checked"),
+)
+
+
+def test_real_replicas_keep_their_promises_through_a_minute_of_faults(tmp_path: Path) -> None:
+    counts = live_faults.run(FaultyCluster(tmp_path, 4), seconds=60, seed=0)
+    assert [name for name in HAPPENED if not counts[name]] == []
+    assert not counts["history unknown"]
+    assert not counts["unchecked"]
+
+
+def sabotaged(directory: Path, code: str, monkeypatch: pytest.MonkeyPatch) -> FaultyCluster:
+    """A cluster whose processes run this code when they start."""
+    (directory / "sitecustomize.py").write_text(code)
+    monkeypatch.setenv("PYTHONPATH", str(directory), prepend=os.pathsep)
+    return FaultyCluster(directory / "cluster", 4)
+
+
+DROP_ONE_EVENT = """
+from quorate.service.store.history import History
+
+append = History.append
+to_drop = {60}
+
+
+def append_all_but_one(self, change, *args):
+    revision = change[2]
+    if revision in to_drop:
+        to_drop.remove(revision)
+    else:
+        append(self, change, *args)
+
+
+History.append = append_all_but_one
+"""
+
+
+def test_a_store_that_drops_one_event_is_caught(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with pytest.raises(Violated, match=r"^(watch|mirror|snapshot): "):
+        live_faults.run(sabotaged(tmp_path, DROP_ONE_EVENT, monkeypatch), seconds=60, seed=0)
+
+
+def test_a_replica_that_exits_by_itself_is_caught(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with pytest.raises(Violated, match=r"^crash: n\d exited with 3"):
+        live_faults.run(sabotaged(tmp_path, "import os; os._exit(3)", monkeypatch), 60, seed=0)
+
+
+def test_a_traceback_in_any_log_is_caught(tmp_path: Path) -> None:
+    with live_faults.logging_to(tmp_path / "clients.log"):
+        loop = asyncio.new_event_loop()
+        loop.call_soon(int, "no number")
+        loop.run_until_complete(asyncio.sleep(0))
+        loop.close()
+    with pytest.raises(Violated, match=r"^crash: .*clients.log has a traceback"):
+        live_faults.check_logs(tmp_path)
