@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from quorate.service.api.errors import ServiceError, Unavailable
+from quorate.service.api.errors import ServiceError, StoreFull
 from quorate.service.api.messages import (
     VALUE_BYTES_MAX,
 )
@@ -23,7 +23,7 @@ async def put(client: AsyncClient, count: int, size: int) -> int:
             await asyncio.gather(
                 *(client.put(f"{size} {n}", bytes(size)) for n in range(first, first + 20))
             )
-        except Unavailable as error:
+        except StoreFull as error:
             if "disk is full" not in str(error):
                 raise
             return first
@@ -45,6 +45,19 @@ def test_a_store_stops_growing_while_there_is_still_space_for_deletions() -> Non
             assert all(await asyncio.gather(*(client.delete(f"20000 {n}") for n in range(count))))
             await asyncio.sleep(1)
             assert await put(client, 100, 20_000) == 100
+
+    beside_replicas(use, seeds=1)
+
+
+def test_deleted_values_in_the_history_do_not_keep_a_disk_full() -> None:
+    async def use(world: World) -> None:
+        for name in NAMES:
+            world.host(name).disk.fill(6 << 20)
+        async with AsyncClient(ENDPOINTS, timeout=5) as client:
+            assert await put(client, 1000, 20_000) < 1000
+            await client.delete_range(prefix="")
+            await asyncio.sleep(2)
+            assert await put(client, 60, 20_000) == 60
 
     beside_replicas(use, seeds=1)
 
