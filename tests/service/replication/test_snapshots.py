@@ -30,6 +30,7 @@ from quorate.service.store.state_machine import Header, StateMachine, encode
 from quorate.testing import World, run_seed
 from runtime.fixtures import Box, FakeDisk
 from service.replication.stores import change, saved, store_at
+from service.store.machines import store_of
 
 END_MARK = 0xA5
 
@@ -294,3 +295,15 @@ def test_nothing_is_taken_from_a_source_that_is_behind_or_goes_silent(tmp_path: 
     assert fetched(tmp_path / "d", answers(saved(tmp_path / "empty"))) is None
     for name in "bcd":
         assert on_disk(tmp_path / name) == StateMachine().to_bytes()
+
+
+def test_an_urgent_snapshot_takes_few_turns_of_the_event_loop(tmp_path: Path) -> None:
+    """The log may grow by a large entry in each turn, and stays in memory until the end."""
+    store = store_of(64)
+    with (
+        mock.patch.object(cursor, "CHUNK_ITEMS", 1),
+        mock.patch("asyncio.to_thread", side_effect=asyncio.to_thread) as to_thread,
+    ):
+        asyncio.run(SnapshotStore(tmp_path).save(store, urgent=lambda: True))
+    assert to_thread.call_count < 10
+    assert SnapshotStore(tmp_path).load().to_bytes() == store.to_bytes()

@@ -16,6 +16,7 @@ import os
 import secrets
 import time
 from collections.abc import Awaitable, Callable, Iterator
+from itertools import islice
 from pathlib import Path
 from typing import TypeVar
 
@@ -46,6 +47,9 @@ KEEP_FETCHED_S = 60.0
 """How long an outdated snapshot is kept after another replica last fetched a part of it."""
 CATCH_UP_S = 10.0
 """How long the log since a snapshot is kept after another replica last fetched a part of it."""
+URGENT_CHUNKS = 16
+"""How many chunks of an urgent snapshot are written in one turn of the event loop. That must be
+more than the log can grow in a turn; otherwise the log would outgrow the store meanwhile."""
 PAUSE_FACTOR = 7
 PAUSE_S_MAX = 1.0
 """How long to pause after writing each chunk of a snapshot, so that it hardly delays requests: as a
@@ -109,9 +113,10 @@ class SnapshotWriter:
         wal_segment.seal(self._salt, self._end + len(self._buffer), record)
         self._buffer += record
 
-    def write(self, body: bytes) -> None:
-        """Add a record, and write it to the file."""
-        self.add(body)
+    def write(self, *bodies: bytes) -> None:
+        """Add records, and write them to the file."""
+        for body in bodies:
+            self.add(body)
         self.flush()
 
     def flush(self) -> None:
@@ -241,7 +246,10 @@ class SnapshotStore:
                 writer.add(encode(header))
                 began = time.monotonic()
                 for chunk in chunks:
-                    await asyncio.to_thread(writer.write, encode(chunk))
+                    records = [encode(chunk)]
+                    if urgent():
+                        records += map(encode, islice(chunks, URGENT_CHUNKS - 1))
+                    await asyncio.to_thread(writer.write, *records)
                     if not urgent():
                         await asyncio.sleep(
                             min(PAUSE_FACTOR * (time.monotonic() - began), PAUSE_S_MAX)
