@@ -14,6 +14,7 @@ def meet(one: str, other: str) -> str:
 
 
 class Chameneos(Spec):
+    allows_deadlock = True
     meetings: int = 4
     creatures: Map[int, tuple[str, int]] = Map()  # colour and number of meetings
     waiting: int | None = None

@@ -66,5 +66,5 @@ class Queue(Spec):
             return self.replace(out=(value, ready, ready))
 
     @always
-    def is_bounded(self) -> bool:
-        return len(self.queue) <= self.most
+    def holds_only_data(self) -> bool:
+        return all(value in DATA for value in self.queue)

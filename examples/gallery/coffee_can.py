@@ -3,7 +3,9 @@ same colour, otherwise the white one. What colour is the last bean? Gries, The S
 Programming, 1981.
 """
 
-from quorate.workbench.spec import Spec, States, action, eventually
+from typing import Self
+
+from quorate.workbench.spec import Spec, States, action, eventually, every_step
 
 
 class CoffeeCan(Spec):
@@ -40,3 +42,11 @@ class CoffeeCan(Spec):
     @eventually
     def one_is_left(self) -> bool:
         return self.black + self.white == 1
+
+    @every_step
+    def beans_get_fewer(self, after: Self) -> bool:
+        return after.black + after.white < self.black + self.white
+
+    @every_step
+    def white_keeps_its_parity(self, after: Self) -> bool:
+        return after.white % 2 == self.white % 2

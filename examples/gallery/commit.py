@@ -6,6 +6,7 @@ from quorate.workbench.spec import Map, Spec, States, action, always
 
 
 class Commit(Spec):
+    allows_deadlock = True
     participants: int = 3
     states: Map[int, str] = Map()
 

@@ -10,15 +10,17 @@ QUORUMS = (("a1", "a2"), ("a1", "a3"), ("a2", "a3"))
 
 
 class Consensus(Spec):
-    chosen: str | None = None
+    allows_deadlock = True
+    chosen: frozenset[str] = frozenset()
 
     @action(value=("v1", "v2", "v3"))
     def choose(self, value: str) -> States:
-        if self.chosen is None:
-            return self.replace(chosen=value)
+        if not self.chosen:
+            return self.replace(chosen=frozenset({value}))
 
 
 class Voting(Spec):
+    allows_deadlock = True  # the ballots run out
     symmetric = (ACCEPTORS, VALUES)
     ballots: int = 3
     votes: frozenset[tuple[str, int, str]] = frozenset()
@@ -53,13 +55,15 @@ class Voting(Spec):
                 return value in voted
         return True
 
-    @always
-    def one_value_is_chosen(self) -> bool:
-        chosen = {
+    def chosen(self) -> frozenset[str]:
+        return frozenset(
             value
             for ballot in self.every_ballot()
             for value in VALUES
             for quorum in QUORUMS
             if all((a, ballot, value) in self.votes for a in quorum)
-        }
-        return len(chosen) <= 1
+        )
+
+    @always
+    def one_value_is_chosen(self) -> bool:
+        return len(self.chosen()) <= 1

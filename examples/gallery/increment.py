@@ -7,6 +7,7 @@ from quorate.workbench.spec import Map, Spec, States, action, always
 
 
 class Increment(Spec):
+    allows_deadlock = True
     threads: int = 2
     counter: int = 0
     read: Map[int, int] = Map()

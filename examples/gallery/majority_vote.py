@@ -8,6 +8,7 @@ from quorate.workbench.spec import Spec, States, action, always
 
 
 class Majority(Spec):
+    allows_deadlock = True
     sequence: str = ""
     position: int = 0
     candidate: str = "a"

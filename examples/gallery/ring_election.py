@@ -8,6 +8,7 @@ N = 3
 
 
 class ChangRoberts(Spec):
+    allows_deadlock = True
     initiates: tuple[bool, ...] = ()
     begun: frozenset[int] = frozenset()
     status: Map[int, str] = Map()

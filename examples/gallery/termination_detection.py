@@ -4,7 +4,7 @@ time; and an algorithm for a ring: Dijkstra, Feijen and van Gasteren, EWD 840.
 
 from itertools import product
 
-from quorate.workbench.spec import Map, Spec, States, action, always, leads_to
+from quorate.workbench.spec import Map, Spec, States, action, always, every_step, leads_to, refines
 
 
 def subsets(n: int) -> list[frozenset[int]]:
@@ -47,6 +47,7 @@ class Synchronous(Spec):
         return not self.detected or not self.active
 
     is_detected = leads_to(lambda self: not self.active, lambda self: self.detected)
+    the_end_is_final = every_step(lambda self, after: bool(self.active) or not after.active)
 
 
 class Asynchronous(Spec):
@@ -146,3 +147,7 @@ class Ring(Spec):
         return not self.is_detected() or not self.active
 
     every_end_is_detected = leads_to(lambda self: not self.active, is_detected)
+
+    @refines(lambda self: Synchronous(n=self.n))
+    def implements_synchronous(self) -> Synchronous:
+        return Synchronous(n=self.n, active=self.active, detected=self.is_detected())

@@ -4,7 +4,7 @@ Self-stabilizing Systems in Spite of Distributed Control, 1974.
 
 from itertools import product
 
-from quorate.workbench.spec import Map, Spec, States, action, eventually
+from quorate.workbench.spec import Map, Spec, States, action, eventually_always
 
 
 class TokenRing(Spec):
@@ -22,12 +22,12 @@ class TokenRing(Spec):
         same = self.counters[i] == self.counters[(i - 1) % self.n]
         return same if i == 0 else not same
 
-    @action(i=nodes, fair=True)
+    @action(i=nodes, fair=True, fair_per=())
     def pass_on(self, i: int) -> States:
         if self.has_token(i):
             behind = self.counters[(i - 1) % self.n]
             return self.replace(counters=self.counters.put(i, (behind + (i == 0)) % self.n))
 
-    @eventually
+    @eventually_always
     def one_has_the_token(self) -> bool:
         return sum(self.has_token(i) for i in self.nodes()) == 1

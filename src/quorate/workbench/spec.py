@@ -22,17 +22,33 @@ it reads has changed.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
-from inspect import Parameter, Signature, get_annotations, signature
+import copy
+import enum
+import sys
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
+from inspect import CO_OPTIMIZED, Parameter, Signature, get_annotations, signature
 from itertools import product
-from typing import Any, ClassVar, NoReturn, Self, TypeAlias, dataclass_transform, overload
+from typing import (
+    Any,
+    ClassVar,
+    NamedTuple,
+    NoReturn,
+    Self,
+    TypeAlias,
+    TypeVar,
+    dataclass_transform,
+    overload,
+)
 
+from quorate import kernel
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
 
 __all__ = [
-    "Map", "Property", "Spec", "States", "action", "always", "at_rest", "eventually",
-    "leads_to", "sometimes",
+    "Fairness", "Map", "Property", "PropertyKind", "Spec", "States", "action", "always",
+    "always_eventually", "at_rest", "eventually", "eventually_always", "every_step", "leads_to",
+    "refines", "sometimes",
 ]  # fmt: skip
 
 Function = Callable[..., Any]
@@ -44,67 +60,215 @@ States: TypeAlias = Any
 that may end without a return."""
 
 
-class Action:
-    """A named part of the next-state relation.
+class Fairness(enum.StrEnum):
+    """When an action must be taken. Only steps that change the state count.
+
+    Attributes:
+        WEAK: If it stays enabled from some point on.
+        STRONG: If it is enabled again and again, even with interruptions.
+    """
+
+    WEAK = "weak"
+    STRONG = "strong"
+
+
+class PropertyKind(enum.StrEnum):
+    """When a property of a specification must hold.
+
+    Attributes:
+        ALWAYS: In every state.
+        SOMETIMES: In some state.
+        AT_REST: In every state that no action changes.
+        EVERY_STEP: For every step that changes the state.
+        EVENTUALLY: At least once in every fair run.
+        EVENTUALLY_ALWAYS: From some point on in every fair run.
+        ALWAYS_EVENTUALLY: Again and again in every fair run.
+        LEADS_TO: At or after each state in which another predicate holds, in every fair run.
+        REFINES: Every fair run maps to a fair run of another specification.
+    """
+
+    ALWAYS = "always"
+    SOMETIMES = "sometimes"
+    AT_REST = "at rest"
+    EVERY_STEP = "every step"
+    EVENTUALLY = "eventually"
+    EVENTUALLY_ALWAYS = "eventually always"
+    ALWAYS_EVENTUALLY = "always eventually"
+    LEADS_TO = "leads to"
+    REFINES = "refines"
+
+
+LIVENESS_KINDS = (
+    PropertyKind.EVENTUALLY,
+    PropertyKind.EVENTUALLY_ALWAYS,
+    PropertyKind.ALWAYS_EVENTUALLY,
+    PropertyKind.LEADS_TO,
+)
+
+
+class FairnessCondition(NamedTuple):
+    """One assumption of fairness. Any of the steps that share it satisfies it."""
+
+    name: str
+    fairness: Fairness
+
+
+class Label(NamedTuple):
+    """What is known of a step besides its states.
+
+    `breaks`: the names of the properties of steps that it violates, if those were evaluated.
+    """
+
+    name: str
+    condition: FairnessCondition | None
+    breaks: tuple[str, ...] = ()
+
+
+class Declaration:
+    """An action or a property. It stands for one copy for each choice of its arguments.
 
     `domains`: for each argument, its values or a function of the specification that returns them.
     """
 
-    def __init__(self, function: Function, domains: dict[str, Any], fair: bool) -> None:
-        self.function = function
-        self.fair = fair
-        self.name = function.__name__
+    def __init__(self, function: Function, domains: dict[str, Any]) -> None:
+        self.name: str = getattr(function, "__name__", "")
         self.__doc__ = function.__doc__
-        try:
-            signature(function).bind(self, **domains)
-        except TypeError as error:
-            raise UsageError(
-                f"{self.name}: {error}; @action needs each argument, with all its values"
-            ) from None
         self.domains = {name: _values(name, each) for name, each in domains.items()}
+        # A class body can lose a declaration, for example by using its name twice. Leave a record
+        # there, so that `Spec.__init_subclass__` notices.
+        frame = sys._getframe()
+        while frame.f_back and frame.f_code.co_flags & CO_OPTIMIZED:
+            frame = frame.f_back
+        if "__qualname__" in frame.f_locals:
+            frame.f_locals.setdefault("__declarations__", []).append((frame.f_lineno, self))
 
     def choices(self, state: Spec) -> Iterator[dict[str, Any]]:
-        """Every combination of arguments that the action is tried with."""
+        """List every combination of arguments.
+
+        Args:
+            state: A state, for arguments whose values depend on constants.
+
+        Returns:
+            For each combination, the values by name.
+        """
         values = [each(state) if callable(each) else each for each in self.domains.values()]
         return (dict(zip(self.domains, chosen, strict=True)) for chosen in product(*values))
+
+
+D = TypeVar("D", bound=Declaration)
+
+
+class Action(Declaration):
+    """A named part of the next-state relation."""
+
+    def __init__(
+        self,
+        function: Function,
+        domains: dict[str, Any],
+        fair: bool | str,
+        fair_per: tuple[str, ...] | None,
+    ) -> None:
+        _require_arguments(function, 1, domains)
+        super().__init__(function, domains)
+        self.function = function
+        if not isinstance(fair, bool) and fair not in tuple(Fairness):
+            raise UsageError(f"{self.name}: fair takes True, 'weak' or 'strong', not {fair!r}")
+        self.fairness = Fairness("weak" if fair is True else fair) if fair else None
+        self.fair_per = tuple(domains) if fair_per is None else fair_per
+        if fair_per is not None and not fair:
+            raise UsageError(f"{self.name}: fair_per has no effect without fair")
+        if isinstance(self.fair_per, str) or not domains.keys() >= set(self.fair_per):
+            raise UsageError(f"{self.name}: fair_per takes a tuple of names from {(*domains,)}")
+
+    def label(self, given: dict[str, Any]) -> Label:
+        """The label of its steps with these arguments."""
+        name = _with_arguments(self.name, given.values())
+        if self.fairness is None:
+            return Label(name, None)
+        group = _with_arguments(self.name, [given[each] for each in self.fair_per])
+        return Label(name, FairnessCondition(group, self.fairness))
+
+    def successors(self, state: Spec, given: dict[str, Any]) -> Iterable[Any]:
+        """The states that it gives for these arguments."""
+        found = self.function(state, **given)
+        if found is None:
+            return ()
+        return found if isinstance(found, Iterable) else (found,)
+
+
+def _with_arguments(name: str, values: Iterable[Any]) -> str:
+    arguments = [str(value) for value in values]
+    return f"{name}({', '.join(arguments)})" if arguments else name
+
+
+def _require_arguments(function: Function, states: int, domains: dict[str, Any]) -> None:
+    """Raise UsageError unless a function takes so many states and then these arguments."""
+    if not callable(function):
+        raise UsageError(
+            f"an action or a property is made from a function, not from a {type(function).__name__}"
+        )
+    try:
+        signature(function).bind(*[None] * states, **domains)
+    except TypeError as error:
+        raise UsageError(
+            f"{getattr(function, '__name__', function)}: {error}; its declaration needs each "
+            "argument, with all its values"
+        ) from None
 
 
 def _values(name: str, given: Any) -> Any:
     if callable(given) and not isinstance(given, Iterable):  # an Enum is callable, too
         return given
     if isinstance(given, str) or not isinstance(given, Iterable):
-        raise UsageError(f"@action takes all values of {name}: write {name}=({given!r},)")
+        raise UsageError(f"{name} needs all its values: write {name}=({given!r},)")
     return tuple(given)
 
 
-class Property:
-    """A property of a specification: a predicate on states, and when it must hold.
+class Property(Declaration):
+    """A property of a specification: a predicate, and when it must hold.
 
-    Created by `always`, `sometimes`, `at_rest`, `eventually` and `leads_to`.
+    Created by `always`, `eventually`, `refines` and the like.
 
     Attributes:
         name: The name of its attribute in the class, with spaces for underscores.
-        kind: "always", "sometimes", "at rest", "eventually" or "leads to".
-        holds: The predicate.
+        kind: When it must hold.
+        holds: The predicate; for `refines`, the mapping.
         source: For `leads_to`, the predicate that must be followed by `holds`; otherwise None.
+        abstract: For `refines`, what was given as the abstract specification; otherwise None.
     """
 
-    def __init__(self, kind: str, holds: Function, source: Function | None = None) -> None:
+    def __init__(
+        self,
+        kind: PropertyKind,
+        holds: Function,
+        domains: dict[str, Any],
+        source: Function | None = None,
+        abstract: Spec | Function | None = None,
+    ) -> None:
+        _require_arguments(holds, 2 if kind is PropertyKind.EVERY_STEP else 1, domains)
+        if source is not None:
+            _require_arguments(source, 1, domains)
+        super().__init__(holds, domains)
         self.kind = kind
         self.holds = holds
         self.source = source
-        self.name = holds.__name__.replace("_", " ")
-        self.__doc__ = holds.__doc__
-
-    def __set_name__(self, owner: type, name: str) -> None:
-        self.name = name.replace("_", " ")
+        self.abstract = abstract
 
 
 @overload
 def action(function: Function, /) -> Action: ...
 @overload
-def action(*, fair: bool = False, **domains: Any) -> Callable[[Function], Action]: ...
-def action(function: Function | None = None, /, *, fair: bool = False, **domains: Any) -> Any:
+def action(
+    *, fair: bool | str = False, fair_per: tuple[str, ...] | None = None, **domains: Any
+) -> Callable[[Function], Action]: ...
+def action(
+    function: Function | None = None,
+    /,
+    *,
+    fair: bool | str = False,
+    fair_per: tuple[str, ...] | None = None,
+    **domains: Any,
+) -> Any:
     """Declare a method as an action.
 
     The method returns the next state, yields several, or returns None if it is not enabled. Write
@@ -112,8 +276,11 @@ def action(function: Function | None = None, /, *, fair: bool = False, **domains
 
     Args:
         function: The method, if the decorator is used without parentheses.
-        fair: Assume weak fairness: for each choice of arguments, an action that stays enabled is
-            eventually taken.
+        fair: True or "weak": the action is eventually taken if it stays enabled. "strong": it is
+            eventually taken if it is enabled again and again.
+        fair_per: The arguments for each of whose values `fair` is assumed separately; by default
+            all. With `("client",)`, each client takes the action, but may always avoid some values
+            of the other arguments. With `()`, the action is fair only as a whole.
         **domains: For each argument of the method, all its values, or a function of the
             specification that returns them. Such a function may read only constants.
 
@@ -121,76 +288,207 @@ def action(function: Function | None = None, /, *, fair: bool = False, **domains
         The action, or a decorator that makes one.
 
     Raises:
-        UsageError: If `domains` does not match the arguments of the method.
+        UsageError: If `domains` does not match the arguments of the method, or if `fair` or
+            `fair_per` has another value than those above.
     """
-    if function is not None:
-        return Action(function, {}, fair)
-    return lambda function: Action(function, domains, fair)
+    declare = partial(Action, domains=domains, fair=fair, fair_per=fair_per)
+    return declare if function is None else declare(function)
 
 
-def always(holds: Function) -> Property:
+def _declare(kind: PropertyKind, holds: Function | None, domains: dict[str, Any]) -> Any:
+    declare = partial(Property, kind, domains=domains)
+    return declare if holds is None else declare(holds)
+
+
+@overload
+def always(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def always(**domains: Any) -> Callable[[Function], Property]: ...
+def always(holds: Function | None = None, /, **domains: Any) -> Any:
     """Declare an invariant: a predicate that holds in every reachable state.
 
     Args:
         holds: A method of the specification that returns a truth value.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class.
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
     """
-    return Property("always", holds)
+    return _declare(PropertyKind.ALWAYS, holds, domains)
 
 
-def sometimes(holds: Function) -> Property:
+@overload
+def sometimes(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def sometimes(**domains: Any) -> Callable[[Function], Property]: ...
+def sometimes(holds: Function | None = None, /, **domains: Any) -> Any:
     """Declare that a predicate holds in at least one reachable state.
 
     Use it to check that the other properties do not hold merely because nothing happens.
 
     Args:
         holds: A method of the specification that returns a truth value.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class.
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
     """
-    return Property("sometimes", holds)
+    return _declare(PropertyKind.SOMETIMES, holds, domains)
 
 
-def at_rest(holds: Function) -> Property:
+@overload
+def at_rest(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def at_rest(**domains: Any) -> Callable[[Function], Property]: ...
+def at_rest(holds: Function | None = None, /, **domains: Any) -> Any:
     """Declare that a predicate holds in every state that no action changes.
 
-    Without such a property, deadlocks are not reported.
+    This says where runs may end. States without a successor are then judged by it, and are not
+    reported as deadlocks.
 
     Args:
         holds: A method of the specification that returns a truth value.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class.
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
     """
-    return Property("at rest", holds)
+    return _declare(PropertyKind.AT_REST, holds, domains)
 
 
-def eventually(holds: Function) -> Property:
-    """Declare that a predicate holds at least once in every fair run.
+@overload
+def every_step(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def every_step(**domains: Any) -> Callable[[Function], Property]: ...
+def every_step(holds: Function | None = None, /, **domains: Any) -> Any:
+    """Declare that a predicate holds for every step that changes the state: `[][P]_vars` in TLA+.
+
+    Args:
+        holds: A method that gets the state after the step, as in `def grows(self, after)`.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
+
+    Returns:
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
+    """
+    return _declare(PropertyKind.EVERY_STEP, holds, domains)
+
+
+@overload
+def eventually(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def eventually(**domains: Any) -> Callable[[Function], Property]: ...
+def eventually(holds: Function | None = None, /, **domains: Any) -> Any:
+    """Declare that a predicate holds at least once in every fair run: `<>P` in TLA+.
 
     Args:
         holds: A method of the specification that returns a truth value.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
 
     Returns:
-        The property, to be kept as an attribute of the class.
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
     """
-    return Property("eventually", holds)
+    return _declare(PropertyKind.EVENTUALLY, holds, domains)
 
 
-def leads_to(source: Function, holds: Function) -> Property:
-    """Declare that in every fair run, one predicate is always followed by another.
+@overload
+def eventually_always(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def eventually_always(**domains: Any) -> Callable[[Function], Property]: ...
+def eventually_always(holds: Function | None = None, /, **domains: Any) -> Any:
+    """Declare that a predicate holds from some point on in every fair run: `<>[]P` in TLA+.
+
+    Args:
+        holds: A method of the specification that returns a truth value.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
+
+    Returns:
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
+    """
+    return _declare(PropertyKind.EVENTUALLY_ALWAYS, holds, domains)
+
+
+@overload
+def always_eventually(holds: Function, /, **domains: Any) -> Property: ...
+@overload
+def always_eventually(**domains: Any) -> Callable[[Function], Property]: ...
+def always_eventually(holds: Function | None = None, /, **domains: Any) -> Any:
+    """Declare that a predicate holds again and again in every fair run: `[]<>P` in TLA+.
+
+    Args:
+        holds: A method of the specification that returns a truth value.
+        **domains: For each further argument of the method, all its values, as for `action`. The
+            property is checked for each combination, and each gets a verdict.
+
+    Returns:
+        The property, to be kept as an attribute of the class; or a decorator that makes one.
+    """
+    return _declare(PropertyKind.ALWAYS_EVENTUALLY, holds, domains)
+
+
+def leads_to(source: Function, holds: Function, /, **domains: Any) -> Property:
+    """Declare that in every fair run, one predicate is always followed by another: `P ~> Q`.
 
     Args:
         source: A predicate on states.
         holds: The predicate that must hold in the same state as `source`, or in a later one.
+        **domains: For each further argument of both predicates, all its values, as for `action`.
+            The property is checked for each combination, and each gets a verdict.
 
     Returns:
         The property. Assign it to an attribute of the class, which gives it its name.
     """
-    return Property("leads to", holds, source)
+    return Property(PropertyKind.LEADS_TO, holds, domains, source)
+
+
+def refines(abstract: Spec | Callable[[Any], Spec], /) -> Callable[[Function], Property]:
+    """Declare that this specification implements a more abstract one.
+
+    The decorated method is the refinement mapping: it returns the state of the abstract
+    specification that a state stands for. Initial states must map to initial states, each step to
+    a step or to no change, and each fair run to a run that is fair for the abstract specification.
+    The properties and the `within` of the abstract specification play no part.
+
+    Args:
+        abstract: An instance of the abstract specification, which sets its constants; or a
+            function that makes one from the constants of this specification.
+
+    Returns:
+        A decorator that makes the property.
+
+    Raises:
+        UsageError: If `abstract` is neither of those, but a class, for example.
+
+    Example:
+        >>> from quorate.workbench import check_spec
+        >>> from quorate.workbench.spec import Spec, action, refines
+        >>> class Hours(Spec):
+        ...     hour: int = 0
+        ...
+        ...     @action
+        ...     def tick(self):
+        ...         return self.replace(hour=(self.hour + 1) % 12)
+        >>> class Minutes(Spec):
+        ...     minute: int = 0
+        ...
+        ...     @action
+        ...     def tick(self):
+        ...         return self.replace(minute=(self.minute + 1) % 720)
+        ...
+        ...     @refines(Hours())
+        ...     def shows_the_hour(self):
+        ...         return Hours(hour=self.minute // 60)
+        >>> print(check_spec(Minutes()).verdicts[0].verdict)
+        holds
+    """
+    if isinstance(abstract, type) or not (isinstance(abstract, Spec) or callable(abstract)):
+        raise UsageError("refines takes an instance of a specification, as in @refines(Abstract())")
+    return partial(Property, PropertyKind.REFINES, domains={}, abstract=abstract)
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True)
@@ -201,11 +499,18 @@ class Spec:
     `action`, and its properties with `always` and the like. A constant is a variable that no
     action changes.
 
+    A variable may have any name. One that is named like a method below, such as `next`, takes the
+    place of that method; `replace` is then still available as `Spec.replace(self, ...)`.
+
     Args:
         **values: Values for some variables, in place of the declared ones.
 
     Attributes:
         fair: The names of the steps from `next` that are weakly fair.
+        strongly_fair: The names of the steps from `next` that are strongly fair.
+        allows_deadlock: Whether runs may end anywhere. Otherwise a state without a successor is a
+            violation, unless there is an `at_rest` property, or there are liveness properties and
+            the state satisfies the goals of all of them.
         symmetric: Groups of interchangeable strings, such as the names of nodes, for symmetry
             reduction.
 
@@ -226,46 +531,43 @@ class Spec:
         ...     def shows_an_hour(self):
         ...         return 1 <= self.hour <= 12
         >>> result = check_spec(Clock())
-        >>> result.distinct, result.verdicts[0].verdict
-        (12, 'holds')
+        >>> print(result.distinct, result.verdicts[0].verdict)
+        12 holds
     """
 
     fair: ClassVar[tuple[str, ...]] = ()
+    strongly_fair: ClassVar[tuple[str, ...]] = ()
+    allows_deadlock: ClassVar[bool] = False
     symmetric: ClassVar[tuple[tuple[str, ...], ...]] = ()
-    variables: ClassVar[dict[str, Any]] = {}
-    """The names of all variables, with their initial values."""
+    __variables__: ClassVar[dict[str, Any]] = {}  # with their initial values
 
     def __init_subclass__(cls) -> None:
-        names = [name for name, k in get_annotations(cls).items() if "ClassVar" not in str(k)]
-        for name in names:
-            if name == "variables" or callable(getattr(Spec, name, None)):
-                raise UsageError(f"{cls.__name__}.{name} hides a part of Spec: rename it")
-            if not hasattr(cls, name):
-                raise UsageError(f"{cls.__name__}.{name} has no initial value: {name}: … = …")
-        if isinstance(cls.fair, str):
-            raise UsageError(f"{cls.__name__}.fair takes a tuple: write ({cls.fair!r},)")
-        # Including those of a parent, whose values may be overridden here.
-        cls.variables = {name: getattr(cls, name) for name in (*cls.variables, *names)}
+        cls.__variables__ = _collect_variables(cls)
+        # Values live in instances. So the checker, which asks the class, still finds the method
+        # `next` if a variable has that name.
+        for name in cls.__variables__.keys() & vars(cls).keys() & vars(Spec).keys():
+            delattr(cls, name)
+        _require_valid_members(cls)
         cls.__signature__ = Signature(  # type: ignore[attr-defined]
             [
                 Parameter(name, Parameter.KEYWORD_ONLY, default=v)
-                for name, v in cls.variables.items()
+                for name, v in cls.__variables__.items()
             ]
         )
 
-    def __init__(self, **values: Any) -> None:
+    def __init__(self, /, **values: Any) -> None:
         for name in values:
-            if name not in self.variables:
+            if name not in self.__variables__:
                 raise UsageError(
                     f"{type(self).__name__} has no variable {name!r}; "
-                    f"it has: {', '.join(self.variables)}"
+                    f"it has: {', '.join(self.__variables__)}"
                 )
-        self.__dict__.update(self.variables, **values)
+        self.__dict__.update(self.__variables__, **values)
 
     def __setattr__(self, name: str, value: Any) -> NoReturn:
         raise UsageError(f"self.{name} = … changes a state: return self.replace({name}=…)")
 
-    def replace(self, **values: Any) -> Self:
+    def replace(self, /, **values: Any) -> Self:
         """Return a copy of this state in which some variables have new values.
 
         Args:
@@ -277,7 +579,7 @@ class Spec:
         Raises:
             UsageError: If a name is not a variable.
         """
-        return type(self)(**{**variables_of(self), **values})
+        return type(self)(**variables_of(self) | values)
 
     def initial(self) -> Iterable[Self]:
         """Return the initial states. Override this if there are several, or to compute them.
@@ -298,10 +600,11 @@ class Spec:
     def within(self) -> bool:
         """Say whether to explore this state. Override this to keep a search finite.
 
-        This is a state constraint in TLC's terms.
+        This is a state constraint in TLC's terms. A state just beyond the bound is still judged,
+        and so is the step to it, but the search does not go on from there.
 
         Returns:
-            False for a state that the search is to leave out; by default True.
+            False for a state that is beyond the bound; by default True.
         """
         return True
 
@@ -320,28 +623,73 @@ class Spec:
         return line
 
     def __eq__(self, other: object) -> bool:
+        if not isinstance(other, Spec):
+            return False
         alike = isinstance(other, type(self)) or isinstance(self, type(other))
-        return alike and self._values() == other._values()  # type: ignore[attr-defined]
+        return alike and variables_of(self) == variables_of(other)
 
     def __hash__(self) -> int:
-        return hash(self._values())
-
-    def _values(self) -> tuple[Any, ...]:
-        return tuple(variables_of(self).values())
+        return hash(tuple(variables_of(self).values()))
 
     def __repr__(self) -> str:
         values = ", ".join(f"{name}={value!r}" for name, value in variables_of(self).items())
         return f"{type(self).__name__}({values})"
 
 
+def _collect_variables(spec: type[Spec]) -> dict[str, Any]:
+    """The variables of a new class and of its parents, with their initial values."""
+    found: dict[str, Any] = {}
+    for parent in reversed(spec.__mro__[1:]):
+        found |= vars(parent).get("__variables__", {})
+    own = [name for name, hint in get_annotations(spec).items() if "ClassVar" not in str(hint)]
+    for name in (*found, *own):
+        if name in ("_changed", "_read_set"):
+            raise UsageError(f"{spec.__name__}.{name} is used by the checker: rename it")
+        if name in vars(spec) or (not hasattr(Spec, name) and hasattr(spec, name)):
+            found[name] = getattr(spec, name)
+        elif name not in found:
+            raise UsageError(f"{spec.__name__}.{name} has no initial value: {name}: … = …")
+        if any(declarations_in(name, found[name])):
+            raise UsageError(f"{spec.__name__}.{name} is a variable and an action or property")
+    return found
+
+
+def _require_valid_members(spec: type[Spec]) -> None:
+    """Raise UsageError for anything in a new class that the checker would overlook."""
+    for name in ("fair", "strongly_fair"):
+        names = getattr(spec, name)
+        if not isinstance(names, tuple | list | set | frozenset):
+            raise UsageError(f"{spec.__name__}.{name} takes a tuple of names: write ({names!r},)")
+    if not isinstance(spec.allows_deadlock, bool):
+        raise UsageError(f"{spec.__name__}.allows_deadlock takes True or False")
+    for name, value in _members(spec).items():
+        if hasattr(Spec, name) and isinstance(value, Declaration):
+            raise UsageError(f"{spec.__name__}.{name} hides a part of Spec: rename it")
+        if isinstance(value, Iterator):
+            raise UsageError(f"{spec.__name__}.{name} can be read only once: make it a list")
+        if any(isinstance(part, kernel.Property) for _, part in _parts(name, value)):
+            raise UsageError(
+                f"{spec.__name__}.{name} is a property for actors: import its decorator from "
+                "quorate.workbench.spec"
+            )
+    for parent in spec.__mro__:
+        kept = {each for _, each in declarations_in("", _own_members(parent))}
+        for line, each in vars(parent).get("__declarations__", ()):
+            if each not in kept:
+                raise UsageError(
+                    f"{parent.__name__} loses {each.name}, from line {line}: each action and "
+                    "property needs an attribute of its own, or a place in a list"
+                )
+
+
 def variables_of(state: Spec) -> dict[str, Any]:
     """The variables of a state by name."""
-    return {name: getattr(state, name) for name in state.variables}
+    return {name: getattr(state, name) for name in state.__variables__}
 
 
 def initial_states(spec: Spec) -> list[Spec]:
     """The initial states of a specification; `initial` may also return a single one."""
-    found: Any = spec.initial()
+    found: Any = type(spec).initial(spec)
     if isinstance(found, Spec):
         return [found]
     some = list(found) if isinstance(found, Iterable) else [found]
@@ -351,9 +699,83 @@ def initial_states(spec: Spec) -> list[Spec]:
     return some
 
 
-def declared(spec: type[Spec], kind: type) -> list[Any]:
-    """The actions or properties of a specification, inherited ones first."""
-    found = {
-        name: getattr(spec, name) for parent in reversed(spec.__mro__) for name in vars(parent)
-    }
-    return [each for each in found.values() if isinstance(each, kind)]
+def named_steps(spec: type[Spec], state: Spec) -> Iterator[tuple[Label, Any]]:
+    """The steps that `next` gives. Raises UsageError if they have the wrong form."""
+    for each in spec.next(state) or ():
+        if not isinstance(each, tuple) or len(each) != 2 or not isinstance(each[0], str):
+            raise UsageError(f"next gives {each!r}, not a pair of a text and the next state")
+        name, after = each
+        condition = None
+        if name in spec.strongly_fair:
+            condition = FairnessCondition(name, Fairness.STRONG)
+        elif name in spec.fair:
+            condition = FairnessCondition(name, Fairness.WEAK)
+        yield Label(name, condition), after
+
+
+def fairness_of(spec: type[Spec]) -> dict[str, Fairness]:
+    """The fair actions and the fair steps from `next`, by name."""
+    found = {each.name: each.fairness for each in declared(spec, Action) if each.fairness}
+    found |= dict.fromkeys(spec.fair, Fairness.WEAK)
+    return found | dict.fromkeys(spec.strongly_fair, Fairness.STRONG)
+
+
+def properties_of(spec: type[Spec], constants: Spec) -> list[Property]:
+    """The properties of a specification, with one copy for each choice of arguments.
+
+    Raises UsageError if a property has no such choice, or if two share a name.
+    """
+    found: dict[str, Property] = {}
+    for prop in declared(spec, Property):
+        choices = list(prop.choices(constants))
+        if not choices:
+            raise UsageError(f"{prop.name!r} would check nothing: an argument has no values")
+        for given in choices:
+            member = copy.copy(prop)
+            member.name = _with_arguments(prop.name, given.values())
+            if given:
+                member.holds = partial(prop.holds, **given)
+                member.source = prop.source and partial(prop.source, **given)
+            if found.setdefault(member.name, member) is not member:
+                raise UsageError(f"two properties share the name {member.name!r}")
+    return list(found.values())
+
+
+def declared(spec: type[Spec], kind: type[D]) -> list[D]:
+    """The actions or properties of a specification, inherited ones first.
+
+    Each is a copy that is named for its attribute, and for its place if that is a collection.
+    """
+    found = []
+    for attribute, value in _members(spec).items():
+        name = attribute.replace("_", " ") if kind is Property else attribute
+        for place, each in declarations_in(name, value):
+            if isinstance(each, kind):
+                named = copy.copy(each)
+                named.name = place
+                found.append(named)
+    return found
+
+
+def declarations_in(name: str, value: Any) -> Iterator[tuple[str, Declaration]]:
+    """The actions and properties in a value, which may be a collection, each with a name."""
+    return ((place, part) for place, part in _parts(name, value) if isinstance(part, Declaration))
+
+
+def _parts(name: str, value: Any) -> Iterator[tuple[str, Any]]:
+    if isinstance(value, Mapping | list | tuple | set | frozenset):
+        for key, item in value.items() if isinstance(value, Mapping) else enumerate(value):
+            yield from _parts(f"{name}[{key}]", item)
+    else:
+        yield name, value
+
+
+def _members(spec: type) -> dict[str, Any]:
+    found: dict[str, Any] = {}
+    for parent in reversed(spec.__mro__):
+        found |= _own_members(parent)
+    return found
+
+
+def _own_members(spec: type) -> dict[str, Any]:
+    return {name: value for name, value in vars(spec).items() if not name.startswith("__")}

@@ -12,10 +12,10 @@ from quorate.errors import UsageError
 from quorate.kernel import Map, brief
 from quorate.protocols import configured, load_module, unknown
 from quorate.workbench import display
-from quorate.workbench.spec import Spec
+from quorate.workbench.spec import Spec, variables_of
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import Result, Verdict
+    from quorate.workbench.modelcheck.specs.result import Verdict
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -60,7 +60,7 @@ def check_spec_file(
     `has_world_options`: whether there are options that only make sense for actors. This is an
     error.
     """
-    others = [options.get(name) for name in ("network", "crashes", "reduce")]
+    others = [options["network"], options["crashes"] is not None, options["reduce"]]
     if has_world_options or any(others) or options["engine"] != "auto":
         raise UsageError(
             "a specification takes only --set, --keep-going, --symmetry and the limits"
@@ -90,33 +90,42 @@ def check_spec_file(
         print()
         rows = [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts]
         terminal.table(("property", "kind", "verdict", ""), rows)
+    if result.scope:
+        print()
+    for sentence in result.scope:
+        terminal.say(sentence)
     print_warnings(result)
     violation = result.violation
     if violation is not None and violation.steps:
-        _print_counterexample(violation, result)
+        _print_counterexample(violation)
     return result.exit_code
 
 
-def _print_counterexample(violation: Verdict, result: Result) -> None:
+def _print_counterexample(violation: Verdict) -> None:
     count = len(violation.steps) - 1
     detail = f" in as few as {count} steps"
     if violation.loop is not None:
         detail = f", because steps {violation.loop} to {count} can repeat forever"
-    elif violation.kind in ("eventually", "leads to"):
+    elif violation.stutters:
         detail = f", because nothing has to happen after step {count}"
     print(f"\n{violation.name} is violated{detail}:\n")
-    before: Any = None
+    before = None
+    image = None
     for number, step in enumerate(violation.steps):
         if number and number == violation.loop:
             print("   ↻  from here on, forever")
         changed = " | ".join(changes(before, step.state))
         display.print_step(number, f"{step.action} | {changed}" if step.action else changed)
+        if step.image is not None and step.image != image:
+            mapped = " | ".join(changes(image, step.image))
+            print(terminal.wrapped(f"      as {type(step.image).__name__}: {mapped}", " " * 8))
         before = step.state
+        image = step.image
 
 
 def changes(before: Spec | None, after: Spec) -> Iterator[str]:
     """The differences between two states, entry by entry; all of `after` if it is the first."""
-    for name, now in vars(after).items():
+    for name, now in variables_of(after).items():
         if before is None:
             yield f"{name} {_format(now)}"
             continue

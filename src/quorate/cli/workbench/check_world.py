@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
+
+import msgspec
 
 from quorate._util import terminal
 from quorate.cli.workbench.check_output import print_warnings, progress_on
 from quorate.cli.workbench.determinism import checking_determinism
-from quorate.kernel import Header, Kind, Trace
-from quorate.protocols import worlds_of
+from quorate.kernel import Header, Kind, Property, Trace, World
+from quorate.protocols import load_module, worlds_of
 from quorate.workbench import display
-from quorate.workbench.modelcheck import Result, Verdict, check
+from quorate.workbench.modelcheck import Result, Status, Verdict, check
 from quorate.workbench.mutants import build_world
 from quorate.workbench.sim import Task
 from quorate.workbench.traces.export import is_replayable
@@ -40,6 +42,8 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
         result = check(
             world, header=header, progress=progress_on(tick) if tick else None, **options
         )
+    unchecked = _unchecked_properties(header.protocol, world)
+    result = msgspec.structs.replace(result, warnings=(*result.warnings, *unchecked))
     violation = result.violation
     if path is not None and violation is not None and violation.trace is not None:
         display.write_trace(violation.trace, path)
@@ -52,6 +56,18 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
         if violation is not None and violation.trace is not None:
             _print_counterexample(violation, violation.trace, path, result.reduced)
     return result.exit_code
+
+
+def _unchecked_properties(protocol: str, world: World) -> Iterator[str]:
+    """Warnings about the properties at the top level of a user's file that the world lacks."""
+    if not protocol.endswith(".py"):
+        return
+    known = {prop.name for prop in world.properties}
+    for value in vars(load_module(Path(protocol).resolve())).values():
+        for each in value if isinstance(value, list | tuple) else (value,):
+            if isinstance(each, Property) and each.name not in known:
+                known.add(each.name)
+                yield f"{each.name!r} is not checked: it is not among the properties of this world"
 
 
 def _report(header: Header, result: Result) -> None:
@@ -90,7 +106,7 @@ def _is_too_large(result: Result) -> bool:
 
 def _reduce_advice(result: Result) -> str:
     """The advice to use --reduce, unless it cannot help: properties of whole runs do not profit."""
-    is_open = any(v.verdict == "unknown" and v.kind != "eventually" for v in result.verdicts)
+    is_open = any(v.verdict is Status.UNKNOWN and v.kind != "eventually" for v in result.verdicts)
     helps = is_open and not (result.reduced or result.symmetry)
     return ", or add --reduce, which leaves out what nobody can observe" if helps else ""
 

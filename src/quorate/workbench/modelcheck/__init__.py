@@ -4,6 +4,6 @@ For specifications in the style of TLA+, see `quorate.workbench.modelcheck.specs
 """
 
 from quorate.workbench.modelcheck.checker import check
-from quorate.workbench.modelcheck.result import Result, Verdict
+from quorate.workbench.modelcheck.result import Result, Status, Verdict
 
-__all__ = ["Result", "Verdict", "check"]
+__all__ = ["Result", "Status", "Verdict", "check"]

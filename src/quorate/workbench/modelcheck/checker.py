@@ -17,7 +17,7 @@ from quorate.workbench.modelcheck.counterexample import records_of_path
 from quorate.workbench.modelcheck.evaluator import Evaluator, state_verdict
 from quorate.workbench.modelcheck.python_engine import PythonSearch
 from quorate.workbench.modelcheck.reduction import ReducedViews, Reduction
-from quorate.workbench.modelcheck.result import Result, Verdict
+from quorate.workbench.modelcheck.result import Result, Status, Verdict
 from quorate.workbench.modelcheck.search import (
     GRAPH_MAX,
     STATES_MAX,
@@ -109,7 +109,7 @@ def check(
     """
     network = network or world.network
     crashes = world.crashes if crashes is None else crashes
-    _validate(world, engine, crashes, symmetry, reduce)
+    _validate(world, engine, network, crashes, symmetry, reduce)
     engine = "numpy" if engine == "auto" else engine
     header = header or HEADER
     began = time.perf_counter()
@@ -122,7 +122,7 @@ def check(
             search, stats = _reduced_search(engine, model, keep_going, limits, progress)
         else:
             search = _full_search(engine, model, keep_going, 0 if obstacle else graph_max)
-            stats = search.run(limits, progress)
+            stats = _run(search, limits, progress)
     return Result(
         **msgspec.structs.asdict(stats),
         seconds=time.perf_counter() - began,
@@ -138,14 +138,30 @@ def check(
     )
 
 
-def _validate(world: World, engine: str, crashes: int, symmetry: bool, reduce: bool) -> None:
+def _validate(
+    world: World, engine: str, network: Network, crashes: int, symmetry: bool, reduce: bool
+) -> None:
     messages_of(tuple(world.processes))  # refuses invalid classes of actors and messages
     if engine not in ENGINES:
         raise UsageError(f"there is no engine {engine!r}; there is: {', '.join(ENGINES)}")
+    if not isinstance(network, Network):
+        raise UsageError(f"network={network!r} takes one of {', '.join(map(str, Network))}")
     if symmetry and reduce:
         raise UsageError("a search can use reduction or symmetry, not both: choose one")
     if not 0 <= crashes <= CRASHES_MAX:
         raise UsageError(f"crashes must lie between 0 and {CRASHES_MAX}, not {crashes}")
+
+
+def _run(search: Search, limits: Limits, progress: Progress | None) -> SearchStats:
+    """Run a search. An exception from a property gets a note with the steps that lead to it."""
+    try:
+        return search.run(limits, progress)
+    except Exception as error:
+        state = search.evaluator.raised_in
+        if state is not None:
+            records = records_of_path(search.views.model, search.path(state))
+            error.add_note("after these steps: " + "; ".join(record.line for record in records))
+        raise
 
 
 def _engine(name: str) -> type[Search]:
@@ -182,7 +198,7 @@ def _reduced_search(
     while True:
         short = msgspec.structs.replace(limits, states_max=min(states_max, limits.states_max))
         search = _engine(engine)(ReducedViews(model, reduction), Evaluator(model), keep_going)
-        stats = search.run(short, progress)
+        stats = _run(search, short, progress)
         is_final = (
             stats.stop_reason in (limits.states_reason, limits.memory_reason) or stats.growing
         )
@@ -237,7 +253,7 @@ def _liveness_verdicts(
         obstacle = f"this needs the graph of over {search.keep_max:,} states"
         obstacle = obstacle if stop_reason is None else f"the search ended at {stop_reason}"
     return [
-        Verdict(prop.name, prop.kind.value, "unknown", obstacle or "", limited=limited)
+        Verdict(prop.name, prop.kind.value, Status.UNKNOWN, obstacle or "", limited=limited)
         for prop in eventual
     ]
 
@@ -273,7 +289,9 @@ def _state_verdicts(search: Search, stop_reason: str | None, header: Header) -> 
         traces[name] = Trace(msgspec.structs.replace(header, violated=name), records)
     properties = [prop for prop in model.world.properties if prop.kind is not Kind.EVENTUALLY]
     failures = sorted(traces.keys() - {prop.name for prop in properties})
-    found = [Verdict(name, Kind.ALWAYS.value, "violated", trace=traces[name]) for name in failures]
+    found = [
+        Verdict(name, Kind.ALWAYS.value, Status.VIOLATED, trace=traces[name]) for name in failures
+    ]
     for prop in properties:
         verdict, reason = state_verdict(prop.name, prop.kind, evaluator, stop_reason)
         found.append(Verdict(prop.name, prop.kind.value, verdict, reason, traces.get(prop.name)))

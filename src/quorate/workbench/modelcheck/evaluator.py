@@ -27,15 +27,15 @@ def state_verdict(
     `stop_reason`: what ended the search early, if anything.
     """
     if name in evaluator.violations:
-        return "violated", ""
+        return Status.VIOLATED, ""
     if name in evaluator.witnesses:
-        return "holds", ""
+        return Status.HOLDS, ""
     if stop_reason is not None:
-        return "unknown", f"the search ended at {stop_reason}"
+        return Status.UNKNOWN, f"the search ended at {stop_reason}"
     if kind is Kind.SOMETIMES:
-        return "violated", "no state shows it"
+        return Status.VIOLATED, "no state shows it"
     never_rests = kind is Kind.AT_REST and not evaluator.has_rested
-    return "holds", "no state is at rest" if never_rests else ""
+    return Status.HOLDS, "no state is at rest" if never_rests else ""
 
 
 class _TrackingView:
@@ -146,6 +146,8 @@ class Evaluator:
         self._resting = _PropertyGroup(model, properties, Kind.AT_REST)
         self.violations: dict[str, Any] = {}
         self.witnesses: dict[str, Any] = {}
+        self.raised_in: Any = None
+        """The state in which a predicate raised an exception, if one did."""
         self.reads_actors = self._everywhere.reads_actors
         self.rest_reads_states = self._resting.reads_actors
         self.checks_rest = bool(self._resting.on_outputs or self._resting.on_states)
@@ -164,6 +166,15 @@ class Evaluator:
         self._evaluate(self._resting, state, locals, observers)
 
     def _evaluate(self, group: _PropertyGroup, state: Any, locals: Locals, observers: int) -> None:
+        try:
+            self._evaluate_new(group, state, locals, observers)
+        except Exception:
+            self.raised_in = state
+            raise
+
+    def _evaluate_new(
+        self, group: _PropertyGroup, state: Any, locals: Locals, observers: int
+    ) -> None:
         outputs = tuple([self._model.outputs[p][local] for p, local in enumerate(locals)])
         if outputs not in group.outputs:
             group.outputs.add(outputs)

@@ -51,8 +51,7 @@ class NumpySearch(Search):
         if self._canonicalizer is not None:
             columns = self._canonicalizer.canonical(columns)
         self._states.lay_out(self._successors.lay_out())
-        self._add(self._successors.fields.pack(columns), np.arange(len(self.initials)))
-        self._parents[: len(self)] = np.arange(len(self))  # numbers are not in this order
+        self._add(self._successors.fields.pack(columns), None)
 
     def _expand(self, start: int, end: int) -> None:
         # Columns are packed tightly, so a new value may force a wider layout and another try.
@@ -107,7 +106,8 @@ class NumpySearch(Search):
     def parent(self, number: int) -> int:
         return int(self._parents[number])
 
-    def _add(self, rows: Words, source: Numbers) -> Numbers:
+    def _add(self, rows: Words, source: Numbers | None) -> Numbers:
+        """Add states, given with their parents unless they are initial. Returns their numbers."""
         size = len(self)
         found, places = self._states.add(rows)
         new = np.arange(size, len(self))
@@ -115,7 +115,7 @@ class NumpySearch(Search):
             parents = np.empty(self._states.words.shape[1], np.int32)
             parents[:size] = self._parents[:size]
             self._parents = parents
-        self._parents[new] = source.take(places)
+        self._parents[new] = new if source is None else source.take(places)
         self._everywhere.check(self._states.words[:, size : len(self)], new)
         return found
 

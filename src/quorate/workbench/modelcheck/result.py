@@ -2,13 +2,26 @@
 
 from __future__ import annotations
 
-from typing import Any, Literal
+import enum
+from typing import Any
 
 import msgspec
 
 from quorate.kernel import Kind, Trace
 
-Status = Literal["holds", "violated", "unknown"]
+
+class Status(enum.StrEnum):
+    """The answer of a checker about one property. A member equals its text, such as "holds".
+
+    Attributes:
+        HOLDS: The property was checked, and nothing violates it.
+        VIOLATED: The property is false.
+        UNKNOWN: The property could not be decided; the verdict says why.
+    """
+
+    HOLDS = "holds"
+    VIOLATED = "violated"
+    UNKNOWN = "unknown"
 
 
 class Verdict(msgspec.Struct, frozen=True):
@@ -17,7 +30,7 @@ class Verdict(msgspec.Struct, frozen=True):
     Attributes:
         name: The name of the property.
         kind: "always", "sometimes", "at rest" or "eventually".
-        verdict: "holds", "violated" or "unknown".
+        verdict: Whether it holds.
         reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
         trace: The counterexample, if a run violates the property.
         limited: Whether a liveness property is unknown because of a limit of the search.
@@ -73,7 +86,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def violation(self) -> Verdict | None:
         """The verdict on the first violated property; None if there is none."""
-        return next((v for v in self.verdicts if v.verdict == "violated"), None)
+        return next((v for v in self.verdicts if v.verdict is Status.VIOLATED), None)
 
     @property
     def exit_code(self) -> int:
@@ -84,7 +97,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
         if self.violation is not None:
             return 1
         judged = [v for v in self.verdicts if v.limited or v.kind != Kind.EVENTUALLY.value]
-        unknown = any(v.verdict == "unknown" for v in judged)
+        unknown = any(v.verdict is Status.UNKNOWN for v in judged)
         return 2 if unknown or (self.stop_reason and not judged) else 0
 
     def to_json(self) -> dict[str, Any]:

@@ -262,7 +262,7 @@ def test_errors_name_what_was_wrong() -> None:
     with pytest.raises(UsageError, match="not a pair of a text and"):
         check_spec(type("Odd", (Bad,), {"up": 0, "next": lambda self: [(("up", 1), self)]})())
     with pytest.raises(UsageError, match="next hides a part of Spec"):
-        type("Hiding", (Spec,), {"__annotations__": {"next": int}, "next": 0})
+        type("Hiding", (Spec,), {"next": action(lambda self: self)})
 
 
 class Bag(Spec):
@@ -332,16 +332,16 @@ def test_growing_and_unused_variables_are_named(
 ) -> None:
     short = type("Short", (Spelt,), {"within": lambda self: len(self.names) < 3})
     assert [said.split()[0] for said in check_spec(short()).warnings] == ["never", "'anything'"]
-    nothing, no_action = type("Nothing", (Spec,), {}), type("Still", (Spec,), {"n": 0})
-    no_action.variables = {"n": 0}
+    nothing = type("Nothing", (Spec,), {})
+    no_action = type("Still", (Spec,), {"__annotations__": {"n": int}, "n": 0})
     for bad, problem in ((nothing, "no variables"), (no_action, "no @action")):
         with pytest.raises(UsageError, match=problem):
             check_spec(bad())
     file = tmp_path / "typo.py"
     text = "class Typo(Spec):\n    n: int = 0\n\n    @action\n    def up(self):\n        "
     file.write_text(f"from quorate.workbench.spec import *\n{text}return self.m\n")
-    assert run(["check", str(file)]) == 254
-    assert "line 7, in up" in " ".join(capsys.readouterr().err.split())
+    assert run(["check", str(file)]) == 1
+    assert "line 7, in up" in " ".join(capsys.readouterr().out.split())
     file = tmp_path / "grows.py"
     file.write_text(f"from {__name__} import Spelt\n\nclass Grows(Spelt): pass\n")
     assert run(["check", str(file)]) == 2

@@ -5,6 +5,8 @@ asserts distinct states. Every count must be equal, with two exceptions that are
 
 - `generated`, if TLC counts a successor once for each quorum, car or disjunct that allows it.
 - `depth`, if the manifest has one more, from several workers, than `-workers 1` finds.
+
+The verdicts are the published ones too: every property holds, unless `violates` names it.
 """
 
 from __future__ import annotations
@@ -40,6 +42,7 @@ MODELS = (
     Published(
         "alternating_bit:AlternatingBit", "SpecifyingSystems/TLC/MCAlternatingBit", 240, 1_392, 10
     ),
+    Published("barrier:Barrier", "barriers/Barrier", 64, 194, 7),
     Published("cat_in_boxes:Cat", "Moving_Cat_Puzzle/CatEvenBoxes", 48, 128, 1),
     Published("cat_in_boxes:Cat", "Moving_Cat_Puzzle/CatOddBoxes", 30, 78, 1, {"boxes": 5}),
     Published("chameneos:Chameneos", "Chameneos/Chameneos", 34_534, 104_697, 13),
@@ -55,7 +58,7 @@ MODELS = (
     ),
     Published("handshake:Handshake", "TwoPhase/MCTwoPhase", 4, 5, 4),
     Published("hanoi:Hanoi", "tower_of_hanoi/Hanoi.toolbox/Model_1", 243, None, 32),
-    Published("hour_clock:HourClock", "SpecifyingSystems/HourClock/HourClock", 12, 24, 1),
+    Published("hour_clock:HourClock", "SpecifyingSystems/Liveness/LiveHourClock", 12, 24, 1),
     Published(
         "increment:Increment", "Stateright, increment.rs", 13, violates="every increment counts"
     ),
@@ -64,6 +67,20 @@ MODELS = (
         "memory:Memory", "SpecifyingSystems/CachingMemory/MCInternalMemory", 4_408, 21_400, 10
     ),
     Published("paxos:Paxos", "PaxosHowToWinATuringAward/MCPaxosTiny", 3_921, None, 17),
+    Published(
+        "paxos_refinement:PaxosImplementsVoting",
+        "PaxosHowToWinATuringAward/MCPaxosTiny",
+        3_921,
+        None,
+        17,
+    ),
+    Published(
+        "paxos_refinement:VotingImplementsConsensus",
+        "PaxosHowToWinATuringAward/MCVoting",
+        6_752,
+        None,
+        16,
+    ),
     Published("peterson:Peterson", "locks_auxiliary_vars/Peterson", 42, 77, 11),
     Published("prisoners:Prisoners", "Prisoners/Prisoners", 214, 860, 14),
     Published("prisoners_and_a_lamp:Lamp", "Prisoners_Single_Switch/Prisoner", 16, 49, 5),
@@ -76,6 +93,9 @@ MODELS = (
     ),
     Published("readers_and_writers:ReadersWriters", "ReadersWriters/MC", 21_527, 59_674, 13),
     Published("ring_election:ChangRoberts", "chang_roberts/MCChangRoberts", 137, 227, 10),
+    Published(
+        "scheduling_allocator:SchedulingAllocator", "allocator/AllocatorRefinement", 1_690, 5_854, 7
+    ),
     Published("single_lane_bridge:Bridge", "SingleLaneBridge/MC", 3_605, None, 29),
     Published("spanning_tree:SpanningTree", "SpanningTree/SpanTree", 1_236, 10_278),
     Published("teaching_concurrency:Simple", "TeachingConcurrency/Simple", 723, 1_842, 11),

@@ -110,6 +110,7 @@ class Message(NamedTuple):
 class Talk(Spec):
     """Nodes tell each other which nodes they have heard of."""
 
+    allows_deadlock = True
     symmetric = (("a", "b", "c"),)
     seen: frozenset[str] = frozenset()
     said: frozenset[Message] = frozenset()

@@ -29,7 +29,7 @@ from quorate.workbench.modelcheck.liveness.state_graph import StateGraph
 from quorate.workbench.modelcheck.local_state import LocalState
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.python_engine import PythonSearch
-from quorate.workbench.modelcheck.result import Verdict
+from quorate.workbench.modelcheck.result import Status, Verdict
 from quorate.workbench.modelcheck.search import Limits, Progress, Search
 from quorate.workbench.modelcheck.state_table import Numbers
 from quorate.workbench.modelcheck.state_vector import Path, Views
@@ -47,7 +47,7 @@ def check_liveness(
     for some in runs:
         for prop in properties:
             verdicts[prop.name] = some.judge(prop, header)
-        properties = [prop for prop in properties if verdicts[prop.name].verdict == "unknown"]
+        properties = [prop for prop in properties if verdicts[prop.name].verdict is Status.UNKNOWN]
         if not properties:
             break
     return list(verdicts.values())
@@ -111,11 +111,13 @@ class FairRuns:
         lasso, is_bounded = self.run_in(fails)
         if lasso is not None:
             trace = self.trace(lasso, msgspec.structs.replace(header, violated=prop.name))
-            return Verdict(prop.name, prop.kind.value, "violated", self.fairness, trace)
+            return Verdict(prop.name, prop.kind.value, Status.VIOLATED, self.fairness, trace)
         unknown = self._why_unknown(is_bounded)
         bounds = "; ".join(self.graph.model.world.bounds)
         reason = unknown or (f"within the bounds: {bounds}" if bounds else self.fairness)
-        return Verdict(prop.name, prop.kind.value, "unknown" if unknown else "holds", reason)
+        return Verdict(
+            prop.name, prop.kind.value, Status.UNKNOWN if unknown else Status.HOLDS, reason
+        )
 
     def _why_unknown(self, is_bounded: bool) -> str | None:
         """Why the verdict is unknown although no run was found; None if it is known."""

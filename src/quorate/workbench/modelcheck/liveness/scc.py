@@ -89,8 +89,8 @@ class Components:
             settled[place[leaves]] = True
             required &= ~settled.take(place)
             stays &= required
-            able.append(_distinct((start + place[required]) * classes + label[required]))
-            served.append(_distinct(here[stays].astype(np.int64) * classes + label[stays]))
+            able.append(sorted_distinct((start + place[required]) * classes + label[required]))
+            served.append(sorted_distinct(here[stays].astype(np.int64) * classes + label[stays]))
         enabled = np.concatenate(able)
         pair, states = np.unique(
             self.of[enabled // classes].astype(np.int64) * classes + enabled % classes,
@@ -196,7 +196,7 @@ def _components(graph: StateGraph) -> tuple[Int32s, int]:
     return of, int(count)
 
 
-def _distinct(numbers: Numbers) -> Numbers:
+def sorted_distinct(numbers: Numbers) -> Numbers:
     """The distinct numbers, in order; np.unique hashes them, which is slow for millions."""
     inorder = np.sort(numbers)
     first = np.ones(len(inorder), dtype=bool)

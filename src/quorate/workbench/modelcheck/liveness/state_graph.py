@@ -39,8 +39,7 @@ class StateGraph:
         self.views = search.views
         self.model = search.views.model
         self.stop_reason = stop_reason
-        model = self.model  # None for a specification
-        self._lossy = bool(model and not (model.reliable or model.world.delivers))
+        self._lossy = not (self.model.reliable or self.model.world.delivers)
         self._search = search
         counts, targets, taken = (
             np.concatenate(
@@ -170,7 +169,7 @@ class StateGraph:
     def _waiting(self) -> tuple[Numbers, Int32s]:
         states = [np.empty(0, np.int64)]
         labels = [np.empty(0, np.int32)]
-        for process, known in enumerate(self.model.locals if self.model else ()):
+        for process, known in enumerate(self.model.locals):
             if not any(local.offers for local in known):
                 continue
             by_state = self._search.columns(np.arange(len(self)))[process]

@@ -4,23 +4,17 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from itertools import pairwise
 from typing import Any, cast
 
-import numpy as np
-
 from quorate.errors import UsageError
-from quorate.kernel import Kind, truth
-from quorate.workbench.modelcheck.evaluator import state_verdict
+from quorate.kernel import truth
 from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress, gc_disabled
-from quorate.workbench.modelcheck.specs.lint import find_warnings
-from quorate.workbench.modelcheck.specs.result import Result, Step, Verdict
-from quorate.workbench.modelcheck.specs.search import SpecEvaluator, SpecSearch, SpecViews
-from quorate.workbench.modelcheck.specs.successors import Actions
-from quorate.workbench.modelcheck.specs.variables import Row
-from quorate.workbench.spec import Property, Spec, declared, initial_states
-
-LIVENESS_KINDS = ("eventually", "leads to")
+from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
+from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared
+from quorate.workbench.modelcheck.specs.result import Result
+from quorate.workbench.modelcheck.specs.search import SpecSearch, SpecViews
+from quorate.workbench.modelcheck.specs.verdicts import STEP_KINDS, Judge, needs_runs
+from quorate.workbench.spec import Spec, initial_states, properties_of
 
 
 def check_spec(
@@ -36,6 +30,9 @@ def check_spec(
 ) -> Result:
     """Explore every state of a specification, and give a verdict on each of its properties.
 
+    A deadlock that the specification does not expect is a violation, and so is an exception in an
+    action or a property. Both come with the steps that lead to them.
+
     Args:
         spec: An instance of the specification. Its constructor sets constants, as in
             `Hanoi(disks=3)`.
@@ -44,7 +41,7 @@ def check_spec(
         memory_max_bytes: Stop once the process uses this much memory; 0 for no limit.
         keep_going: Continue after the first violation, to get a verdict on every property.
         symmetry: Explore only one of all states that differ by a permutation of the values in
-            `Spec.symmetric`. Liveness properties are then not checked.
+            `Spec.symmetric`. Liveness, properties of steps and refinement are then "unknown".
         progress: Called now and then with the number of distinct states, the number of
             transitions, the depth, and the number of states at that depth.
         graph_max: The most states for which the graph of transitions is kept in memory. With
@@ -55,7 +52,8 @@ def check_spec(
 
     Raises:
         UsageError: If the specification has no variable, action or initial state, if an action
-            is not deterministic, or if `symmetry` is set and a permutation makes a difference.
+            is not deterministic, if a property would be left out, or if `symmetry` is set and a
+            permutation makes a difference.
 
     Example:
         >>> from quorate.workbench import check_spec
@@ -76,24 +74,25 @@ def check_spec(
         [('', 0), ('add(5)', 5), ('add(5)', 10)]
     """
     began = time.perf_counter()
-    if not spec.variables:
-        raise UsageError(f"{type(spec).__name__} has no variables: declare them as in `n: int = 0`")
-    first = [state for state in initial_states(spec) if truth("within", state.within())]
-    if not first:
-        raise UsageError(f"{type(spec).__name__} has no initial state within its limits")
-    views = SpecViews(first, type(spec))
+    if not isinstance(spec, Spec):
+        raise UsageError(f"check_spec takes an instance of a specification, not {spec!r}")
+    require_all_declared(type(spec))
+    views = _views(spec)
     if symmetry:
         views.use_symmetry()
-    properties = declared(type(spec), Property)
-    evaluator: Any = SpecEvaluator(views.variables, properties)
-    checks_liveness = not symmetry and any(prop.kind in LIVENESS_KINDS for prop in properties)
-    keep_max = graph_max if checks_liveness else 0
-    search = SpecSearch(cast("Any", views), evaluator, keep_going, keep_max=keep_max)
+    properties = properties_of(type(spec), views.actions.constants())
+    checked = [prop for prop in properties if not (symmetry and prop.kind in STEP_KINDS)]
+    evaluator = SpecEvaluator(spec, views.actions, checked)
+    keeps_graph = not symmetry and any(needs_runs(prop, evaluator) for prop in checked)
+    keep_max = graph_max if keeps_graph else 0
+    search = SpecSearch(cast("Any", views), cast("Any", evaluator), keep_going, keep_max=keep_max)
     with gc_disabled():
         stats = search.run(Limits(states_max, depth_max, memory_max_bytes), progress)
         views.actions.require_constant_arguments()
-        search.require_deterministic()
-        verdicts = tuple(_verdicts(search, properties, stats.stop_reason))
+        if search.failure is None:
+            search.require_deterministic()
+        judge = Judge(search, properties, stats.stop_reason)
+        verdicts = judge.verdicts()
     return Result(
         distinct=stats.distinct,
         generated=stats.transitions,
@@ -103,7 +102,23 @@ def check_spec(
         warnings=() if stats.stop_reason else tuple(_warnings(search)),
         seconds=time.perf_counter() - began,
         verdicts=verdicts,
+        cut=search.cut,
+        scope=tuple(judge.scope()),
     )
+
+
+def _views(spec: Spec) -> SpecViews:
+    kind = type(spec)
+    if not kind.__variables__:
+        raise UsageError(f"{kind.__name__} has no variables: declare them as in `n: int = 0`")
+    inside: list[Spec] = []
+    outside: list[Spec] = []
+    for state in initial_states(spec):
+        side = inside if truth("within", kind.within(state)) else outside
+        side.append(state)
+    if not inside:
+        raise UsageError(f"{kind.__name__} has no initial state within its limits")
+    return SpecViews(inside, outside, kind)
 
 
 def _warnings(search: SpecSearch) -> Iterator[str]:
@@ -111,72 +126,3 @@ def _warnings(search: SpecSearch) -> Iterator[str]:
     undecided = (search.evaluator.everywhere.undecided | search.evaluator.resting.undecided).items()
     vacuous = [prop.name for prop, table in undecided if table.reads_nothing]
     return find_warnings(search.views.spec, taken, [*vacuous, *search.vacuous])
-
-
-def _verdicts(
-    search: SpecSearch, properties: list[Property], stop_reason: str | None
-) -> Iterator[Verdict]:
-    runs = None
-    if (
-        stop_reason is None
-        and search.kept is not None
-        and any(p.kind in LIVENESS_KINDS for p in properties)
-    ):
-        # Imported here, because scipy takes a while to load and no other property needs it.
-        from quorate.workbench.modelcheck.specs.liveness import SpecGraph
-
-        runs = SpecGraph(search, None)
-    for prop in properties:
-        if prop.kind not in LIVENESS_KINDS:
-            yield _state_verdict(search, prop, stop_reason)
-        elif runs is None:
-            why = f"this needs the graph of over {search.keep_max:,} states"
-            why = why if stop_reason is None else f"the search ended at {stop_reason}"
-            if search.views.canonicalizer is not None:
-                why = "runs are not judged under symmetry: check without it"
-            yield Verdict(prop.name, prop.kind, "unknown", why)
-        else:
-            yield _liveness_verdict(search, prop, runs)
-
-
-def _state_verdict(search: SpecSearch, prop: Property, stop_reason: str | None) -> Verdict:
-    verdict, reason = state_verdict(prop.name, Kind(prop.kind), search.evaluator, stop_reason)
-    broken = search.evaluator.violations.get(prop.name)
-    steps = () if broken is None else _steps(search, search.ancestry(broken.number))
-    return Verdict(prop.name, prop.kind, verdict, reason, steps)
-
-
-def _liveness_verdict(search: SpecSearch, prop: Property, runs: Any) -> Verdict:
-    name = prop.name
-    kind = prop.kind
-    begins = np.zeros(len(search), bool)
-    if prop.source is None:
-        begins[: len(search.initials)] = True
-    else:
-        begins = search.where(name, prop.source)
-    ends = search.where(name, prop.holds)
-    run = runs.avoiding(begins, ends)
-    if run is not None:
-        return Verdict(name, kind, "violated", steps=_steps(search, run[0]), loop=run[1])
-    if runs.leaves(begins, ends):
-        return Verdict(name, kind, "unknown", "it fails only where `within` ends a run")
-    return Verdict(name, kind, "holds", "" if begins.any() else "no state asks for it")
-
-
-def _steps(search: SpecSearch, numbers: list[int]) -> tuple[Step, ...]:
-    """The states of a run, each with the action that led to it."""
-    views = search.views
-    rows = views.run_through(search.rows(numbers))
-    names = [
-        "",
-        *(_action_between(views.actions, before, after) for before, after in pairwise(rows)),
-    ]
-    states = [views.variables.state(views.spec, row) for row in rows]
-    return tuple(map(Step, names, states))
-
-
-def _action_between(actions: Actions, before: Row, after: Row) -> str:
-    for label, found in actions.after(before):
-        if all(a == b for a, b in zip(found, after)):  # noqa: B905 - one may have spare columns
-            return label.name
-    raise AssertionError("a state does not follow from the one it was reached from")

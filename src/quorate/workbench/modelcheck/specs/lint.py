@@ -9,8 +9,57 @@ import sys
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
+from quorate.errors import UsageError
 from quorate.workbench.lint.introspection import returns_nothing
-from quorate.workbench.spec import Action, Property, Spec, declared
+from quorate.workbench.spec import Action, Property, Spec, declarations_in, declared
+
+
+def require_all_declared(spec: type[Spec]) -> None:
+    """Raise UsageError for an action or property that the user wrote, but that would be left out.
+
+    It may be outside every class of its file, or be one of several that a loop made alike.
+    """
+    for parent in spec.__mro__[: spec.__mro__.index(Spec)]:
+        names = getattr(sys.modules.get(parent.__module__), "__dict__", {})
+        classes = [each for each in (*spec.__mro__, *names.values()) if isinstance(each, type)]
+        outside = {each: at for name in names for at, each in _globals(name, names[name])}
+        if outside:
+            inside = {each for kind in classes for _, each in declarations_in("", vars(kind))}
+            for each, name in outside.items():
+                if each not in inside:
+                    raise UsageError(
+                        f"{name} is outside every specification, so it would be ignored: "
+                        f"move it into {spec.__name__}"
+                    )
+    seen: dict[tuple[object, ...], str] = {}
+    for prop in declared(spec, Property):
+        if prop.name.endswith("]"):
+            other = seen.setdefault((prop.name.partition("[")[0], *_fingerprint(prop)), prop.name)
+            if other != prop.name:
+                raise UsageError(
+                    f"{other!r} and {prop.name!r} ask the same, because a function made in a loop "
+                    "sees the last value of its variable: use an argument, as in "
+                    "always(lambda self, node: …, node=NODES)"
+                )
+
+
+def _globals(name: str, value: object) -> Iterable[tuple[str, object]]:
+    """The declarations in a global variable. Python's own, such as __builtins__, have none."""
+    return () if name.startswith("__") else declarations_in(name, value)
+
+
+def _fingerprint(prop: Property) -> Iterator[object]:
+    """The code of a property, and the identity of everything that is bound to it."""
+    yield prop.kind
+    yield id(prop.abstract)
+    yield from map(id, prop.domains.values())
+    for function in (prop.holds, prop.source):
+        if inspect.isfunction(function):
+            yield function.__code__
+            yield from map(id, (*(function.__closure__ or ()), *(function.__defaults__ or ())))
+            yield id(function.__kwdefaults__)
+        else:
+            yield id(function)
 
 
 def find_warnings(
@@ -30,7 +79,7 @@ def find_warnings(
         ):
             why = "it never returns a state"
         yield f"{name} is never taken: {why}"
-    for name in spec.fair:
+    for name in (*spec.fair, *spec.strongly_fair):
         if name in actions:
             yield f"fair is about `next`: {name} is fair with @action(fair=True)"
         elif name not in taken:

@@ -1,77 +1,219 @@
-"""Checks properties about runs: whether every fair run gets from one kind of state to another."""
+"""Finds fair runs of a specification that never do what a liveness property asks for.
+
+Every infinite run ends up in one strongly connected component. A run may also stay in one state
+forever, so a single state is a component too. A weak condition rules out a component if it is
+enabled in all of its states, but satisfied by none of its steps. A strong condition that no step
+satisfies rules out only the states in which it is enabled; the rest is split into components again.
+Source: Emerson and Lei, Modalities for Model Checking: Branching Time Logic Strikes Back, 1987.
+"""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Iterator
+from typing import Any, NamedTuple
 
 import numpy as np
 import numpy.typing as npt
 from scipy.sparse import csr_array
-from scipy.sparse.csgraph import breadth_first_order
+from scipy.sparse.csgraph import breadth_first_order, connected_components
 
-from quorate.workbench.modelcheck.liveness.scc import Components
-from quorate.workbench.modelcheck.liveness.state_graph import NOT_FAIR, StateGraph
+from quorate.workbench.modelcheck.liveness.scc import sorted_distinct
 from quorate.workbench.modelcheck.search import UNEXPLORED
+from quorate.workbench.modelcheck.specs.refinement import Refinement
+from quorate.workbench.modelcheck.specs.search import SpecSearch
 from quorate.workbench.modelcheck.state_table import Numbers
+from quorate.workbench.spec import Fairness, Property, PropertyKind
 
 Mask = npt.NDArray[np.bool_]
+Integers = npt.NDArray[np.signedinteger[Any]]
+NOT_FAIR = -1
 
 
-class SpecGraph(StateGraph):
-    """The runs of a specification, as a graph of its states. Each fair action is a class."""
+class BadRuns(NamedTuple):
+    """A set of runs that violate a property; None stands for all states or steps.
 
-    def _class_of(self, process: int, label: Any) -> int:
-        return self.label_of((label.name,)) if label.fair else NOT_FAIR
+    Such a run reaches one of `begins`. From there on it stays in the states `stays`, takes only
+    `steps`, and returns to `visits` again and again. `reason`: what is wrong with it, if the kind
+    of the property does not say so.
+    """
 
-    def leaves(self, begins: Mask, ends: Mask) -> bool:
-        """Whether a run can avoid `ends` until it leaves the states that are explored."""
-        every = self.label
-        self.label = np.where(self.target == UNEXPLORED, np.int32(NOT_FAIR), every)
-        try:
-            return self.avoiding(begins, ends) is not None
-        finally:
-            self.label = every
+    begins: Mask | None = None
+    stays: Mask | None = None
+    visits: Mask | None = None
+    steps: Mask | None = None
+    reason: str = ""
 
-    def avoiding(self, begins: Mask, ends: Mask) -> tuple[list[int], int | None] | None:
-        """A fair run that reaches one of `begins`, and from then on avoids `ends`; None if none.
 
-        Returns its states, and the index from which it repeats itself; None if it stays put.
-        """
-        every = self.target
-        starts = np.flatnonzero(begins & ~ends)
-        outside = np.append(ends, True)  # UNEXPLORED is the last
-        self.target = np.where(outside.take(every), np.int32(UNEXPLORED), every)
-        try:
-            order, parents = self._reached(starts)
-            components = Components(self)
-            fair = order[components.fair[components.of[order]]]
-            for at in fair.tolist():
-                lap = components.lap(at)
-                if lap is not None:
-                    return self._run(at, parents, lap)
+class Lasso(NamedTuple):
+    """An infinite run: its states, and the index from which they repeat; None if the last stays."""
+
+    states: list[int]
+    loop: int | None
+
+
+class SpecGraph:
+    """All states of a specification, and the steps between them, as arrays by step."""
+
+    def __init__(self, search: SpecSearch) -> None:
+        assert search.kept is not None
+        counts, target, label = (np.concatenate(each) for each in zip(*search.kept, strict=True))
+        search.kept = None  # frees as much memory as the arrays take
+        self._search = search
+        self._size = len(search)
+        source = np.repeat(np.arange(self._size, dtype=np.int32), counts)
+        labels = search.views.actions.labels
+        conditions = list(dict.fromkeys(each.condition for each in labels if each.condition))
+        numbers = {condition: number for number, condition in enumerate(conditions)}
+        by_label = [numbers.get(each.condition, NOT_FAIR) for each in labels]
+        condition = np.array(by_label, np.int32).take(label)
+        self._conditions = len(conditions) or 1
+        self._is_strong = np.array([each.fairness is Fairness.STRONG for each in conditions], bool)
+        inside = target != UNEXPLORED
+        self._source = source[inside]
+        self._target = target[inside]
+        self._condition = condition[inside]
+        self._enabled = self._pairs(source, condition)
+        self._enabled_inside = self._enabled
+        if not inside.all():
+            self._enabled_inside = self._pairs(self._source, self._condition)
+
+    def _pairs(self, owner: Integers, condition: Integers) -> Numbers:
+        """The distinct pairs of a state or component and a condition, each as one number."""
+        fair = condition != NOT_FAIR
+        return sorted_distinct(owner[fair].astype(np.int64) * self._conditions + condition[fair])
+
+    def violating(self, prop: Property) -> BadRuns:
+        """The runs that violate a liveness property."""
+        fails = ~self._search.where(prop.name, prop.holds)
+        if prop.kind is PropertyKind.EVENTUALLY_ALWAYS:
+            return BadRuns(visits=fails)
+        if prop.kind is PropertyKind.ALWAYS_EVENTUALLY:
+            return BadRuns(stays=fails)
+        if prop.source is not None:
+            return BadRuns(self._search.where(prop.name, prop.source), fails)
+        return BadRuns(np.arange(self._size) < len(self._search.initials), fails)
+
+    def unfair_for(self, refinement: Refinement) -> Iterator[BadRuns]:
+        """For each condition of an abstract specification, the runs whose images violate it."""
+        images, examples, image = np.unique(
+            self._search.answers(refinement.images), return_index=True, return_inverse=True
+        )
+        rows = self._search.rows(examples.tolist())
+        steps = [refinement.explore(*each) for each in zip(images.tolist(), rows, strict=True)]
+        enabled = [{each for some in step.values() for each in some} for step in steps]
+        pairs, pair = np.unique(
+            image.take(self._source) * images.size + image.take(self._target), return_inverse=True
+        )
+        satisfied = [
+            steps[before].get(int(images[after]), ())
+            for before, after in zip(*np.divmod(pairs, images.size), strict=True)
+        ]
+        for condition in sorted({each for some in enabled for each in some}):
+            able = np.array([condition in some for some in enabled], bool).take(image)
+            others = np.array([condition not in some for some in satisfied], bool).take(pair)
+            reason = f"{condition.name} of {refinement.abstract.__name__} is fair, but not taken"
+            if condition.fairness is Fairness.STRONG:
+                yield BadRuns(visits=able, steps=others, reason=reason)
+            else:
+                yield BadRuns(stays=able, steps=others, reason=reason)
+
+    def fair_run(self, runs: BadRuns) -> Lasso | None:
+        """One of these runs that is fair; None if there is none."""
+        return self._find(runs, self._enabled)
+
+    def has_cut_run(self, runs: BadRuns) -> bool:
+        """Whether one of these runs would be fair, if steps beyond the bound were not required."""
+        is_cut = self._enabled_inside.size < self._enabled.size
+        return is_cut and self._find(runs, self._enabled_inside) is not None
+
+    def _find(self, runs: BadRuns, enabled: Numbers) -> Lasso | None:
+        stays = np.ones(self._size, bool) if runs.stays is None else runs.stays
+        steps = stays.take(self._source) & stays.take(self._target)
+        if runs.steps is not None:
+            steps &= runs.steps
+        starts = np.flatnonzero(stays if runs.begins is None else stays & runs.begins)
+        order, parents = self._reach(starts, steps)
+        alive = np.zeros(self._size, bool)
+        alive[order] = True
+        component, alive = self._fair_components(alive, steps, enabled)
+        ends = order[(alive if runs.visits is None else alive & runs.visits).take(order)]
+        if not ends.size:
             return None
-        finally:
-            self.target = every
+        first, *rest = self._path(parents, int(ends[0]))
+        stem = [*self._search.ancestry(first), *rest]
+        inside = component == component[stem[-1]]
+        steps &= inside.take(self._source) & inside.take(self._target)
+        lap = self._lap(stem[-1], inside, steps, enabled)
+        return Lasso([*stem, *lap], len(stem) if lap else None)
 
-    def _run(self, at: int, parents: Numbers, lap: tuple[int, ...]) -> tuple[list[int], int | None]:
-        way = [at]
-        while parents[way[-1]] < len(self):
-            way.append(int(parents[way[-1]]))
-        states = [*self._search.ancestry(way.pop()), *reversed(way)]
-        loop = len(states) if lap else None
-        return [*states, *(int(self.target[number]) for number in lap)], loop
+    def _fair_components(self, alive: Mask, steps: Mask, enabled: Numbers) -> tuple[Numbers, Mask]:
+        """The component of each state, and those of `alive` that a fair run can visit forever."""
+        state, condition = np.divmod(enabled, self._conditions)
+        while True:
+            steps = steps & alive.take(self._source) & alive.take(self._target)
+            links = self._links(self._source[steps], self._target[steps])
+            component = connected_components(links, connection="strong")[1].astype(np.int64)
+            inner = steps & (component.take(self._source) == component.take(self._target))
+            satisfied = self._pairs(component.take(self._source[inner]), self._condition[inner])
+            pair = component.take(state) * self._conditions + condition
+            starved = alive.take(state) & ~np.isin(pair, satisfied)
+            strong = self._is_strong.take(condition)
+            weak, states = np.unique(pair[starved & ~strong], return_counts=True)
+            owner = weak // self._conditions
+            unfair = owner[states == np.bincount(component).take(owner)]
+            alive = alive & ~np.isin(component, unfair)
+            avoided = state[starved & strong & alive.take(state)]
+            if not avoided.size:
+                return component, alive
+            alive[avoided] = False
 
-    def _reached(self, starts: Numbers) -> tuple[Numbers, Numbers]:
+    def _lap(self, start: int, inside: Mask, steps: Mask, enabled: Numbers) -> list[int]:
+        """The states of a fair cycle from `start`, in a fair component; empty if it may stay."""
+        state, condition = np.divmod(enabled, self._conditions)
+        way = [start]
+        taken: set[int] = set()
+        while True:
+            lap = way + self._walk(way[-1], np.arange(self._size) == start, steps)
+            visited = np.unique(lap)
+            able, states = np.unique(condition[np.isin(state, visited)], return_counts=True)
+            required = able[self._is_strong.take(able) | (states == visited.size)].tolist()
+            unmet = next((each for each in required if each not in taken), None)
+            if unmet is None:
+                return lap[1:]
+            # Take a step that satisfies it. Without one, it is weak and disabled somewhere.
+            satisfying = steps & (self._condition == unmet)
+            goal = np.zeros(self._size, bool)
+            if satisfying.any():
+                goal[self._source[satisfying]] = True
+                way += self._walk(way[-1], goal, steps)
+                way.append(int(self._target[satisfying & (self._source == way[-1])][0]))
+                taken.add(unmet)
+            else:
+                goal[state[condition == unmet]] = True
+                way += self._walk(way[-1], inside & ~goal, steps)
+
+    def _walk(self, start: int, goal: Mask, steps: Mask) -> list[int]:
+        """The states after `start` on a shortest path to one of `goal`."""
+        order, parents = self._reach(np.array([start]), steps)
+        return self._path(parents, int(order[goal.take(order)][0]))[1:]
+
+    def _path(self, parents: Numbers, end: int) -> list[int]:
+        path = [end]
+        while parents[path[-1]] < self._size:
+            path.append(int(parents[path[-1]]))
+        return path[::-1]
+
+    def _reach(self, starts: Numbers, steps: Mask) -> tuple[Numbers, Numbers]:
         """The states reachable from `starts`, nearest first, and the predecessor of each state.
 
         The predecessor of a start is the number of states.
         """
-        inside = self.target >= 0
-        first = np.concatenate([[0], np.cumsum(inside)])[self.first]
-        target = np.concatenate([self.target[inside], starts])
-        links = csr_array(
-            (np.ones(target.size, bool), target, np.append(first, target.size)),
-            shape=(len(self) + 1,) * 2,
-        )
-        order, parents = breadth_first_order(links, len(self))
+        source = np.append(self._source[steps], np.full(starts.size, self._size, np.int32))
+        target = np.append(self._target[steps], starts.astype(np.int32))
+        order, parents = breadth_first_order(self._links(source, target, 1), self._size)
         return order[1:], parents
+
+    def _links(self, source: Numbers, target: Numbers, more_states: int = 0) -> csr_array:
+        # Built from pairs, it has no duplicates; with those, scipy 1.17 never returns.
+        shape = (self._size + more_states,) * 2
+        return csr_array((np.ones(source.size, bool), (source, target)), shape=shape)

@@ -6,8 +6,8 @@ the column that it reads next, until it answers. Whole arrays of rows walk down 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from inspect import isgeneratorfunction
 from math import prod
 from typing import Any
@@ -32,6 +32,29 @@ NONDETERMINISTIC = (
 )
 _UNKNOWN = -1
 _ANSWERS = -2  # and below: the edge leads to an answer
+
+
+class SpecRaised(UsageError):
+    """A function of the specification raised an exception, which is the cause of this one.
+
+    `name`: that of the action or property. `row`: the state that it was given.
+    """
+
+    def __init__(self, name: str, row: Row, error: Exception) -> None:
+        super().__init__(f"{name} raises {error!r}")
+        self.row = row
+
+
+@contextmanager
+def calling(name: str, variables: Variables, row: Row) -> Iterator[None]:
+    """Turn an exception from a function of the specification into SpecRaised."""
+    try:
+        yield
+    except Exception as error:
+        error.add_note(f"the state: {variables.state(variables.spec, row)}")
+        if isinstance(error, UsageError):
+            raise
+        raise SpecRaised(name, row, error) from error
 
 
 class GrowableArrays:
@@ -312,9 +335,9 @@ class MemoTable:
         state = self._variables.tracked_state(row)
         try:
             answer = self._ask(state)
-        except Exception as error:
-            error.add_note(f"the state: {self._variables.state(self._variables.spec, row)}")
-            raise
+        except Exception:
+            with calling(self.name, self._variables, row):  # too slow to enter for every call
+                raise
         self._scanned = {**state._read_set.scanned, **self._scanned}
         self._dense.reads |= state._read_set.columns
         self._check_fresh()  # the call itself may have added entries
@@ -342,6 +365,12 @@ class MemoTable:
 
 def predicate_table(variables: Variables, name: str, holds: Callable[[Any], Any]) -> MemoTable:
     """The table of a predicate, whose answers are 0 and 1."""
-    if returns_nothing(getattr(holds, "__code__", None)) and not isgeneratorfunction(holds):
-        raise UsageError(f"{name!r} gives no answer: return whether it holds")
+    require_answer(name, holds)
     return MemoTable(variables, name, lambda state: int(truth(name, holds(state))))
+
+
+def require_answer(name: str, holds: Callable[..., Any]) -> None:
+    """Raise UsageError if a predicate lacks a return statement."""
+    function = getattr(holds, "func", holds)  # of a partial
+    if returns_nothing(getattr(function, "__code__", None)) and not isgeneratorfunction(function):
+        raise UsageError(f"{name!r} gives no answer: return whether it holds")

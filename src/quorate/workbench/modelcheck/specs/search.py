@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from typing import Any
 
 import numpy as np
@@ -10,9 +11,10 @@ import numpy as np
 from quorate.errors import UsageError
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.search import UNEXPLORED, StateRef
-from quorate.workbench.modelcheck.specs.memo import predicate_table
+from quorate.workbench.modelcheck.specs.evaluator import NO_STATE, PropertyGroup
+from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows, SpecRaised, predicate_table
 from quorate.workbench.modelcheck.specs.successors import Actions, Successors
-from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Canonicalizer, trimmed
+from quorate.workbench.modelcheck.specs.symmetry import SAMPLE, Canonicalizer
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import BLOCK, Numbers, Words
 from quorate.workbench.modelcheck.unbounded_growth import (
@@ -20,24 +22,28 @@ from quorate.workbench.modelcheck.unbounded_growth import (
     rising_along,
     sizes_of_fields,
 )
-from quorate.workbench.spec import Property, Spec
+from quorate.workbench.spec import Spec
 
 SAMPLED = 1_000
 """How many states to examine for variables that keep growing."""
 
 
 class SpecViews:
-    """The states of a specification in the form that a search needs."""
+    """The states of a specification in the form that a search needs.
+
+    `outside`: the initial states that are beyond the bound.
+    """
 
     # A specification has no processes, so the parts of a search that are about them do nothing.
     processes = 0
     model = None
     observers_at = None
 
-    def __init__(self, initials: list[Spec], spec: type[Spec]) -> None:
+    def __init__(self, initials: list[Spec], outside: list[Spec], spec: type[Spec]) -> None:
         self.spec = spec
         self.variables = Variables(spec)
         self._initials = [self.variables.row(state) for state in initials]
+        self.outside = [self.variables.row(state) for state in outside]
         self.actions = Actions(self.variables, self._initials)
         self.canonicalizer: Canonicalizer | None = None
 
@@ -49,14 +55,14 @@ class SpecViews:
         self.canonicalizer.require_symmetric_actions(self._initials[:SAMPLE])
 
     def run_through(self, rows: list[Row]) -> list[Row]:
-        """The states of a run through the orbits that these rows represent."""
+        """The states of a run through the orbits of these rows."""
         if self.canonicalizer is None:
             return rows
         run = rows[:1]
-        for orbit in rows[1:]:
+        for orbit in self.canonicalizer.orbits(rows)[1:]:
             after = [found for _, found in self.actions.after(run[-1])]
             orbits = self.canonicalizer.orbits(after)
-            run.append(after[orbits.index(trimmed(orbit))])
+            run.append(after[orbits.index(orbit)])
         return run
 
     @property
@@ -64,83 +70,129 @@ class SpecViews:
         """The columns of the rows."""
         return self.variables.columns
 
-    @property
-    def taken(self) -> list[Any]:
-        """The label of each transition, by number, with process 0, the only one."""
-        return [(0, label) for label in self.actions.labels]
-
     def initial_states(self) -> list[tuple[Row, Any]]:
         """The initial states."""
         width = len(self.variables.columns)
         return [((*row, *[0] * (width - len(row))), ()) for row in self._initials]
 
 
-class SpecEvaluator:
-    """Evaluates the properties that are about single states."""
+class _StoredStates:
+    """Shows the states that the search has numbered to a group of properties.
 
-    def __init__(self, variables: Variables, properties: list[Property]) -> None:
-        self.violations: dict[str, StateRef] = {}
-        self.witnesses: dict[str, StateRef] = {}
-        self.everywhere = _PropertyGroup(self, variables, properties, "always", "sometimes")
-        self.resting = _PropertyGroup(self, variables, properties, "at rest")
-        self.checks_rest = bool(self.resting.undecided)
+    `shown`: the numbers of those states, if `remember` is set.
+    """
 
-    @property
-    def has_rested(self) -> bool:
-        """Whether any state at rest was reached."""
-        return any(table.was_called for table in self.resting.undecided.values())
-
-
-class _PropertyGroup:
-    """Properties that are judged in the same states."""
-
-    def __init__(
-        self,
-        evaluator: SpecEvaluator,
-        variables: Variables,
-        properties: list[Property],
-        *kinds: str,
-    ) -> None:
-        self._evaluator = evaluator
-        self.successors: Successors
-        self.undecided = {
-            prop: predicate_table(variables, prop.name, prop.holds)
-            for prop in properties
-            if prop.kind in kinds
-        }
+    def __init__(self, group: PropertyGroup, successors: Successors, remember: bool) -> None:
+        self.shown: list[Numbers] = []
+        self._remember = remember
+        self._group = group
+        self._successors = successors
 
     def check(self, words: Words, numbers: Numbers) -> None:
-        """Evaluate the undecided properties on some states, each given with its number."""
-        rows = self.successors.rows(words)
-        for prop, table in list(self.undecided.items()):
-            seeks_witness = prop.kind == "sometimes"
-            places = np.flatnonzero(table.of(rows) == seeks_witness)
-            if places.size:
-                found = self._evaluator.witnesses if seeks_witness else self._evaluator.violations
-                found[prop.name] = StateRef(int(numbers[places[0]]), ())
-                del self.undecided[prop]
+        """Evaluate the properties on some states, each given with its number."""
+        if self._remember and numbers.size:
+            self.shown.append(numbers)
+        self._group.check(self._successors.rows(words), lambda at: StateRef(int(numbers[at]), ()))
 
 
 class SpecSearch(NumpySearch):
-    """A numpy search whose rows hold the variables of a specification."""
+    """A numpy search whose rows hold the variables of a specification.
+
+    `cut`: the number of steps and initial states that are beyond the bound. `failure`: the
+    exception that ended the search, if any, and the state in which it was raised.
+    """
 
     views: Any
     evaluator: Any
+    cut = 0
+    failure: tuple[SpecRaised, StateRef] | None = None
 
     def _prepare(self) -> None:
         variables = self.views.variables
         spec = self.views.spec
         bounded = spec.within is not Spec.within
-        within = predicate_table(variables, "within", spec.within) if bounded else None
+        self._within = predicate_table(variables, "within", spec.within) if bounded else None
         self._columns_at_first = len(self.views.columns)
-        self._successors = Successors(self.views.actions, within)
+        self._successors = Successors(self.views.actions, self._within)
         self._canonicalizer = self.views.canonicalizer
-        self._everywhere = self.evaluator.everywhere
-        self._resting = self.evaluator.resting
-        self._everywhere.successors = self._successors
-        self._resting.successors = self._successors
+        self._everywhere = _StoredStates(self.evaluator.everywhere, self._successors, False)
+        symmetry = self._canonicalizer is not None
+        self._resting = _StoredStates(self.evaluator.resting, self._successors, symmetry)
+        self._expanding = 0  # the first state of the chunk
         self.vacuous: list[str] = []
         """The properties about runs that read no variable."""
+
+    def _start(self) -> None:
+        with self.recording_failure():
+            super()._start()
+            inside = self._successors.rows(self._states.words[:, : len(self)])
+            self.evaluator.check_initials(inside, lambda at: StateRef(at, ()))
+            outside = self.views.outside
+            self.cut += len(outside)
+            if outside:
+                rows = self._successors.rows(self._pack(outside))
+                for check in (self.evaluator.everywhere.check, self.evaluator.check_initials):
+                    check(rows, lambda at: StateRef(NO_STATE, outside[at]))
+
+    def _expand(self, start: int, end: int) -> None:
+        self._expanding = start
+        with self.recording_failure():
+            super()._expand(start, end)
+            self._judge_steps(self._successors.rows(self._states.words[:, start:end]))
+
+    def _judge_steps(self, before: Rows) -> None:
+        """Judge the steps from the states just expanded, and the states beyond the bound."""
+        moves = self._successors.moves
+        stuck = self._successors.stuck
+        beyond = self._successors.beyond
+        if stuck.size:
+            numbers = self._expanding + stuck
+            self.evaluator.deadlocks.check(
+                before.some(stuck), lambda at: StateRef(int(numbers[at]), ())
+            )
+        if beyond.size:
+            self.cut += beyond.size
+            rows = self._successors.rows(moves.after.take(beyond, axis=1))
+            self.evaluator.everywhere.check(rows, lambda at: self._end_of_move(beyond[at]))
+        if self.evaluator.checks_steps:
+            after = self._successors.rows(moves.after)
+            self.evaluator.check_steps(before, moves.source, after, moves.label, self._end_of_move)
+
+    def _end_of_move(self, place: int) -> StateRef:
+        moves = self._successors.moves
+        (row,) = self._successors.fields.rows(moves.after[:, place : place + 1])
+        return StateRef(self._expanding + int(moves.source[place]), row)
+
+    def _pack(self, rows: list[Row]) -> Words:
+        width = max(map(len, rows))
+        padded = np.array([(*row, *[0] * (width - len(row))) for row in rows], np.int64)
+        words: Words = self._successors.fields.pack(list(padded.T))
+        return words
+
+    @contextmanager
+    def recording_failure(self) -> Iterator[None]:
+        """Catch an exception from a function of the specification, and keep it in `failure`."""
+        try:
+            yield
+        except SpecRaised as error:
+            self.failure = error, self._locate(error.row)
+
+    def _locate(self, row: Row) -> StateRef:
+        """A state that was numbered, that the latest steps lead to, or else that is initial."""
+        wanted = self._pack([row])
+        stored = np.flatnonzero((self._states.words[:, : len(self)] == wanted).all(axis=0))
+        if stored.size:
+            return StateRef(int(stored[0]), ())
+        moved = np.flatnonzero((self._successors.moves.after == wanted).all(axis=0))
+        return self._end_of_move(int(moved[0])) if moved.size else StateRef(NO_STATE, row)
+
+    def _stopped(self) -> bool:
+        return self.failure is not None or super()._stopped()
+
+    def run_to(self, end: StateRef) -> list[Row]:
+        """The rows of a shortest run that ends like this."""
+        numbers = [] if end.number == NO_STATE else self.ancestry(end.number)
+        return [*(self.rows(numbers) if numbers else ()), *([end.row] if end.row else ())]
 
     def effort(self) -> int:
         """The number of values; with more entries, each state takes longer."""
@@ -165,7 +217,9 @@ class SpecSearch(NumpySearch):
     def _with_unexplored(
         self, targets: Numbers, source: Numbers, taken: Numbers
     ) -> tuple[Numbers, ...]:
-        places, labels = self._successors.beyond
+        beyond = self._successors.beyond
+        places = self._successors.moves.source.take(beyond)
+        labels = self._successors.moves.label.take(beyond)
         targets = np.append(targets, np.full(places.size, UNEXPLORED))
         return targets, np.append(source, places), np.append(taken, labels)
 
@@ -177,21 +231,33 @@ class SpecSearch(NumpySearch):
         some = np.linspace(0, len(self) - 1, min(SAMPLE, len(self)), dtype=np.int64)
         rows = self.rows(some.tolist())
         predicates = [*self.evaluator.everywhere.undecided.values()]
-        for table in (*self.views.actions.tables, *predicates):
-            table.require_deterministic(rows[::4])
+        images = [each.images for each in self.evaluator.refinements.values()]
+        for table in (*self.views.actions.tables, *predicates, *images):
+            with suppress(SpecRaised):  # in a state that the search ended before expanding
+                table.require_deterministic(rows[::4])
         canonicalizer = self.views.canonicalizer
         if canonicalizer is not None:
             canonicalizer.require_symmetric_actions(rows)
+            if self._within is not None:
+                predicates.append(self._within)
             for start in range(0, len(self), BLOCK):
                 numbers = np.arange(start, min(start + BLOCK, len(self)))
                 canonicalizer.require_symmetric_predicates(predicates, self.columns(numbers))
+            if self._resting.shown:
+                resting = self.columns(np.concatenate(self._resting.shown))
+                tables = self.evaluator.resting.undecided.values()
+                canonicalizer.require_symmetric_predicates(tables, resting)
+
+    def answers(self, table: MemoTable) -> Numbers:
+        """The answer of a table for each state."""
+        words = self._states.words[:, : len(self)]
+        parts = (words[:, start : start + BLOCK] for start in range(0, len(self), BLOCK))
+        return np.concatenate([table.of(self._successors.rows(part)) for part in parts])
 
     def where(self, name: str, holds: Callable[[Any], Any]) -> Any:
         """The states in which a predicate holds."""
         table = predicate_table(self.views.variables, name, holds)
-        words = self._states.words[:, : len(self)]
-        parts = (words[:, start : start + BLOCK] for start in range(0, len(self), BLOCK))
-        found = np.concatenate([table.of(self._successors.rows(part)) == 1 for part in parts])
+        found = self.answers(table) == 1
         if table.reads_nothing:
             self.vacuous.append(name)
         return found

@@ -11,11 +11,26 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from quorate.errors import UsageError
+from quorate.kernel import truth
 from quorate.workbench.modelcheck.numpy_successors import ColumnOverflow
 from quorate.workbench.modelcheck.specs.memo import DenseMemo, GrowableArrays, MemoTable, Rows
-from quorate.workbench.modelcheck.specs.variables import ReadSet, Row, Variables, Writes
+from quorate.workbench.modelcheck.specs.variables import (
+    ReadSet,
+    Row,
+    Variables,
+    Writes,
+    replace_tracked,
+)
 from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, Words
-from quorate.workbench.spec import Action, Spec, declared, variables_of
+from quorate.workbench.spec import (
+    Action,
+    Label,
+    Property,
+    Spec,
+    declared,
+    named_steps,
+    variables_of,
+)
 
 SPARE = 8  # the fewest columns kept free for new entries
 GROUP_MAX = 1 << 10
@@ -25,11 +40,12 @@ JOINT_ROWS_MIN = 1 << 12
 """The fewest rows for which joint evaluation is worthwhile."""
 
 
-class Label(NamedTuple):
-    """The name of a transition; `fair`: it is eventually taken if it stays enabled."""
+class Moves(NamedTuple):
+    """Steps that change the state: the rows after, the places of the rows before, the labels."""
 
-    name: str
-    fair: bool
+    after: Words
+    source: Numbers
+    label: Numbers
 
 
 class Actions:
@@ -39,6 +55,8 @@ class Actions:
         self.variables = variables
         self._initials = initials
         self._given: list[ReadSet] = []  # what the choice of arguments read
+        self.step_properties: list[Property] = []
+        """Evaluated along with the actions, for `Label.breaks`. Set them before the first step."""
         self.labels: list[Label] = []
         self.writes: list[Writes] = []  # by outcome
         self.label_of: list[int] = []  # by outcome
@@ -47,8 +65,9 @@ class Actions:
         self._label_ids: dict[Label, int] = {}
         self._answer_ids: dict[tuple[int, ...], int] = {}
         self._asks: list[tuple[str, Callable[[Any], int]]] = [
-            (action.name, partial(self._ask, action, given))
-            for action, given in self._each(initials)
+            (action.name, partial(self._ask, action, given, action.label(given)))
+            for action in declared(variables.spec, Action)
+            for given in action.choices(self.constants())
         ]
         if variables.spec.next is not Spec.next:
             self._asks.append(("next", self._ask_next))
@@ -56,14 +75,14 @@ class Actions:
             raise UsageError(f"{variables.spec.__name__} has no @action, or no choice for one")
         self.tables = [MemoTable(variables, *each) for each in self._asks]
 
-    def _each(self, initials: list[Row]) -> Iterator[tuple[Action, dict[str, Any]]]:
-        for action in declared(self.variables.spec, Action):
-            state = self.variables.tracked_state(initials[0])
-            yield from ((action, given) for given in action.choices(state))
-            self._given.append(state._read_set)
+    def constants(self) -> Any:
+        """A state of which only constants may be read; see `require_constant_arguments`."""
+        state = self.variables.tracked_state(self._initials[0])
+        self._given.append(state._read_set)
+        return state
 
     def require_constant_arguments(self) -> None:
-        """Raise UsageError if the arguments of actions depend on more than constants."""
+        """Raise UsageError if the arguments of actions or properties depend on a variable."""
         read = set[int]().union(*(reading.columns for reading in self._given))
         scanned = set[str]().union(*(reading.scanned for reading in self._given))
         looked_at: dict[int, str] = {}
@@ -75,31 +94,27 @@ class Actions:
         for column, count in Counter(column for column, _ in held).items():
             if count > 1:
                 raise UsageError(
-                    f"the arguments of an action depend on {looked_at[column]!r}, which changes: "
-                    "list all values that they may take, and test the state in the action"
+                    f"the arguments of an action or property depend on {looked_at[column]!r}, "
+                    "which changes: list all values that they may take, and test the state inside"
                 )
 
-    def _ask(self, action: Action, given: dict[str, Any], state: Any) -> int:
-        found = action.function(state, **given)
-        arguments = ", ".join(map(str, given.values()))
-        label = Label(f"{action.name}({arguments})" if given else action.name, action.fair)
-        if found is None:
-            return self._answer(())
-        some = found if isinstance(found, Iterable) else (found,)
-        return self._answer(self._outcome(label, state, each) for each in some)
+    def _ask(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
+        return self._answer(
+            self._outcome(label, state, each) for each in action.successors(state, given)
+        )
 
     def _ask_next(self, state: Any) -> int:
-        fair = state.fair
-        return self._answer(
-            self._outcome(Label(name, name in fair), state, each)
-            for name, each in _named(state.next())
-        )
+        steps = named_steps(self.variables.spec, state)
+        return self._answer(self._outcome(label, state, each) for label, each in steps)
 
     def _outcome(self, label: Label, before: Any, state: Any) -> int:
         if not isinstance(state, self.variables.spec):
             raise UsageError(f"{label.name} gives {state!r}, not a state: use self.replace")
         if "_read_set" not in vars(state):  # it was not made by `replace`
-            state = before.replace(**variables_of(state))
+            state = replace_tracked(before, **variables_of(state))
+        if self.step_properties:
+            broken = (p for p in self.step_properties if not truth(p.name, p.holds(before, state)))
+            label = label._replace(breaks=tuple(prop.name for prop in broken))
         number = self._label_ids.setdefault(label, len(self.labels))
         if number == len(self.labels):
             self.labels.append(label)
@@ -128,15 +143,6 @@ class Actions:
                 new = dict(enumerate(row)) | dict(self.writes[outcome])
                 columns = range(max(len(row), len(self.variables.columns)))
                 yield self.labels[self.label_of[outcome]], tuple(new.get(c, 0) for c in columns)
-
-
-def _named(found: Any) -> Iterable[tuple[str, Any]]:
-    """The result of `next`. Raises UsageError if it has the wrong form."""
-    some = () if found is None else tuple(found)
-    for each in some:
-        if not isinstance(each, tuple) or len(each) != 2 or not isinstance(each[0], str):
-            raise UsageError(f"next gives {each!r}, not a pair of a text and the next state")
-    return some
 
 
 class ActionGroup:
@@ -184,9 +190,13 @@ class Successors:
         self.actions = actions
         self._within = within
         self._generated = 0
-        self._source = np.empty(0, np.int64)
-        self.beyond = self._source, self._source
-        """The places and labels of transitions to unexplored states in the last call of `of`."""
+        nothing = np.empty(0, np.int64)
+        self.moves = Moves(np.empty((1, 0), np.uint64), nothing, nothing)
+        """The steps found by the last call of `of`, including those beyond the bound."""
+        self.beyond = nothing
+        """The places in `moves` of the steps that lead beyond the bound."""
+        self.stuck = nothing
+        """The places of the rows in which no action is enabled."""
         self._groups: list[ActionGroup] = []
         self._grouped_by: list[tuple[int, int]] = []
         self.lay_out()
@@ -217,7 +227,7 @@ class Successors:
 
     def resting(self, rows: Words) -> tuple[Words, Numbers]:
         """Those of the rows last given to `of` that no action changes, and their places."""
-        places = np.flatnonzero(np.bincount(self._source, minlength=rows.shape[1]) == 0)
+        places = np.flatnonzero(np.bincount(self.moves.source, minlength=rows.shape[1]) == 0)
         return rows.take(places, axis=1), places
 
     def _ask(self, rows: Rows) -> list[Numbers]:
@@ -270,22 +280,21 @@ class Successors:
             new[word] |= self._placed.rows[2 * word + 1].take(places)
             stays &= new[word] == before
         self._generated = source.size
+        disabled = np.ones(rows.shape[1], bool)
+        disabled[source] = False
+        self.stuck = np.flatnonzero(disabled)
         moves = np.flatnonzero(~stays)
-        new = new.take(moves, axis=1)
-        source = source.take(moves)
-        self._source = source
-        taken = self._outcomes.rows[0].take(places.take(moves))
-        return self._bounded(new, source, self._labels.rows[0].take(taken))
+        labels = self._labels.rows[0].take(self._outcomes.rows[0].take(places.take(moves)))
+        self.moves = Moves(new.take(moves, axis=1), source.take(moves), labels)
+        return self._bounded(self.moves)
 
-    def _bounded(
-        self, new: Words, source: Numbers, taken: Numbers
-    ) -> tuple[Words, Numbers, Numbers]:
+    def _bounded(self, moves: Moves) -> Moves:
         if self._within is None:
-            return new, source, taken
-        inside = self._within.of(self.rows(new)) == 1
+            return moves
+        inside = self._within.of(self.rows(moves.after)) == 1
         self._learn()
-        self.beyond = source.compress(~inside), taken.compress(~inside)
-        return new.compress(inside, axis=1), source.compress(inside), taken.compress(inside)
+        self.beyond = np.flatnonzero(~inside)
+        return Moves(*(each.compress(inside, axis=-1) for each in moves))
 
     def check_overflow(self) -> None:
         """Raise ColumnOverflow if there are columns or values that do not fit."""

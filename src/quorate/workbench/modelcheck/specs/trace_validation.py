@@ -13,7 +13,14 @@ from typing import Any, NamedTuple
 from quorate.errors import UsageError
 from quorate.kernel import brief, truth
 from quorate.kernel.maps import Map
-from quorate.workbench.spec import Action, Property, Spec, declared, initial_states
+from quorate.workbench.spec import (
+    Action,
+    PropertyKind,
+    Spec,
+    declared,
+    initial_states,
+    properties_of,
+)
 
 STATES_MAX = 100_000
 Line = dict[str, Any]
@@ -66,9 +73,11 @@ def validate_log(
     """
     reader = _Reader(type(spec), frozenset(unlogged))
     states = dict.fromkeys(initial_states(spec))
+    properties = properties_of(type(spec), next(iter(states), spec))
+    invariants = [prop for prop in properties if prop.kind is PropertyKind.ALWAYS]
     count = 0
     for number, raw in log:
-        line = spec.from_log(raw)
+        line = type(spec).from_log(spec, raw)
         if line is None:
             continue
         reader.note(line)
@@ -80,7 +89,7 @@ def validate_log(
         if not states:
             state, moves = reader.nearest(before, line)
             return Validation(count, number, before=state, moves=moves, unread=reader.unread)
-        for prop in reader.invariants:
+        for prop in invariants:
             broken = next(iter(states))
             states = {s: None for s in states if truth(prop.name, prop.holds(s))}
             if not states:
@@ -95,7 +104,6 @@ class _Reader:
 
     def __init__(self, spec: type[Spec], unlogged: frozenset[str]) -> None:
         self.actions = {action.name: action for action in declared(spec, Action)}
-        self.invariants = [each for each in declared(spec, Property) if each.kind == "always"]
         self.spec = spec
         self.unlogged = unlogged
         self._others: dict[str, None] = {}
@@ -111,7 +119,9 @@ class _Reader:
         return tuple(self._others)
 
     def _has(self, name: str) -> bool:
-        return name in self.spec.variables or isinstance(getattr(self.spec, name, None), property)
+        return name in self.spec.__variables__ or isinstance(
+            getattr(self.spec, name, None), property
+        )
 
     def note(self, line: Line) -> None:
         """Record which entries of a line the specification knows.
@@ -135,14 +145,12 @@ class _Reader:
         for action in self.actions.values():
             if wanted is None or wanted.partition("(")[0] == action.name:
                 for given in action.choices(state):
-                    arguments = ", ".join(map(str, given.values()))
-                    name = f"{action.name}({arguments})" if given else action.name
+                    name = action.label(given).name
                     if wanted in (None, action.name, name) and _agree(line, given):
-                        found = action.function(state, **given)
-                        for after in (found,) if isinstance(found, Spec) else found or ():
+                        for after in action.successors(state, given):
                             yield Move(name, after)
         if wanted not in self.actions:
-            for name, after in state.next() or ():
+            for name, after in self.spec.next(state) or ():
                 if wanted in (None, name):
                     yield Move(name, after)
 

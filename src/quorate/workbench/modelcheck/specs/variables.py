@@ -71,12 +71,15 @@ class Variables:
     def __init__(self, spec: type[Spec]) -> None:
         self.spec = spec
         self.columns: list[Values] = []
-        self.bases = {name: self._add() for name in spec.variables}
-        self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.variables}
+        self.bases = {name: self._add() for name in spec.__variables__}
+        self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.__variables__}
         self._keys: dict[int, Hashable] = {}  # by column
-        fields = {name: property(partial(_get, name=name)) for name in spec.variables}
-        own: dict[str, Any] = {"replace": _replace, "__new__": lambda _, **values: spec(**values)}
-        self._kind: Any = type(spec.__name__, (spec,), {**fields, **own})
+        own = {"__new__": lambda _, /, **values: spec(**values)}
+        self._kind: Any = type(spec.__name__, (spec,), own)
+        # Set afterwards, because a new class takes its attributes for initial values.
+        fields = {name: property(partial(_get, name=name)) for name in spec.__variables__}
+        for name, value in {"replace": replace_tracked, **fields}.items():
+            setattr(self._kind, name, value)
 
     def _add(self, *values: Any) -> int:
         self.columns.append(Values(*values))
@@ -343,8 +346,9 @@ def _get(state: Any, name: str) -> Any:
     return state._changed[name] if name in state._changed else state._read_set.get(name)
 
 
-def _replace(state: Any, **values: Any) -> Any:
-    if not values.keys() <= state.variables.keys():
+def replace_tracked(state: Any, /, **values: Any) -> Any:
+    """`Spec.replace` for a state that notes what is read; it reads nothing."""
+    if not values.keys() <= state.__variables__.keys():
         type(state)(**values)  # raises a helpful error
     new = object.__new__(type(state))
     new.__dict__.update(_read_set=state._read_set, _changed={**state._changed, **values})

@@ -1,0 +1,112 @@
+"""Refinement: the image of each state in an abstract specification, and the steps it allows.
+
+Source: Abadi and Lamport, The Existence of Refinement Mappings, 1991.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+
+from quorate.errors import UsageError
+from quorate.workbench.modelcheck.specs.memo import MemoTable, Rows, calling
+from quorate.workbench.modelcheck.specs.variables import Row, Variables, untracked
+from quorate.workbench.modelcheck.state_table import Numbers
+from quorate.workbench.spec import (
+    Action,
+    FairnessCondition,
+    Property,
+    Spec,
+    declared,
+    fairness_of,
+    initial_states,
+    named_steps,
+)
+
+AbstractSteps = dict[int, set[FairnessCondition]]
+"""The other images that an image has a step to, with the conditions that such a step satisfies."""
+
+
+class Refinement:
+    """One `refines` property. Abstract states are numbered as they are found.
+
+    `images`: gives the number of the image of each state. `is_fair`: whether the abstract
+    specification assumes any fairness, which must then be shown too.
+    """
+
+    def __init__(self, prop: Property, spec: Spec, variables: Variables) -> None:
+        abstract = prop.abstract(spec) if callable(prop.abstract) else prop.abstract
+        if not isinstance(abstract, Spec):
+            raise UsageError(f"{prop.name!r} refines {abstract!r}, which is not a specification")
+        self.name = prop.name
+        self.abstract = type(abstract)
+        self.is_fair = bool(fairness_of(self.abstract))
+        self._mapping = prop.holds
+        self._variables = variables
+        self._actions = declared(self.abstract, Action)
+        self._states: list[Spec] = []
+        self._numbers: dict[Spec, int] = {}
+        self._steps: dict[int, AbstractSteps] = {}
+        self._initials = [self._number(state) for state in initial_states(abstract)]
+        self.images = MemoTable(variables, prop.name, lambda state: self._number(self.image(state)))
+
+    def image(self, state: Any) -> Spec:
+        """The abstract state that a state stands for."""
+        image = self._mapping(state)
+        if not isinstance(image, self.abstract):
+            raise UsageError(
+                f"{self.name!r} gives {image!r}, not a state of {self.abstract.__name__}"
+            )
+        names = self.abstract.__variables__
+        return self.abstract(**{name: untracked(getattr(image, name)) for name in names})
+
+    def wrong_initials(self, rows: Rows) -> Numbers:
+        """The places of the rows whose image is not an initial state."""
+        return np.flatnonzero(~np.isin(self.images.of(rows), self._initials))
+
+    def wrong_step(self, before: Rows, source: Numbers, after: Rows) -> int | None:
+        """The place of the first step that the abstract specification does not allow, if any.
+
+        Step i leads from the row at `source[i]` in `before` to row i in `after`.
+        """
+        old = self.images.of(before).take(source)
+        new = self.images.of(after)
+        _, firsts = np.unique(old * len(self._states) + new, return_index=True)
+        for place in np.sort(firsts[old[firsts] != new[firsts]]).tolist():
+            image = int(old[place])
+            if image not in self._steps:
+                self.explore(image, before.rows(source[place : place + 1])[0])
+            if new[place] not in self._steps[image]:
+                return int(place)
+        return None
+
+    def explore(self, image: int, row: Row) -> AbstractSteps:
+        """The steps from an abstract state. `row`: a state with that image, for error reports."""
+        if image not in self._steps:
+            steps: AbstractSteps = {}
+            with calling(self.abstract.__name__, self._variables, row):
+                for condition, after in self._successors(self._states[image]):
+                    conditions = steps.setdefault(self._number(after), set())
+                    if condition is not None:
+                        conditions.add(condition)
+            steps.pop(image, None)
+            self._steps[image] = steps
+        return self._steps[image]
+
+    def _successors(self, state: Spec) -> Iterator[tuple[FairnessCondition | None, Spec]]:
+        for action in self._actions:
+            for given in action.choices(state):
+                for after in action.successors(state, given):
+                    yield action.label(given).condition, after
+        for label, after in named_steps(self.abstract, state):
+            yield label.condition, after
+
+    def _number(self, state: Spec) -> int:
+        if not isinstance(state, self.abstract):
+            raise UsageError(f"{self.abstract.__name__} gives {state!r}, not a state")
+        number = self._numbers.setdefault(state, len(self._states))
+        if number == len(self._states):
+            self._states.append(state)
+        return number
