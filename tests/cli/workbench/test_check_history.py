@@ -336,6 +336,18 @@ def test_transactions_are_checked_at_the_requested_level(
     assert run([*command, "register", "--isolation", "serializable"]) == BAD_ARGUMENTS
 
 
+def test_transactions_on_registers_take_an_initial_value_and_a_budget(tmp_path: Path) -> None:
+    file = tmp_path / "h.jsonl"
+    txns = [[["r", "x", 0], ["w", "x", 1]], [["r", "x", 1]]]
+    file.write_text(
+        "".join(entry(0, kind, "txn", each) for each in txns for kind in ("invoke", "ok"))
+    )
+    command = ["check-history", str(file), "--model", "rw-register"]
+    assert run(command) == 1
+    assert run([*command, "--initial", "0"]) == 0
+    assert run([*command, "--initial", "0", "--steps-max", "1"]) == 2
+
+
 def entry(process: object, kind: str, name: str, value: object = None) -> str:
     return json.dumps({"process": process, "type": kind, "f": name, "value": value}) + "\n"
 

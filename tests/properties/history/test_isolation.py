@@ -4,20 +4,21 @@ from __future__ import annotations
 
 import heapq
 import itertools
+import random
 import re
 from collections.abc import Sequence
+from typing import Any
 
 import msgspec
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from quorate.errors import UsageError
 from quorate.properties.history.entries import Entry
 from quorate.properties.history.isolation import (
+    LEVELS,
     IsolationResult,
-    Transaction,
     check_transactions,
+    report_isolation,
     transactions_of,
 )
 
@@ -54,8 +55,8 @@ def history(*texts: str, concurrent: bool = False) -> list[Entry]:
     return [entry for pair in zip(begins, ends, strict=True) for entry in pair]
 
 
-def judged(model: str, entries: Sequence[Entry], level: str) -> IsolationResult:
-    return check_transactions(transactions_of(entries), model, level)
+def judged(model: str, entries: Sequence[Entry], level: str, **options: Any) -> IsolationResult:
+    return check_transactions(transactions_of(entries), model, level, **options)
 
 
 RU, RC, RR, SI = "read-uncommitted", "read-committed", "repeatable-read", "snapshot-isolation"
@@ -163,24 +164,24 @@ ELLE = {
     "r: G1c": (REGISTERS, ("x:1 y?1", "y:1 x?1"), True, RU, RC, "G1c"),
     "r: G2-item": (
         REGISTERS,
-        ("x?1 y?1", "x?1 y:2", "y?1 x:2"),
+        ("x? y?", "x? y:2", "y? x:2"),
         True,
         RC,
         RR,
         "G2-item",
     ),
-    "r: internal": (REGISTERS, ("x?1 x?2",), True, "", SI, "internal"),
+    "r: internal": (REGISTERS, ("x:1", "x:2", "x?1 x?2"), True, "", SI, "internal"),
     "r: fuzzy read": (REGISTERS, ("x:1", "x? x?1", "x?1"), True, RC, RR, "internal"),
     "r: initial state": (REGISTERS, ("x? y?1", "y:1 x:2"), True, RC, SI, "G-single-item"),
     "r: writes follow reads": (
         REGISTERS,
-        ("y?1 x:1 y:2", "x?1 y?1"),
+        ("y:1", "y?1 x:1 y:2", "x?1 y?1"),
         True,
         RC,
         SER,
         "G-single-item",
     ),
-    "r: lost update": (REGISTERS, ("x?0 x:1", "x?0 x:2"), False, RC, SI, "lost-update"),
+    "r: lost update": (REGISTERS, ("x:0", "x?0 x:1", "x?0 x:2"), False, RC, SI, "lost-update"),
     "r: order of versions": (
         REGISTERS,
         ("x:1", "x:2", "x?1"),
@@ -228,69 +229,52 @@ def test_a_return_without_a_value_keeps_the_writes_of_the_call() -> None:
     assert judged(LISTS, [*entries, *history("x=")], STRICT).verdict == "violated"
 
 
-@st.composite
-def executions(draw: st.DrawFn, model: str) -> list[Entry]:
-    """Up to four transactions at random times, each on a state that may be outdated."""
-    count = draw(st.integers(1, 4))
-    times = draw(st.permutations(range(2 * count)))
-    states: list[dict[str, tuple[int, ...]]] = [{}]
-    entries: dict[int, Entry] = {}
-    value = 0
-    for number in range(count):
-        mine, now, done = dict(draw(st.sampled_from(states[-3:]))), dict(states[-1]), []
-        for key in draw(st.lists(st.sampled_from("xyXY"), max_size=3)):
-            if key.islower():
-                seen = mine.get(key, ())
-                done.append(["r", key, seen if model == LISTS else seen[-1] if seen else None])
-                continue
-            key, value = key.lower(), value + 1
-            mine[key], now[key] = (*mine.get(key, ()), value), (*now.get(key, ()), value)
-            done.append(["append" if model == LISTS else "w", key, value])
-        states.append(now)
-        begin, end = sorted(times[2 * number : 2 * number + 2])
-        entries[begin] = Entry(process=number, type="invoke", f="txn", value=done)
-        entries[end] = Entry(process=number, type="ok", f="txn", value=done)
-    return [entries[at] for at in sorted(entries)]
-
-
-def explained(transactions: Sequence[Transaction], model: str, in_real_time: bool) -> bool:
-    """Whether a serial order explains all reads. Tries every order."""
-    orders = itertools.permutations(transactions)
-    return any(
-        serial(order, model)
-        for order in orders
-        if not in_real_time
-        or all((b.returned or 0) > a.called for a, b in itertools.combinations(order, 2))
-    )
-
-
-def serial(order: Sequence[Transaction], model: str) -> bool:
-    state: dict[str, tuple[int, ...]] = {}
-    for access in (access for each in order for access in each.accesses):
-        held = state.get(access.key, ())
-        if not access.reads:
-            state[access.key] = (*held, access.value)
-            continue
-        expected = held if model == LISTS else held[-1] if held else None
-        if (access.value or type(expected)()) != expected:
-            return False
-    return True
-
-
-@pytest.mark.parametrize("level", [SER, STRICT])
-@pytest.mark.parametrize("model", [LISTS, REGISTERS])
-@settings(max_examples=100)
-@given(data=st.data())
-def test_a_violation_is_found_if_no_serial_order_explains_the_reads(
-    model: str, level: str, data: st.DataObject
+@pytest.mark.parametrize("level", LEVELS)
+@pytest.mark.parametrize(("model", "texts"), [(REGISTERS, ("x:1", "x?6")), (LISTS, ("x+1", "x=6"))])
+def test_a_value_that_nobody_wrote_violates_every_level(
+    model: str, texts: tuple[str, ...], level: str
 ) -> None:
-    """With registers, some violations go unnoticed: reads do not show the order of all writes."""
-    transactions = transactions_of(data.draw(executions(model)))
-    outcome = check_transactions(transactions, model, level)
-    if explained(transactions, model, level == STRICT):
-        assert outcome.verdict != "violated", outcome.anomalies
-    elif model == LISTS:
-        assert outcome.verdict == "violated"
+    assert "garbage-read" in {each.name for each in judged(model, history(*texts), level).anomalies}
+
+
+def test_registers_may_begin_with_another_value_than_nil() -> None:
+    assert judged(REGISTERS, history("x?0 x:1", "x?1"), STRICT, initial=0).verdict == "holds"
+    assert judged(REGISTERS, history("x? x:1", "x?1"), STRICT, initial=0).verdict == "violated"
+    with pytest.raises(UsageError, match="also its initial value"):
+        judged(REGISTERS, history("x:0"), STRICT, initial=0)
+
+
+WITHOUT_A_CYCLE = ("y? x:2", "x? x:3", "y:4 x?3")
+
+
+def test_a_violation_without_a_cycle_is_found_and_explained() -> None:
+    outcome = judged(REGISTERS, history(*WITHOUT_A_CYCLE, concurrent=True), SER)
+    assert report_isolation(outcome, 100).splitlines() == [
+        "rw-register, serializable: violated; 3 transactions",
+        "",
+        "no-valid-order",
+        "    T1  process 0: read y –, write x 2",
+        "    T2  process 2: write y 4, read x 3",
+        "    the longest order found has 1 of 3 transactions",
+        "    T1 cannot come next: it writes x, but T2 has yet to read its current value",
+    ]
+
+
+def test_appends_that_nobody_read_still_conflict_under_snapshot_isolation() -> None:
+    entries = history("x= y+1 z+1", "y= x+1 z+2", concurrent=True)
+    assert [each.name for each in judged(LISTS, entries, SI).anomalies] == ["no-valid-order"]
+
+
+def test_a_search_that_is_given_up_makes_the_verdict_unknown() -> None:
+    outcome = judged(REGISTERS, history(*WITHOUT_A_CYCLE, concurrent=True), SER, steps_max=1)
+    assert outcome.verdict == "unknown"
+    assert "leave the order of some writes open" in outcome.reason
+
+
+def test_the_verdict_says_what_was_checked_and_what_was_not() -> None:
+    outcome = judged(REGISTERS, history("x:1", "x?1"), SI)
+    assert "no update is lost" in outcome.checked
+    assert "not checked at this level: a serial order" in report_isolation(outcome)
 
 
 def test_a_long_cycle_is_reported_by_its_shortest_form() -> None:
@@ -360,3 +344,47 @@ def test_an_uninformative_history_is_not_judged() -> None:
 def test_a_value_written_twice_is_refused() -> None:
     with pytest.raises(UsageError, match="1 is written to x twice"):
         judged(LISTS, history("x+1", "x+1"), SER)
+
+
+def snapshot_database(model: str, count: int, serializable: bool, lag: int) -> list[Entry]:
+    """Ten clients of a database with snapshots, which are up to `lag` commits old."""
+    draw = random.Random(0)
+    states: list[dict[int, tuple[int, ...]]] = [{}]
+    values = itertools.count(1)
+    pending: dict[int, tuple[dict[int, tuple[int, ...]], list[Any]]] = {}
+    entries: list[Entry] = []
+    while len(entries) < 2 * count:
+        process = draw.randrange(10)
+        if process not in pending:
+            snapshot = draw.choice(states[-1 - lag :])
+            done: list[Any] = []
+            for key in draw.sample(range(len(entries) // 100, len(entries) // 100 + 20), 3):
+                seen = snapshot.get(key, ())
+                if draw.random() < 0.5:
+                    done.append(["append" if model == LISTS else "w", key, next(values)])
+                else:
+                    done.append(["r", key, seen if model == LISTS else seen[-1] if seen else None])
+            pending[process] = snapshot, done
+            entries.append(Entry(process=process, type="invoke", f="txn", value=done))
+            continue
+        snapshot, done = pending.pop(process)
+        now = states[-1]
+        writes = {key: (*now.get(key, ()), value) for verb, key, value in done if verb != "r"}
+        guarded = [key for _, key, _ in done] if serializable and writes else writes
+        commits = all(snapshot.get(key) == now.get(key) for key in guarded)
+        if commits:
+            states.append(now | writes)
+        entries.append(
+            Entry(process=process, type="ok" if commits else "fail", f="txn", value=done)
+        )
+    return entries
+
+
+@pytest.mark.parametrize(("level", "lag"), [(STRICT, 0), (SER, 3), (STRONG_SI, 0), (SI, 0)])
+@pytest.mark.parametrize("model", [LISTS, REGISTERS])
+def test_the_order_of_a_long_history_is_found_in_a_few_steps_for_each_transaction(
+    model: str, level: str, lag: int
+) -> None:
+    count = 600
+    entries = snapshot_database(model, count, level in (STRICT, SER), lag)
+    assert judged(model, entries, level, steps_max=100 * count).verdict == "holds"

@@ -24,7 +24,6 @@ from quorate.properties.history.isolation import (
     SHOWN_MAX,
     STRICTEST,
     IsolationResult,
-    Transaction,
     check_transactions,
     report_isolation,
     transactions_of,
@@ -104,10 +103,20 @@ def history_command(
     """
     began = time.perf_counter()
     if model in TRANSACTION_MODELS:
-        if sequential or initial is not None:
-            raise UsageError("--sequential and --initial are for registers")
-        transactions = transactions_of(_read(history, independent))
-        return _check_isolation(transactions, model, isolation or STRICTEST, everything, json)
+        if sequential:
+            raise UsageError("--sequential is for --model register")
+        level = isolation or STRICTEST
+        if level not in LEVELS:
+            raise unknown("level of isolation", level, LEVELS)
+        judged = check_transactions(
+            transactions_of(_read(history, independent)),
+            model,
+            level,
+            initial=None if initial is None else _parse_initial(initial),
+            steps_max=steps_max,
+            timeout_s=timeout_s,
+        )
+        return _print_isolation(judged, began, everything, json)
     if isolation is not None:
         raise UsageError(f"--isolation is for --model {' or '.join(TRANSACTION_MODELS)}")
     known = find_model(model, initial) if model else None
@@ -198,13 +207,7 @@ def _unknown_if_vacuous(result: LinearizabilityResult) -> LinearizabilityResult:
     return msgspec.structs.replace(result, verdict="unknown", reason=why)
 
 
-def _check_isolation(
-    transactions: Sequence[Transaction], model: str, isolation: str, everything: bool, json: bool
-) -> int:
-    if isolation not in LEVELS:
-        raise unknown("level of isolation", isolation, LEVELS)
-    began = time.perf_counter()
-    result = check_transactions(transactions, model, isolation)
+def _print_isolation(result: IsolationResult, began: float, everything: bool, json: bool) -> int:
     if json:
         _print_json(result, began)
     else:
@@ -239,12 +242,17 @@ def find_model(name: str, initial: str | None = None) -> Model:
         return found
     if not isinstance(found, Register):
         raise UsageError("--initial is for registers")
+    return type(found)(_parse_initial(initial))
+
+
+def _parse_initial(initial: str) -> Any:
+    """The value of --initial: EDN, in which a bare word is a string."""
     try:
         [(_, value)] = read_edn(initial)
     except ValueError as error:
         raise UsageError(f"--initial {initial}: this is not a single EDN value") from error
     is_word = isinstance(value, Symbol) and not value.text.startswith(":")
-    return type(found)(value.text if is_word else value)
+    return value.text if is_word else value
 
 
 def _as_typed(value: Any) -> str:

@@ -60,15 +60,15 @@ class Budget:
 
     def __init__(self, steps_max: int, timeout_s: float | None) -> None:
         self.steps = 0
-        self._steps_max = steps_max
+        self.steps_max = steps_max
         self.compared = 0
         self._timeout_s = timeout_s
         self._began = time.monotonic()
 
     def spend(self) -> None:
         """Count a step. Raises BudgetExceeded if a limit is exceeded."""
-        if self.steps >= self._steps_max or self.compared > COMPARED_MAX * self._steps_max:
-            raise BudgetExceeded(f"{self._steps_max:,} steps were not enough")
+        if self.steps >= self.steps_max or self.compared > COMPARED_MAX * self.steps_max:
+            raise BudgetExceeded(f"{self.steps_max:,} steps were not enough")
         self.steps += 1
         if self._timeout_s is None or self.steps % CLOCK_EVERY:
             return

@@ -31,11 +31,18 @@ class Anomaly(msgspec.Struct, frozen=True):
 
 
 class Findings:
-    """The edges between transactions, and the anomalies without a cycle."""
+    """What the reads of a history show, and what they leave open.
+
+    `anomalies` are those without a cycle. `unordered_writes` has the keys of each transaction on
+    which the place of its write among the others may be unknown. `readers` has the transactions
+    that read such a key, by key and writer; the writer of the initial value is None.
+    """
 
     def __init__(self) -> None:
         self.graph = Graph()
         self.anomalies: dict[tuple[str, tuple[int, ...]], Anomaly] = {}
+        self.unordered_writes: dict[int, list[Key]] = {}
+        self.readers: dict[tuple[Key, int | None], list[int]] = {}
 
     def note(self, name: str, why: str, *transactions: Transaction) -> None:
         """Add an anomaly, but only once for the same transactions."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Literal
+from typing import Any, Literal
 
 import msgspec
 
@@ -21,7 +21,11 @@ from quorate.properties.history.isolation.dependency_graph import (
     precedes,
 )
 from quorate.properties.history.isolation.levels import LEVELS, STRICTEST, Level
+from quorate.properties.history.isolation.order_search import search_order
 from quorate.properties.history.isolation.transactions import Transaction
+from quorate.properties.history.linearizability import STEPS_MAX
+from quorate.properties.history.values import freeze
+from quorate.properties.history.wgl import Budget, BudgetExceeded
 
 MODELS = ("list-append", "rw-register")
 
@@ -36,6 +40,8 @@ class IsolationResult(msgspec.Struct, frozen=True, kw_only=True):
         transactions: The number of transactions in the history.
         anomalies: The violations of that level.
         reason: Why the verdict is unknown; otherwise empty.
+        checked: The guarantees of the level, in words.
+        not_checked: The guarantees of other levels that this one lacks, in words.
     """
 
     verdict: Literal["holds", "violated", "unknown"]
@@ -44,16 +50,24 @@ class IsolationResult(msgspec.Struct, frozen=True, kw_only=True):
     transactions: int
     anomalies: tuple[Anomaly, ...] = ()
     reason: str = ""
+    checked: tuple[str, ...] = ()
+    not_checked: tuple[str, ...] = ()
 
 
 def check_transactions(
-    transactions: Sequence[Transaction], model: str, level: str = STRICTEST
+    transactions: Sequence[Transaction],
+    model: str,
+    level: str = STRICTEST,
+    *,
+    initial: Any = None,
+    steps_max: int = STEPS_MAX,
+    timeout_s: float | None = None,
 ) -> IsolationResult:
     """Check whether a history of transactions meets an isolation level.
 
     Each value must be written only once to each key, so that a read shows which write it saw.
-    Reads of lists show the whole order of writes. Reads of registers show only part of it, so
-    some violations go unnoticed with them.
+    Reads of lists show the order of the appends that they saw; reads of registers show much less.
+    A search settles the rest, so "holds" means that an order exists which explains every read.
 
     Args:
         transactions: The history, from `Recorder.transactions` or `read_transactions`.
@@ -61,12 +75,17 @@ def check_transactions(
         level: "read-uncommitted", "read-committed", "repeatable-read", "snapshot-isolation",
             "serializable", "strong-session-snapshot-isolation", "strong-session-serializable",
             "strong-snapshot-isolation" or "strict-serializable".
+        initial: The value of each register before the first write. Lists begin empty.
+        steps_max: The most steps of the search.
+        timeout_s: The most seconds to search; None for no limit.
 
     Returns:
-        The result. Its verdict is "unknown" if no transaction depends on another.
+        The result. Its verdict is "unknown" if the search was given up, or if no transaction
+        depends on another.
 
     Raises:
-        UsageError: If an access does not fit the model, or a value is written to a key twice.
+        UsageError: If an access does not fit the model, or a value is written to a key twice, or
+            the initial value is written, or lists are given one.
 
     Example:
         Write skew: each transaction misses the write of the other.
@@ -86,23 +105,36 @@ def check_transactions(
     """
     required = LEVELS[level]
     _validate_accesses(transactions, model)
-    if model == "list-append":
+    if model == "rw-register":
+        findings = rw_register.infer(transactions, required, freeze(initial))
+    elif initial is None:
         findings = list_append.infer(transactions)
     else:
-        findings = rw_register.infer(transactions, required)
+        raise UsageError("an initial value is for registers: lists begin empty")
     has_dependencies = bool(findings.graph.edges)
     anomalies = [each for each in findings.anomalies.values() if each.name in required.forbids]
     _add_order(findings, transactions, required)
     anomalies += _cycles(findings, transactions, required)
+    reason = ""
+    # Below snapshot isolation, writes can take any order that the graph allows.
+    if not anomalies and required.is_atomic:
+        try:
+            anomaly = search_order(transactions, findings, required, Budget(steps_max, timeout_s))
+            anomalies = [anomaly] if anomaly else []
+        except BudgetExceeded as spent:
+            reason = f"reads leave the order of some writes open, and {spent} to find one"
+    if not anomalies and not has_dependencies:
+        reason = "no transaction read a value that another one wrote"
+    guarantees = required.guarantees()
     return IsolationResult(
-        verdict="violated" if anomalies else "holds" if has_dependencies else "unknown",
+        verdict="violated" if anomalies else "unknown" if reason else "holds",
         model=model,
         level=level,
         transactions=len(transactions),
         anomalies=tuple(anomalies),
-        reason=""
-        if anomalies or has_dependencies
-        else "no transaction read a value that another one wrote",
+        reason=reason,
+        checked=tuple(each for each in guarantees if guarantees[each]),
+        not_checked=tuple(each for each in guarantees if not guarantees[each]),
     )
 
 

@@ -11,12 +11,11 @@ import msgspec
 
 from quorate.properties.history.isolation.dependency_graph import PROCESS, REALTIME, RW, WR, WW
 
-UNCOMMITTED = ("duplicate-elements",)
+UNCOMMITTED = ("duplicate-elements", "garbage-read")
 COMMITTED = (
     *UNCOMMITTED,
     "G1a",
     "G1b",
-    "garbage-read",
     "incompatible-order",
     "future-read",
     "dirty-update",
@@ -33,6 +32,24 @@ class Level(msgspec.Struct, frozen=True):
     kinds: tuple[str, ...]
     forbids: tuple[str, ...]
     apart: bool = False
+
+    @property
+    def is_atomic(self) -> bool:
+        """Whether all reads of a transaction must come from one state of the database."""
+        return RW in self.kinds
+
+    def guarantees(self) -> dict[str, bool]:
+        """What some level guarantees, for people, and whether this one does."""
+        return {
+            "reads return written values": True,
+            "writes form no cycle": True,
+            "reads return committed values": WR in self.kinds,
+            "each transaction sees one snapshot and its own writes": self.is_atomic,
+            "no update is lost": self.is_atomic,
+            "a serial order explains all reads": self.is_atomic and not self.apart,
+            "the order of each process is kept": PROCESS in self.kinds,
+            "the order of real time is kept": REALTIME in self.kinds,
+        }
 
 
 LEVELS: dict[str, Level] = {

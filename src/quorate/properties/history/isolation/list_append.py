@@ -33,7 +33,36 @@ def infer(transactions: Sequence[Transaction]) -> Findings:
     _note_dirty_updates(findings, orders, writers)
     note_lost_updates(findings, committed)
     _connect(findings.graph, committed, orders, writers)
+    _check_program_order(findings, orders, writers)
+    _note_unseen_appends(findings, orders, writers)
     return findings
+
+
+def _note_unseen_appends(findings: Findings, orders: dict[Key, Versions], writers: Writers) -> None:
+    """Record the appends that no read saw: their order is left to the search."""
+    seen = {(key, value) for key, order in orders.items() for value in order}
+    for (key, value), writer in writers.items():
+        if writer.last and (key, value) not in seen:
+            findings.unordered_writes.setdefault(writer.transaction.number, []).append(key)
+
+
+def _check_program_order(findings: Findings, orders: dict[Key, Versions], writers: Writers) -> None:
+    """Note lists that have an append of a transaction without its previous one before it."""
+    for key, order in orders.items():
+        seen: dict[int, list[Version]] = {}
+        for value in order:
+            if (key, value) not in writers:
+                continue
+            each = writers[key, value].transaction
+            own = seen.setdefault(each.number, [])
+            own.append(value)
+            appended = [a.value for a in each.accesses if a.key == key and not a.reads]
+            if own != appended[: len(own)]:
+                why = (
+                    f"appended {format_value(tuple(appended))} to {format_value(key)}, but a read "
+                    f"has {format_value(tuple(own))} of that"
+                )
+                findings.note("incompatible-order", why, each)
 
 
 def _connect(

@@ -40,8 +40,10 @@ def _lines(result: IsolationResult, most: int | None) -> Iterable[str]:
     yield f"{result.model}, {result.level}: {result.verdict}; {count}"
     if result.reason:
         yield f"unknown, because {result.reason}"
-    if result.verdict == "holds" and result.model == "rw-register":
-        yield "register reads show only part of the order of writes; list reads show all of it"
+    if result.verdict == "holds":
+        yield f"checked: {'; '.join(result.checked)}"
+        if result.not_checked:
+            yield f"not checked at this level: {'; '.join(result.not_checked)}"
     for anomaly in result.anomalies[:most]:
         base = anomaly.name.removesuffix("-process").removesuffix("-realtime")
         yield ""

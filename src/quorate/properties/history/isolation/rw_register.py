@@ -2,13 +2,14 @@
 
 The initial value precedes every write, and a value that a transaction read precedes what it wrote
 to the same key. If transactions must appear to happen in the order of real time, or of each
-process, the same holds for the values that they read and write.
+process, the same holds for the values that they read and write. The rest is left to the search.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from quorate.errors import UsageError
 from quorate.properties.history.isolation.anomalies import (
     Findings,
     Key,
@@ -36,14 +37,23 @@ Touch = tuple[Transaction, Version, Version]
 """A transaction, and the first and the last value of a key that it read or wrote."""
 
 
-def infer(transactions: Sequence[Transaction], level: Level) -> Findings:
-    """The edges and anomalies of transactions on registers that follow from the level."""
+def infer(transactions: Sequence[Transaction], level: Level, initial: Version) -> Findings:
+    """The edges and anomalies of transactions on registers that follow from the level.
+
+    Raises UsageError if a value is written twice, or is the initial one.
+    """
     findings = Findings()
     writers = writers_of(transactions)
+    for key, value in writers:
+        if value == initial:
+            raise UsageError(
+                f"{format_value(value)} is written to {format_value(key)}, but is also its initial "
+                "value, so reads do not show which of the two they saw"
+            )
     committed = [each for each in transactions if each.end == "ok"]
     for each in committed:
         _check_internal(findings, each)
-        _check_reads(findings, each, writers)
+        _check_reads(findings, each, writers, initial)
     note_lost_updates(findings, committed)
     readers: dict[Key, Readers] = {}
     touches: dict[Key, list[Touch]] = {}
@@ -57,20 +67,23 @@ def infer(transactions: Sequence[Transaction], level: Level) -> Findings:
         for key, value in last.items():
             touches.setdefault(key, []).append((each, first.get(key, value), value))
     for key, touching in touches.items():
-        seeing = readers.get(key, {})
-        later = _later(touching, _initial(findings, key, seeing, writers), level)
-        _connect(findings.graph, key, later, seeing, writers)
+        later = _later(touching, initial, level)
+        _connect(findings.graph, key, later, readers.get(key, {}), writers)
+    _note_open_orders(findings, committed, writers)
     return findings
 
 
-def _initial(findings: Findings, key: Key, readers: Readers, writers: Writers) -> Version:
-    """The initial value of the register: one that was read but never written, or None."""
-    unwritten = [value for value in readers if (key, value) not in writers]
-    if len(unwritten) > 1:
-        values = " and ".join(map(format_value, unwritten))
-        why = f"read {values} in {format_value(key)}, which nobody wrote"
-        findings.note("garbage-read", why, *(readers[value][0] for value in unwritten))
-    return None if None in unwritten or not unwritten else unwritten[0]
+def _note_open_orders(
+    findings: Findings, committed: Sequence[Transaction], writers: Writers
+) -> None:
+    """Record who wrote and who read each register, for the search."""
+    for (key, _), writer in writers.items():
+        if writer.last:
+            findings.unordered_writes.setdefault(writer.transaction.number, []).append(key)
+    for each in committed:
+        for key, value in external(each):
+            source = writers[key, value].transaction.number if (key, value) in writers else None
+            findings.readers.setdefault((key, source), []).append(each.number)
 
 
 def _later(
@@ -120,18 +133,21 @@ def _check_internal(findings: Findings, each: Transaction) -> None:
         held[access.key] = access.value
 
 
-def _check_reads(findings: Findings, each: Transaction, writers: Writers) -> None:
+def _check_reads(findings: Findings, each: Transaction, writers: Writers, initial: Version) -> None:
     written = set()
     for access in each.accesses:
         key = access.key
         value = access.value
         if not access.reads:
             written.add((key, value))
-        writer = writers.get((key, value))
-        if writer is None or (key, value) in written:
+        if value == initial or (key, value) in written:
             continue
+        writer = writers.get((key, value))
         what = f"read {format_value(value)} in {format_value(key)}, which "
-        if writer.transaction is each:
+        if writer is None:
+            why = what + f"nobody wrote; the initial value is {format_value(initial)}"
+            findings.note("garbage-read", why, each)
+        elif writer.transaction is each:
             findings.note("future-read", what + "it wrote only later", each)
         elif writer.transaction.end == "fail":
             findings.note("G1a", what + "was aborted", each, writer.transaction)
