@@ -8,6 +8,7 @@ import logging.config
 import os
 import platform
 import queue
+import random
 import signal
 import socket
 import sys
@@ -17,6 +18,7 @@ from collections.abc import AsyncIterator, Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
+from typing import Any
 from urllib.request import urlopen
 
 import anyio
@@ -42,7 +44,44 @@ async def _calls() -> set[asyncio.Future[int]]:
     return {loop.run_in_executor(None, int, number) for number in range(50)}
 
 
-@pytest.mark.parametrize("begin", [_tasks, _calls])
+def _futures(make: Callable[[int], asyncio.Future[Any]]) -> Any:
+    async def begin() -> set[asyncio.Future[Any]]:
+        return {make(number) for number in range(50)}
+
+    return begin
+
+
+def _settled(future: asyncio.Future[int], number: int) -> asyncio.Future[int]:
+    future.set_result(number)
+    assert isinstance(future, asyncio.Future)
+    return future
+
+
+def test_as_completed_starts_coroutines_in_the_order_given() -> None:
+    async def scenario(world: World) -> list[int]:
+        async def work(number: int) -> int:
+            return number
+
+        works = [work(number) for number in range(50)]
+        random.shuffle(order := list(range(50)))
+        answers = [await each for each in asyncio.as_completed([works[at] for at in order])]
+        return [order.index(answer) for answer in answers]
+
+    assert run(scenario) == list(range(50))
+
+
+@pytest.mark.parametrize(
+    "begin",
+    [
+        _tasks,
+        _calls,
+        _futures(lambda n: _settled(asyncio.get_running_loop().create_future(), n)),
+        _futures(lambda n: _settled(asyncio.Future[int](), n)),
+        _futures(lambda n: asyncio.Task(asyncio.sleep(0, n))),
+        _futures(lambda n: asyncio.gather(asyncio.sleep(0, n))),
+        _futures(lambda n: asyncio.shield(asyncio.sleep(0, n))),
+    ],
+)
 def test_futures_in_a_set_have_the_same_order_in_every_run(
     begin: Callable[[], Coroutine[object, object, set[asyncio.Future[int]]]],
 ) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import importlib
+import inspect
 import logging
 import os
 import random
@@ -15,6 +16,7 @@ import timeit
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import UTC, date, datetime
 from pathlib import Path
 from time import monotonic, sleep
 from types import ModuleType
@@ -215,6 +217,36 @@ def test_the_date_follows_the_clock_of_the_host() -> None:
         assert time.gmtime(0).tm_year == 1970
 
     assert run_seed(scenario, 1, limit_s=100_000).error is None
+
+
+NOW = datetime.now
+
+
+@dataclass
+class _Token:
+    issued: datetime = field(default_factory=datetime.now)
+
+
+class _Moment(datetime):
+    pass
+
+
+def test_datetime_follows_the_clock_of_the_host_however_it_is_called() -> None:
+    def read() -> tuple[float, list[datetime], date]:
+        utc = datetime.utcnow().replace(tzinfo=UTC)
+        local = [datetime.now(), datetime.today(), NOW(), _Token().issued]
+        return time.time(), [*local, utc, datetime.now(tz=UTC), _Moment.now()], date.today()
+
+    async def scenario(world: World) -> object:
+        world.host("a").clocks.jump(10 * 86_400)
+        return await here(world, "a", read)
+
+    now, moments, today = run(scenario)
+    assert [each.timestamp() for each in moments] == pytest.approx([now] * 7, abs=1e-5)
+    assert [type(each) for each in moments] == [datetime] * 6 + [_Moment]
+    assert today == date.fromtimestamp(now)
+    assert datetime.now == NOW
+    assert inspect.isbuiltin(datetime.now)
 
 
 def test_a_clock_can_be_a_class_attribute() -> None:

@@ -11,9 +11,9 @@
         assert answers == [b"HELLO"] * 10
 
 A host has an event loop, a disk, clocks and a name by which other hosts connect to it. Programs use
-`asyncio`, `time`, `random`, `secrets`, `uuid`, `socket` addresses and the file functions of `os` as
-usual. All hosts share one virtual time, so a minute of waiting costs nothing. One seed decides
-everything that is random, so a seed that fails will fail again.
+`asyncio`, `time`, `datetime`, `random`, `secrets`, `uuid`, `socket` addresses, `open()`, `pathlib`
+and the file functions of `os` as usual. All hosts share one virtual time, so a minute of waiting
+costs nothing. One seed decides everything that is random, so a seed that fails will fail again.
 
 Give programs paths below `host.directory`, which is empty when a run begins. All other files are
 real, including those in `tmp_path`: each run finds them as the previous run left them.
@@ -36,10 +36,18 @@ Limits:
 - Programs can use only TCP over IPv4, and only between simulated hosts: no real database.
 - Only the threads of `asyncio.to_thread`, `ThreadPoolExecutor` and `anyio.to_thread` work, not
   those of aiosqlite. A thread cannot wait for another thread or for the event loop.
-- `datetime.now()` and the timestamps of files come from the real clock.
+- Programs cannot start other processes, nor use libraries whose sockets are in C, such as grpcio.
 - A program may block only in `time.sleep` and on its disk.
-- A power loss affects only what was written by `os.write` and similar functions, not by `open()`
-  or SQLite.
+- The timestamps of files come from the real clock.
+- A module's top-level code runs outside the simulation, even if a program imports it during a run.
+
+A run that passes issues a `BypassWarning` if a program went around the simulation:
+
+- Its host's disk had a fault, but it wrote files outside `host.directory`, or through SQLite,
+  `mmap` or a C library. Faults do not reach those.
+- It asked SQLite for the time or for random numbers.
+- It left threads or sockets of a C library behind. Only Linux shows these.
+- It tried to start a process or to use such a library, and carried on after the refusal.
 
 All processes, including restarted ones, share module variables. Keep a program's state in objects
 that the program creates.
@@ -53,7 +61,7 @@ from quorate.testing.campaigns import Failed, simulate
 from quorate.testing.clocks import Clocks
 from quorate.testing.cluster import FaultyCluster
 from quorate.testing.disk import Disk
-from quorate.testing.event_queue import Event, SimulationError
+from quorate.testing.event_queue import BypassWarning, Event, SimulationError
 from quorate.testing.faults import DATA_LOSS_FAULTS, DEFAULT_FAULTS, Fault, FaultKind
 from quorate.testing.host import Host
 from quorate.testing.network import Link
@@ -64,6 +72,7 @@ from quorate.testing.world import World
 __all__ = [
     "DATA_LOSS_FAULTS",
     "DEFAULT_FAULTS",
+    "BypassWarning",
     "Clocks",
     "Disk",
     "Event",

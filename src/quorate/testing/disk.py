@@ -26,6 +26,7 @@ class Disk:
             failing: False makes the disk work again.
         """
         self._files.failing = failing
+        self._files.had_fault |= failing
 
     def slow(self, low_s: float = SYNC_S[0], high_s: float = SYNC_S[1]) -> None:
         """Set how long each fsync takes. Without arguments, restore the usual speed.
@@ -44,6 +45,7 @@ class Disk:
         """
         files = self._files
         files.capacity_bytes = None if free_bytes is None else free_bytes + files.used_bytes()
+        files.had_fault |= free_bytes is not None
 
     def empty(self) -> None:
         """Lose every file, like a container without a volume.

@@ -18,6 +18,10 @@ class SimulationError(QuorateError):
     """A program on a simulated host failed."""
 
 
+class BypassWarning(UserWarning):
+    """A run passed, but a program did something that the simulation does not control."""
+
+
 class Event(NamedTuple):
     """Something that happened to a host, or that one of its programs logged.
 
@@ -43,6 +47,7 @@ class EventQueue:
         self.now = 0.0
         self.draw = random.Random(f"{seed} network")
         self.events: list[Event] = []
+        self.bypasses: dict[str, None] = {}  # in order
         self.current: Any = None  # the process whose program is running
         self.leftover_files: set[int] = set()  # of processes that ended
         self.error: SimulationError | None = None
@@ -55,6 +60,12 @@ class EventQueue:
     def note(self, host: str, what: str) -> None:
         """Add to `events`."""
         self.events.append(Event(self.now, host, what))
+
+    def note_bypass(self, host: str, what: str) -> None:
+        """Record, once, that a program went around the simulation."""
+        if what not in self.bypasses:
+            self.bypasses[what] = None
+            self.note(host, f"bypasses the simulation: {what}")
 
     def digest(self) -> str:
         """A checksum of the run's steps, to tell whether two runs were the same."""

@@ -1,9 +1,8 @@
 """A simulated host's file system: real files in a directory, which can lose unsynced changes.
 
-Programs use `os` as usual. The disk remembers the changes that were not synced, and the old data. A
-power loss keeps random sectors of the changed data, and the first few changes of file names. Files
-written through `open()` lose nothing; only `os.fsync` reports to them that the disk is full or
-failing.
+Programs use `os` and `open()` as usual. The disk remembers the changes that were not synced, and
+the old data. A power loss keeps random sectors of the changed data, and the first few changes of
+file names.
 """
 
 from __future__ import annotations
@@ -14,8 +13,9 @@ import fcntl
 import os
 import random
 import shutil
+import stat
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Any
 
@@ -43,7 +43,9 @@ class File:
     """The changes to one file that are not synced yet, in order, with the data they replaced."""
 
     def __init__(self, fd: int) -> None:
+        self.path = ""  # by which it was last opened
         self.fd = fd  # our own: the program may close its own at any time
+        self.parked_at: str | None = None  # a hard link, while `fd` is closed
         self.unsynced: list[tuple[int, bytes, bytes, int]] = []  # offset, old, new, old size
 
     def note(self, offset: int, new: bytes, end: int) -> None:
@@ -58,8 +60,10 @@ class File:
         for offset, old, _, size in reversed(changes):
             _pwrite(self.fd, old, offset)
             _truncate(self.fd, size)
-        for offset, _, new, _ in changes:
+        for offset, old, new, _ in changes:
             kept = draw.choice((0.0, 0.5, 1.0))
+            if kept and old and not offset and not new:  # the file was emptied, as by mode "w"
+                _truncate(self.fd, 0)
             for start in range(offset - offset % SECTOR_BYTES, offset + len(new), SECTOR_BYTES):
                 if draw.random() < kept:
                     first = max(start, offset)
@@ -108,6 +112,9 @@ class FileSystem:
         self._names: list[tuple[str, Callable[[], None], str]] = []
         self._removed = 0
         self._trash = directory.with_name(f"{directory.name}.removed")
+        self.file_objects: weakref.WeakKeyDictionary[Any, None] = weakref.WeakKeyDictionary()
+        self.bypassed: set[str] = set()  # files that programs wrote, but not through this class
+        self.had_fault = False
         self.failing = False
         self.capacity_bytes: int | None = None
         self.sync_s = SYNC_S
@@ -121,14 +128,34 @@ class FileSystem:
 
     def lose_power(self) -> None:
         """Lose changes that were not synced, except for a random part."""
+        self.had_fault = True
         for file in self._files.values():
+            if file.parked_at is not None:
+                file.fd = _open_to_undo(file.parked_at)
             file.lose(self._draw)
+            if file.parked_at is not None:
+                close_file(file.fd)
         kept = self._draw.randint(0, len(self._names))
         for _, undo, _ in reversed(self._names[kept:]):
             with contextlib.suppress(FileNotFoundError):  # its directory is gone, too
                 undo()
         self._sync_names(kept)
         self._names = []
+
+    def unsimulated(self, simulated_inodes: Collection[int]) -> list[str]:
+        """The files of programs that no fault of this disk can reach."""
+        paths = {path for path in self.bypassed if self.has(path) or os.path.isfile(path)}
+        for path in self.directory.rglob("*"):
+            status = path.lstat()
+            if stat.S_ISREG(status.st_mode) and status.st_ino not in simulated_inodes:
+                paths.add(str(path))
+        return sorted(path.removeprefix(self._prefix) for path in paths)
+
+    def flush(self) -> None:
+        """Write the buffers of open file objects, as Python does when it exits."""
+        for file in list(self.file_objects):
+            with contextlib.suppress(OSError, ValueError):  # the disk fails, or the file is closed
+                file.flush()
 
     def release(self) -> None:
         """Release the files and locks of a process that ended, as the kernel does.
@@ -140,6 +167,7 @@ class FileSystem:
             if _is_open(fd, file):
                 self._host.queue.leftover_files.add(fd)
         self.open_files.clear()
+        self.file_objects.clear()
         for fd, status in self._locked.items():
             with contextlib.suppress(OSError):  # it is closed, and so unlocked
                 if os.path.samestat(_fstat(fd), status):
@@ -153,9 +181,9 @@ class FileSystem:
 
     # These replace the functions of `os` for programs.
 
-    def has(self, path: Any) -> bool:
-        """Whether a path is on this disk."""
-        return type(path) is not int and f"{os.fspath(path)}{os.sep}".startswith(self._prefix)
+    def has(self, path: str) -> bool:
+        """Whether an absolute path is on this disk."""
+        return f"{path}{os.sep}".startswith(self._prefix)
 
     def open(self, path: Any, flags: int, mode: int = 0o777, **options: Any) -> int:
         """Like os.open."""
@@ -176,7 +204,12 @@ class FileSystem:
         if file is None:
             file = File(_open_to_undo(text))
             self._files[inode] = file
-            self._host.queue.leftover_files.add(file.fd)
+        elif file.parked_at is not None:
+            file.fd = _open_to_undo(text)
+            _unlink(file.parked_at)
+            file.parked_at = None
+        file.path = text
+        self._host.queue.leftover_files.add(file.fd)
         self.open_files[fd] = file
         if size:
             self.ftruncate(fd, 0)
@@ -189,11 +222,22 @@ class FileSystem:
         self._close_if_unused(file)
 
     def _close_if_unused(self, file: File | str) -> None:
-        """Close our own descriptor of a file, if it is synced and no program has it open."""
-        if isinstance(file, File) and not file.unsynced and file not in self.open_files.values():
+        """Close our own descriptor of a file that no program has open.
+
+        A file that is not synced stays within reach by a hard link: a program that never syncs
+        would otherwise use up the descriptors of the real process.
+        """
+        if not isinstance(file, File) or file in self.open_files.values():
+            return
+        if not file.unsynced:
             del self._files[_fstat(file.fd).st_ino]
-            self._host.queue.leftover_files.discard(file.fd)
-            close_file(file.fd)
+        elif os.path.lexists(file.path) and os.path.samestat(os.lstat(file.path), _fstat(file.fd)):
+            file.parked_at = self._trash_path()
+            os.link(file.path, file.parked_at)
+        else:
+            return  # it was renamed or removed while it was open
+        self._host.queue.leftover_files.discard(file.fd)
+        close_file(file.fd)
 
     def pwrite(self, fd: int, data: Any, offset: int) -> int:
         """Like os.pwrite."""
@@ -228,18 +272,15 @@ class FileSystem:
 
     def fsync(self, fd: int) -> None:
         """Like os.fsync and os.fdatasync."""
-        file = self.open_files.get(fd)
-        if file is None:
-            _fstat(_number(fd))  # raises an error if it is closed
+        fd = _number(fd)
+        # Any descriptor of a file syncs it, even one that is only for reading.
+        file = self.open_files.get(fd) or self._files.get(_fstat(fd).st_ino)
         self._host.spend(self._draw.uniform(*self.sync_s))
         if self.failing:
             raise error_of(errno.EIO)
-        if file is None:  # from `open()`, whose writes never fail
-            if self.capacity_bytes is not None and self.used_bytes() > self.capacity_bytes:
-                raise error_of(errno.ENOSPC)
-        elif isinstance(file, File):
+        if isinstance(file, File):
             file.unsynced = []
-        else:  # file systems write changes of names in order
+        elif file is not None:  # file systems write changes of names in order
             last = max((i for i, (p, *_) in enumerate(self._names, 1) if p == file), default=0)
             self._sync_names(last)
 
@@ -259,7 +300,7 @@ class FileSystem:
     def rename(self, src: Any, dst: Any) -> None:
         """Like os.rename and os.replace."""
         old = os.fspath(src)
-        new = os.fspath(dst)
+        new = os.path.abspath(dst)
         kept = self._trash_path()
         if os.path.lexists(new) and (os.path.islink(new) or not os.path.isdir(new)):
             os.link(new, kept, follow_symlinks=False)

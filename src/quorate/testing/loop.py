@@ -20,6 +20,7 @@ from quorate.testing.sockets import Socket
 
 T = TypeVar("T")
 CLOCK_S = 1e-6  # the resolution of a host's clock
+CANNOT_SPAWN = "a simulated host cannot run other programs"
 
 
 class Selector(selectors.BaseSelector):
@@ -107,6 +108,18 @@ class Task(Ordered[Any], asyncio.Task[Any]):
     """A task with the same hash in every run."""
 
 
+class Future(Ordered[T]):
+    """A plain future with the same hash in every run.
+
+    It is numbered apart from tasks, so that using it as a key does not reorder sets of those.
+    """
+
+    def __hash__(self) -> int:
+        if not self._number:
+            self._number = next(self.get_loop().future_numbers)  # type: ignore[attr-defined]
+        return self._number
+
+
 class Loop(asyncio.SelectorEventLoop):
     """The event loop of one process. The simulation runs it turn by turn."""
 
@@ -130,6 +143,7 @@ class Loop(asyncio.SelectorEventLoop):
         self._calls: weakref.WeakKeyDictionary[asyncio.Future[Any], None]
         self._calls = weakref.WeakKeyDictionary()  # in threads
         self.numbers = itertools.count(1)
+        self.future_numbers = itertools.count(1)
         self.leaving = False
 
     def time(self) -> float:
@@ -163,6 +177,9 @@ class Loop(asyncio.SelectorEventLoop):
         while scheduled and scheduled[0]._cancelled:
             heapq.heappop(scheduled)._scheduled = False
         return scheduled[0]._when if scheduled else float("inf")
+
+    def create_future(self) -> asyncio.Future[Any]:
+        return Future(loop=self)
 
     def create_task(self, *args: Any, **options: Any) -> asyncio.Task[Any]:
         make = partial(Task, loop=self) if self.get_task_factory() is None else super().create_task
@@ -229,7 +246,7 @@ class Loop(asyncio.SelectorEventLoop):
         return server
 
     async def _make_subprocess_transport(self, *_: Any, **__: Any) -> Any:
-        raise NotImplementedError("a simulated host cannot run other programs")
+        raise NotImplementedError(CANNOT_SPAWN)
 
     async def getaddrinfo(self, host: Any, port: Any, **_: Any) -> Any:
         return self._network.addresses(host, port)

@@ -25,7 +25,7 @@ _INSTALLED = re.compile(r"(site|dist)-packages|(^|/)\.")  # or in a hidden direc
 
 
 @contextlib.contextmanager
-def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[None]:
+def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[Snapshot]:
     """Undo changes to module variables, except in test modules, which may collect results there.
 
     Warns if several processes ran, because real processes do not share variables.
@@ -34,15 +34,44 @@ def restored(scenario: Callable[..., Any], events: list[Event]) -> Iterator[None
         scenario = scenario.func
     tests = {frame.f_globals.get("__name__") for frame, _ in traceback.walk_stack(None)}
     tests.add(getattr(scenario, "__module__", None))
-    own = {each.__name__: each for each in _own_modules()}
-    before = [_Module(each, own) for name, each in own.items() if name not in tests]
+    snapshot = Snapshot(tests)
     try:
-        yield
+        yield snapshot
     finally:
-        changed = [name for each in before for name in each.restore()]
+        changed = snapshot.restore()
     if changed and [event.what for event in events].count("starts") > 1:
         text = "simulated processes share module variables, but real processes do not"
         warnings.warn(f"{text}: {', '.join(changed)}", stacklevel=2)
+
+
+class Snapshot:
+    """The variables of the project's modules, except those named in `skipped`."""
+
+    def __init__(self, skipped: Collection[str | None]) -> None:
+        self._skipped = skipped
+        self._modules: dict[str, _Module] = {}
+        self._add_new_modules()
+
+    def _add_new_modules(self) -> None:
+        own = {each.__name__: each for each in _own_modules()}
+        for name, module in own.items():
+            if name not in self._skipped and name not in self._modules:
+                self._modules[name] = _Module(module, own)
+
+    @contextlib.contextmanager
+    def importing(self) -> Iterator[None]:
+        """Add the modules of an import, and keep what it adds to others, such as to a registry."""
+        contents = [each for module in self._modules.values() for each in module.contents]
+        before = [_content(part) for _, part, _ in contents]
+        yield
+        for (_, part, saved), content in zip(contents, before, strict=True):
+            if not _same(_content(part), content):
+                saved[:] = _content(part)
+        self._add_new_modules()
+
+    def restore(self) -> list[str]:
+        """Restore the variables that have changed, and return their names."""
+        return [name for module in self._modules.values() for name in module.restore()]
 
 
 class _Module:
@@ -52,7 +81,7 @@ class _Module:
         self._module = module
         self._variables = dict(vars(module))
         held = self._variables.values()
-        self._contents = [
+        self.contents = [
             (value, part, _content(part)) for value in held for part in _parts(value, own)
         ]
         caches = [each for each in held if type(each) is functools._lru_cache_wrapper]
@@ -65,7 +94,7 @@ class _Module:
             if cache.cache_info().misses != misses:
                 cache.cache_clear()
         filled = set()
-        for value, part, content in self._contents:
+        for value, part, content in self.contents:
             if not _same(_content(part), content) and not _is_of_library(value):
                 filled.add(id(value))
                 _refill(part, content)

@@ -145,6 +145,10 @@ class Process:
             self._restart_at = self.machine.now + self.restart_s
             self.queue.at(self._restart_at, self._restart, self._restart_at)
 
+    def _exit_normally(self, exited: SystemExit) -> None:
+        self.files.flush()
+        self.exit(exited)
+
     def _restart(self, when: float) -> None:
         if when == self._restart_at:  # otherwise it was killed or lost power since
             self.start()
@@ -192,7 +196,7 @@ class Process:
             try:
                 due = loop.turn()
             except SystemExit as exited:
-                loop.leave(partial(self.exit, exited))
+                loop.leave(partial(self._exit_normally, exited))
                 due = 0.0
             finally:
                 queue.current = None

@@ -112,4 +112,5 @@ class Programs:
         else:
             schedule(settle, job.ended, None if error else task.result(), error)
         if not self._jobs:
+            self._process.files.flush()
             self._process.end()

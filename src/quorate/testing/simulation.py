@@ -7,7 +7,7 @@ import contextlib
 import random
 import sys
 import threading
-from collections.abc import Coroutine
+from collections.abc import Coroutine, Iterator
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -34,7 +34,8 @@ class Simulation:
         self.queue = EventQueue(seed)
         self.network = Network(self.queue)
         self.nemesis = Nemesis(self.queue, self.host, self.link, only)
-        self._directory = directory
+        self.directory = directory
+        self.written_inodes: set[int] = set()  # of the hosts' files that Python has written
         self._hosts: dict[str, Host] = {}
         self._processes: dict[str, Process] = {}
         self._thread = threading.get_ident()
@@ -45,7 +46,7 @@ class Simulation:
         if name not in self._hosts:
             machine = Machine(self.queue, name, len(self._hosts) + 1)
             draw = random.Random(f"{self.queue.seed} {name}")  # for its clocks and its disk
-            files = FileSystem(machine, self._directory / name, draw)
+            files = FileSystem(machine, self.directory / name, draw)
             process = Process(machine, self.network, files, draw)
             self._processes[name] = process
             self._hosts[name] = Host(process, Disk(machine, files, draw), self.network)
@@ -77,6 +78,17 @@ class Simulation:
             names = ", ".join(idle)
             raise SimulationError(f"random faults struck hosts on which no program ran: {names}")
         return result
+
+    def bypasses(self) -> Iterator[str]:
+        """The ways in which programs have gone around the simulation."""
+        yield from self.queue.bypasses
+        for name, process in self._processes.items():
+            files = process.files
+            if files.had_fault and (paths := files.unsimulated(self.written_inodes)):
+                yield (
+                    f"the faults of the disk of {name} did not reach {', '.join(paths)}; they "
+                    "reach only what open() and os.write write below host.directory"
+                )
 
     def _is_used(self, name: str) -> bool:
         return name in self._processes and self._processes[name].used

@@ -10,6 +10,7 @@ import shutil
 import sys
 import tempfile
 import threading
+import warnings
 from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,9 +20,10 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.testing import syscalls
-from quorate.testing.event_queue import Event
+from quorate.testing.event_queue import BypassWarning, Event
 from quorate.testing.faults import Fault
 from quorate.testing.module_state import restored
+from quorate.testing.native_resources import NativeResources
 from quorate.testing.programs import Program
 from quorate.testing.simulation import Simulation
 from quorate.testing.watchdog import watched
@@ -66,6 +68,8 @@ def run_seed(
 ) -> Run[T]:
     """Run a scenario with one seed. A failure is returned, not raised.
 
+    If the run passes although a program went around the simulation, it issues a `BypassWarning`.
+
     Args:
         scenario: A coroutine function that takes a `World`.
         seed: Decides everything that is random.
@@ -95,6 +99,7 @@ def run_seed(
         directory = Path(tempfile.mkdtemp(prefix="quorate-", dir=where))
         simulation = Simulation(seed, directory, only)
         world = World(simulation)
+        native = NativeResources()
         result = None
         error = None
         collects = gc.isenabled()
@@ -102,8 +107,8 @@ def run_seed(
         try:
             with (
                 contextlib.chdir("."),  # undoes a program's change of directory
-                restored(scenario, world.events),
-                syscalls.installed(simulation),
+                restored(scenario, world.events) as variables,
+                syscalls.installed(simulation, variables.importing, native.importing),
                 contextlib.closing(simulation),
             ):
                 try:
@@ -113,7 +118,8 @@ def run_seed(
                     if type(raised).__name__ == "XFailed":  # pytest.xfail, which is no failure
                         raise
                     error = raised
-                return Run(
+                bypasses = [*simulation.bypasses(), *native.bypasses()]
+                run = Run(
                     seed, result, error, world.now, simulation.queue.digest(), world.faults,
                     world.counts, list(world.events),
                 )  # fmt: skip
@@ -121,6 +127,10 @@ def run_seed(
             if collects:
                 gc.enable()
             shutil.rmtree(directory, ignore_errors=True)
+    if error is None:  # a warning that is turned into an error must not hide a failure
+        for what in bypasses:
+            warnings.warn(f"a program went around the simulation: {what}", BypassWarning, 2)
+    return run
 
 
 @contextlib.contextmanager

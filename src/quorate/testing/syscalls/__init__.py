@@ -2,81 +2,123 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
-import errno
-import fcntl
-import logging
 import os
-import platform
 import random
-import shutil
-import signal
-import socket
 import sys
-import threading
-import time
-import uuid
 import warnings
-from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import Any
 
-from quorate.errors import UsageError
-from quorate.testing.machine import error_of
-from quorate.testing.process import Process
 from quorate.testing.simulation import Simulation
-from quorate.testing.sockets import Socket
 from quorate.testing.syscalls.clocks import clock_patches
+from quorate.testing.syscalls.dates import date_patches
 from quorate.testing.syscalls.entropy import entropy_patches
-from quorate.testing.syscalls.files import file_patches, sqlite_patches
-from quorate.testing.syscalls.logs import EventHandler, logger_settings
+from quorate.testing.syscalls.files import file_patches, open_patches, unsimulated_write_patches
+from quorate.testing.syscalls.futures import future_patches
+from quorate.testing.syscalls.imports import ImportHook, import_patch
+from quorate.testing.syscalls.libraries import library_patches
+from quorate.testing.syscalls.logs import LogCapture
 from quorate.testing.syscalls.network import network_patches
 from quorate.testing.syscalls.patches import Patch, patches_for_copies
-from quorate.testing.syscalls.signals import process_patches
+from quorate.testing.syscalls.signals import process_patches, spawn_patches
+from quorate.testing.syscalls.sqlite import sqlite_patches
 from quorate.testing.syscalls.threads import thread_patches, wait_patches
 
 _SOURCES = (
     clock_patches,
+    date_patches,
     entropy_patches,
     file_patches,
+    future_patches,
     network_patches,
+    open_patches,
     process_patches,
+    spawn_patches,
     sqlite_patches,
     thread_patches,
+    unsimulated_write_patches,
     wait_patches,
 )
 
 
 @contextlib.contextmanager
-def installed(simulation: Simulation) -> Iterator[None]:
-    """Replace system calls: simulated for the running host, real while no host runs."""
+def installed(simulation: Simulation, *hooks: ImportHook) -> Iterator[None]:
+    """Replace system calls: simulated for the running host, real while no host runs.
+
+    `hooks` are entered for each import by a program.
+    """
     state = random.getstate()
     random.seed(f"{simulation.queue.seed} programs")
-    hooks = sys.get_asyncgen_hooks()
-    environment = dict(os.environ)
-    loggers = logger_settings()
-    calls = [patch for source in _SOURCES for patch in source(simulation)]
-    calls += patches_for_copies(calls)
-    replaced = [(module, name, getattr(module, name)) for module, name, _ in calls]
+    asyncgen_hooks = sys.get_asyncgen_hooks()
+    environment = _Environment()
+    logs = LogCapture(simulation)
+    replacements = _Replacements(simulation)
+    hooks += (environment.importing, logs.importing, replacements.importing)
     try:
-        for module, name, call in calls:
-            setattr(module, name, call)
-        logging.root.handlers = [EventHandler(simulation)]
+        replacements.apply(
+            [
+                *(patch for source in _SOURCES for patch in source(simulation)),
+                *library_patches(simulation, sys.modules),
+                import_patch(simulation, hooks),
+            ]
+        )
+        logs.start()
         with warnings.catch_warnings():
             # A process that ends or is killed leaves connections open.
             warnings.simplefilter("ignore", ResourceWarning)
             yield
     finally:
-        # Modules first patches_for_copies by programs hold the simulated calls.
-        for module, name, real in [*replaced, *patches_for_copies(replaced)]:
-            setattr(module, name, real)
-        new = {"level": logging.NOTSET, "disabled": False, "propagate": True}
-        for logger in logger_settings():
-            vars(logger).update(loggers.get(logger) or {**new, "handlers": []})
-        logging.root.manager._clear_cache()  # type: ignore[attr-defined]
-        os.environ.clear()
-        os.environ.update(environment)
-        sys.set_asyncgen_hooks(*hooks)  # each event loop sets its own
+        replacements.undo()
+        logs.restore()
+        environment.restore()
+        sys.set_asyncgen_hooks(*asyncgen_hooks)  # each event loop sets its own
         random.setstate(state)
+
+
+class _Replacements:
+    """The patches that are in place, with what they have replaced."""
+
+    def __init__(self, simulation: Simulation) -> None:
+        self._simulation = simulation
+        self._replaced: list[tuple[Any, str, Any]] = []
+
+    def apply(self, patches: Iterable[Patch]) -> None:
+        """Replace functions, and the copies of them that modules hold."""
+        calls = list(patches)
+        calls += patches_for_copies(calls) if calls else ()
+        self._replaced += [(holder, name, getattr(holder, name)) for holder, name, _ in calls]
+        for holder, name, call in calls:
+            setattr(holder, name, call)
+
+    @contextlib.contextmanager
+    def importing(self) -> Iterator[None]:
+        """Patch the libraries that an import brings in."""
+        before = set(sys.modules)
+        yield
+        self.apply(library_patches(self._simulation, sys.modules.keys() - before))
+
+    def undo(self) -> None:
+        """Put the real functions back, also in modules that were imported during the run."""
+        copies = patches_for_copies(self._replaced)
+        for holder, name, real in [*copies, *reversed(self._replaced)]:
+            setattr(holder, name, real)
+
+
+class _Environment:
+    """The environment variables as they were before the run."""
+
+    def __init__(self) -> None:
+        self._variables = dict(os.environ)
+
+    @contextlib.contextmanager
+    def importing(self) -> Iterator[None]:
+        """Keep the variables that an import sets."""
+        before = dict(os.environ)
+        yield
+        self._variables.update(os.environ.items() - before.items())
+
+    def restore(self) -> None:
+        """Undo the changes of programs."""
+        os.environ.clear()
+        os.environ.update(self._variables)

@@ -1,9 +1,11 @@
-"""Replacements for the sources of `random`, `secrets` and `uuid`."""
+"""Replacements for the sources of `random`, `secrets`, `tempfile` and `uuid`."""
 
 from __future__ import annotations
 
 import os
 import random
+import socket
+import tempfile
 import uuid
 from collections.abc import Iterator
 from functools import partial
@@ -12,6 +14,10 @@ from typing import Any
 from quorate.testing.process import Process
 from quorate.testing.simulation import Simulation
 from quorate.testing.syscalls.patches import Patch, dispatch
+
+
+def _hardware_address(process: Process) -> int:
+    return int.from_bytes(b"\x02\x00" + socket.inet_aton(process.machine.address))
 
 
 def entropy_patches(simulation: Simulation) -> Iterator[Patch]:
@@ -31,6 +37,8 @@ def entropy_patches(simulation: Simulation) -> Iterator[Patch]:
 
     yield random.Random, "seed", seed
     yield random, "seed", partial(seed, random._inst)
+    yield tempfile, "_name_sequence", None  # otherwise names continue from the last run
+    yield uuid, "getnode", dispatch(simulation, uuid.getnode, _hardware_address)
     yield uuid, "_generate_time_safe", None  # so that uuid1 asks the clock
     for name in ("_last_timestamp", "_last_timestamp_v6", "_last_timestamp_v7"):
         if hasattr(uuid, name):  # uuid6 and uuid7 are new in Python 3.14

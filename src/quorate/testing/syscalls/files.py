@@ -1,23 +1,31 @@
-"""Replacements for the file functions of `os`, and for `sqlite3.connect`."""
+"""Replacements for the file functions of `os`, and for `open()`."""
 
 from __future__ import annotations
 
-import contextlib
+import builtins
 import errno
 import fcntl
+import io
+import mmap
 import os
 import shutil
 from collections.abc import Iterator
+from functools import partial
 from typing import Any, NamedTuple
 
+from quorate.testing.file_objects import file_object, flags_of
+from quorate.testing.file_system import File
 from quorate.testing.machine import error_of
 from quorate.testing.process import Process
 from quorate.testing.simulation import Simulation
-from quorate.testing.syscalls.patches import Patch, dispatch
+from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
 
-_PATHS = ("open", "unlink", "remove", "rename", "replace", "mkdir")
+_PATHS = ("unlink", "remove", "rename", "replace", "mkdir")
 _DESCRIPTORS = ("close", "write", "pwrite", "ftruncate", "posix_fallocate", "fsync", "fdatasync")
 _ON_DISK = {"remove": "unlink", "replace": "rename", "fdatasync": "fsync"}
+_UNSIMULATED = {"writev": 0, "pwritev": 0, "sendfile": 0, "copy_file_range": 1}
+"""Functions that write to a descriptor without the file system, with the index of that argument."""
+_FAST_COPIES = ("_USE_CP_SENDFILE", "_USE_CP_COPY_FILE_RANGE", "_HAS_FCOPYFILE")
 
 
 class _Usage(NamedTuple):
@@ -26,17 +34,55 @@ class _Usage(NamedTuple):
     free: int
 
 
+def _absolute(path: Any, options: dict[str, Any]) -> str:
+    """The path that a call names; empty if it is relative to a descriptor."""
+    text = os.fsdecode(path)
+    if text.startswith(os.sep):
+        return text
+    relative = any(name.endswith("dir_fd") and fd is not None for name, fd in options.items())
+    return "" if relative or not text else os.path.abspath(text)
+
+
+def _note_real_write(simulation: Simulation, path: str, fd: int) -> None:
+    """Record that a file was opened for writing, but not on the disk of the caller."""
+    if path.startswith(str(simulation.directory)):  # the test prepares the files of a host
+        simulation.written_inodes.add(os.fstat(fd).st_ino)
+    if process := simulation.caller():
+        process.files.bypassed.add(path)
+
+
 def file_patches(simulation: Simulation) -> Iterator[Patch]:
     """Send calls on the files of the calling host to its file system."""
 
     def by_path(real: Any, name: str) -> Any:
         def call(path: Any, *args: Any, **options: Any) -> Any:
             process = simulation.caller()
-            if process is None or not process.files.has(path):
+            if process is None or not process.files.has(text := _absolute(path, options)):
                 return real(path, *args, **options)
-            return getattr(process.files, name)(path, *args, **options)
+            return getattr(process.files, name)(text, *args, **options)
 
         return call
+
+    real_open = os.open
+
+    def open_descriptor(path: Any, flags: int, *args: Any, **options: Any) -> int:
+        process = simulation.caller()
+        text = _absolute(path, options)
+        if process is not None and process.files.has(text):
+            fd = process.files.open(text, flags, *args, **options)
+            if flags & (os.O_CREAT | os.O_ACCMODE):
+                simulation.written_inodes.add(os.fstat(fd).st_ino)
+            return fd
+        fd = real_open(path, flags, *args, **options)
+        if flags & (os.O_CREAT | os.O_ACCMODE):
+            _note_real_write(simulation, text, fd)
+        return fd
+
+    def truncate(process: Process, path: Any, length: int) -> None:
+        if isinstance(path, int):
+            return os.ftruncate(path, length)
+        with open(path, "r+b", buffering=0) as file:
+            file.truncate(length)
 
     def by_descriptor(real: Any, name: str) -> Any:
         def call(fd: int, *args: Any) -> Any:
@@ -44,14 +90,14 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
             its_own = process is not None and fd in process.files.open_files
             if not its_own and fd in simulation.queue.leftover_files:
                 raise error_of(errno.EBADF)  # code of a killed process is calling
-            if process is None or not (
-                its_own or name == "fsync"
-            ):  # files of open() need fsync, too
+            if process is None or not (its_own or name == "fsync"):  # every fsync takes time
                 return real(fd, *args)
             return getattr(process.files, name)(fd, *args)
 
         return call
 
+    yield os, "open", open_descriptor
+    yield os, "truncate", dispatch(simulation, os.truncate, truncate)
     for name in _PATHS:
         yield os, name, by_path(getattr(os, name), _ON_DISK.get(name, name))
     for name in _DESCRIPTORS:
@@ -66,25 +112,66 @@ def file_patches(simulation: Simulation) -> Iterator[Patch]:
     yield shutil, "disk_usage", lambda path: _Usage(*usage(path))
 
 
-def sqlite_patches(simulation: Simulation) -> Iterator[Patch]:
-    """Track connections to SQLite, so that a killed process leaves no lock behind."""
-    try:
-        import sqlite3
-    except ImportError:  # some builds of Python lack it
-        return
+def open_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Make `open()`, and with it `pathlib` and `shutil`, write through the host's file system."""
+    real: Any = io.open
 
-    class Connection(sqlite3.Connection):
-        """A connection that supports weak references; the base class does not."""
+    def open_file(
+        file: Any,
+        mode: str = "r",
+        buffering: int = -1,
+        encoding: str | None = None,
+        errors: str | None = None,
+        newline: str | None = None,
+        closefd: bool = True,
+        opener: Any = None,
+    ) -> Any:
+        text = {"encoding": encoding, "errors": errors, "newline": newline}
+        if set(mode).isdisjoint("wax+"):
+            return real(file, mode, buffering, closefd=closefd, opener=opener, **text)
+        process = simulation.caller()
+        path = "" if isinstance(file, int) else _absolute(file, {})
+        if process is None or (path and not (closefd and process.files.has(path))):
+            opened = real(file, mode, buffering, closefd=closefd, opener=opener, **text)
+            _note_real_write(simulation, path, opened.fileno())
+            return opened
+        real(os.devnull, mode.replace("x", "w"), buffering, **text).close()  # checks the arguments
+        name = file if isinstance(file, int) else os.fspath(file)
+        if isinstance(name, int):
+            fd = name
+        else:
+            fd = opener(name, flags_of(mode)) if opener else os.open(name, flags_of(mode), 0o666)
+        if not isinstance(process.files.open_files.get(fd), File):  # a pipe, or a nameless file
+            return real(fd, mode, buffering, closefd=closefd, **text)
+        return file_object(process.files, fd, name, mode, buffering, closefd, **text)
 
-    real = sqlite3.connect
+    call = staticmethod(open_file)  # like the real one, it does not become a method in a class
+    yield builtins, "open", call
+    yield io, "open", call
+    yield from ((shutil, name, False) for name in _FAST_COPIES if hasattr(shutil, name))
 
-    def connect(process: Process, *args: Any, **options: Any) -> sqlite3.Connection:
-        if len(args) < 6:  # the sixth is the factory
-            options.setdefault("factory", Connection)
-        database: sqlite3.Connection = real(*args, **options)
-        with contextlib.suppress(TypeError):  # the program's class has no weak references
-            process.files.databases.add(database)
-        return database
 
-    for module in (sqlite3, sqlite3.dbapi2):
-        yield module, "connect", dispatch(simulation, real, connect)
+def unsimulated_write_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Record the files that programs change by calls that the file system does not simulate."""
+
+    def note(process: Process, fd: int) -> None:
+        if isinstance(file := process.files.open_files.get(fd), File):
+            process.files.bypassed.add(file.path)
+
+    def write(real: Any, index: int, process: Process, *args: Any, **options: Any) -> Any:
+        note(process, args[index])
+        return real(*args, **options)
+
+    real_map = mmap.mmap
+
+    def map_file(process: Process, fileno: int, *args: Any, **options: Any) -> mmap.mmap:
+        mapped = real_map(fileno, *args, **options)
+        with memoryview(mapped) as view:
+            if not view.readonly:
+                note(process, fileno)
+        return mapped
+
+    for name, index in _UNSIMULATED.items():
+        if real := getattr(os, name, None):
+            yield os, name, dispatch(simulation, real, partial(write, real, index))
+    yield mmap, "mmap", stand_in(simulation, real_map, map_file)

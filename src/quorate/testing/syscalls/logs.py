@@ -2,13 +2,51 @@
 
 from __future__ import annotations
 
+import contextlib
 import logging
+from collections.abc import Iterator
 from typing import Any
 
 from quorate.testing.simulation import Simulation
 
 
-def logger_settings() -> dict[logging.Logger, dict[str, Any]]:
+class LogCapture:
+    """Sends what programs log to the events of the world, and restores the loggers afterwards."""
+
+    def __init__(self, simulation: Simulation) -> None:
+        self._handler = _EventHandler(simulation)
+        self._settings = _logger_settings()
+
+    def start(self) -> None:
+        """Replace the handlers of the root logger."""
+        logging.root.handlers = [self._handler]
+
+    @contextlib.contextmanager
+    def importing(self) -> Iterator[None]:
+        """Keep the settings that an import makes, and leave what it logs out of the events."""
+        before = _logger_settings()
+        handlers = logging.root.handlers
+        logging.root.handlers = [logging.NullHandler()]
+        try:
+            yield
+        finally:
+            logging.root.handlers = handlers
+        for logger, now in _logger_settings().items():
+            changed = {k: v for k, v in now.items() if v != before.get(logger, {}).get(k)}
+            self._settings[logger] = self._settings.get(logger, _defaults()) | changed
+
+    def restore(self) -> None:
+        """Undo the changes of programs."""
+        for logger in _logger_settings():
+            vars(logger).update(self._settings.get(logger) or _defaults())
+        logging.root.manager._clear_cache()  # type: ignore[attr-defined]
+
+
+def _defaults() -> dict[str, Any]:
+    return {"level": logging.NOTSET, "disabled": False, "propagate": True, "handlers": []}
+
+
+def _logger_settings() -> dict[logging.Logger, dict[str, Any]]:
     """The settings of every logger, which programs may change."""
     named = logging.root.manager.loggerDict.values()
     loggers = [logging.root, *(each for each in named if isinstance(each, logging.Logger))]
@@ -19,7 +57,7 @@ def logger_settings() -> dict[logging.Logger, dict[str, Any]]:
     }
 
 
-class EventHandler(logging.Handler):
+class _EventHandler(logging.Handler):
     """Adds what programs log to the events of the world."""
 
     def __init__(self, simulation: Simulation) -> None:

@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.testing.process import Process
 from quorate.testing.simulation import Simulation
 from quorate.testing.sockets import Socket
-from quorate.testing.syscalls.patches import Patch, dispatch
+from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
 
 
 def network_patches(simulation: Simulation) -> Iterator[Patch]:
@@ -42,7 +42,6 @@ def _uname(real: Any, process: Process) -> Any:
 
 def _socket_class(simulation: Simulation) -> Any:
     """The class that programs see as `socket.socket`."""
-    real = socket.socket
 
     def new(
         process: Process,
@@ -60,11 +59,4 @@ def _socket_class(simulation: Simulation) -> Any:
             raise OSError(errno.EAFNOSUPPORT, "a simulated host has TCP over IPv4 only")
         return Socket(process.machine, simulation.network)
 
-    class Kind(type):
-        def __call__(cls, *args: Any, **options: Any) -> Any:
-            return dispatch(simulation, real, new)(*args, **options)
-
-        def __instancecheck__(cls, each: object) -> bool:
-            return isinstance(each, real | Socket)
-
-    return Kind("socket", (real,), {"__slots__": ()})
+    return stand_in(simulation, socket.socket, new, Socket)

@@ -5,7 +5,8 @@ from __future__ import annotations
 import sys
 import weakref
 from collections.abc import Callable, Iterable, Iterator
-from types import FunctionType, ModuleType
+from datetime import date, datetime
+from types import BuiltinMethodType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any
 
 from quorate.testing.simulation import Simulation
@@ -19,6 +20,13 @@ _FOR_PROGRAMS = ("sched", "timeit", "http.cookies")
 _known_places: weakref.WeakKeyDictionary[ModuleType, list[tuple[Any, str]]] = (
     weakref.WeakKeyDictionary()
 )
+
+DATE_METHODS = SimpleNamespace(now=datetime.now, utcnow=datetime.utcnow, today=date.today)
+"""A patch of one of these applies to the equal methods that modules hold."""
+
+_method_copies: dict[int, BuiltinMethodType] = {}
+"""Those methods, by identity: each access to a class method makes a new object."""
+_REAL_DATE_METHODS = frozenset(vars(DATE_METHODS).values())
 
 CANNOT_WAIT = "a thread of a simulated host cannot wait for its event loop or another thread"
 
@@ -35,34 +43,92 @@ def dispatch(
     return staticmethod(call)  # `class UTC(Formatter): converter = time.gmtime` needs this
 
 
+def refusal(simulation: Simulation, real: Callable[..., Any], why: str) -> Any:
+    """A function that raises NotImplementedError for programs, and calls `real(…)` otherwise."""
+
+    def call(*args: Any, **options: Any) -> Any:
+        process = simulation.caller()
+        if process is None:
+            return real(*args, **options)
+        simulation.queue.note_bypass(process.name, why)  # the program may swallow the error
+        raise NotImplementedError(why)
+
+    return call
+
+
+def stand_in(simulation: Simulation, real: type, new: Callable[..., Any], *also: type) -> Any:
+    """A class that calls `new(process, …)` to create objects for programs, and is like `real` in
+    all else. Objects of the classes `also` count as its instances."""
+    create = dispatch(simulation, real, new)
+
+    class Kind(type):
+        def __new__(cls, name: str, bases: tuple[type, ...], body: Any, **options: Any) -> Any:
+            # A subclass outlives the run, so it derives from the real class.
+            bases = tuple(real if type(base) is Kind else base for base in bases)
+            return type(name, bases, body, **options)
+
+        def __call__(cls, *args: Any, **options: Any) -> Any:
+            return create(*args, **options)
+
+        def __instancecheck__(cls, each: object) -> bool:
+            return isinstance(each, (real, *also))
+
+        def __subclasscheck__(cls, each: type) -> bool:
+            return issubclass(each, (real, *also))
+
+    return type.__new__(Kind, real.__name__, (real,), {"__slots__": ()})
+
+
 def patches_for_copies(calls: list[Patch]) -> list[Patch]:
     """The same replacements for modules that hold the functions themselves, because of
     `from time import monotonic`, `def __init__(self, clock=time.monotonic)` or
     `field(default_factory=time.time)`."""
-    present = ((getattr(module, name), call) for module, name, call in calls)
-    replacements = {id(function): call for function, call in present if callable(function)}
+    modules = {name: module for name, module in list(sys.modules.items()) if _is_searched(name)}
+    new = {
+        name: list(_places(module))
+        for name, module in modules.items()
+        # __main__ grows in a notebook.
+        if _is(module, ModuleType) and (module not in _known_places or name == "__main__")
+    }
+    for name, places in new.items():
+        _note_method_copies(modules[name], places)
+    replacements = _replacements(calls)
     found = []
-    for name, module in list(sys.modules.items()):
-        standard = name.partition(".")[0] in sys.stdlib_module_names and name not in _FOR_PROGRAMS
-        if standard or name.startswith("quorate.testing."):
-            continue
+    for name, module in modules.items():
         own = getattr(module, "__dict__", {})
         if not replacements.keys().isdisjoint(map(id, own.values())):
             found += [
                 (module, n, replacements[id(f)]) for n, f in own.items() if id(f) in replacements
             ]
         if _is(module, ModuleType):
-            known: Iterable[tuple[Any, str]] = _known_places.get(module, ())
-            if module not in _known_places or name == "__main__":  # it grows in a notebook
-                known = _places(module)
             here = [
                 (*place, held)
-                for place in known
+                for place in (new[name] if name in new else _known_places[module])
                 if not replacements.keys().isdisjoint(map(id, _each(held := _held(*place))))
             ]
             _known_places.setdefault(module, [(holder, attribute) for holder, attribute, _ in here])
             found += [(holder, name, _replaced(held, replacements)) for holder, name, held in here]
     return found
+
+
+def _is_searched(module: str) -> bool:
+    standard = module.partition(".")[0] in sys.stdlib_module_names and module not in _FOR_PROGRAMS
+    return not standard and not module.startswith("quorate.testing.")
+
+
+def _replacements(calls: list[Patch]) -> dict[int, Any]:
+    """The new function for the identity of each present one."""
+    present = [(getattr(holder, name), call) for holder, name, call in calls]
+    found = {id(function): call for function, call in present if callable(function)}
+    methods = {function: call for function, call in present if type(function) is BuiltinMethodType}
+    return found | {at: methods[copy] for at, copy in _method_copies.items() if copy in methods}
+
+
+def _note_method_copies(module: ModuleType, places: Iterable[tuple[Any, str]]) -> None:
+    held = (each for place in places for each in _each(_held(*place)))
+    for each in (*vars(module).values(), *held):
+        if type(each) is BuiltinMethodType and each in _REAL_DATE_METHODS:
+            _method_copies[id(each)] = each
 
 
 def _places(module: ModuleType) -> Iterator[tuple[Any, str]]:

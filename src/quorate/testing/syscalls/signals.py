@@ -1,15 +1,31 @@
-"""Replacements for the functions that signal, identify or end a process."""
+"""Replacements for the functions that start, signal, identify or end a process."""
 
 from __future__ import annotations
 
+import _posixsubprocess
 import os
 import signal
+import subprocess
 from collections.abc import Iterator
 from typing import Any
 
+from quorate.testing.loop import CANNOT_SPAWN
 from quorate.testing.process import Process
 from quorate.testing.simulation import Simulation
-from quorate.testing.syscalls.patches import Patch, dispatch
+from quorate.testing.syscalls.patches import Patch, dispatch, refusal
+
+_SPAWNERS = (
+    (os, ("system", "fork", "forkpty", "posix_spawn", "posix_spawnp", "execv", "execve")),
+    (subprocess.Popen, ("_execute_child",)),
+    (_posixsubprocess, ("fork_exec",)),  # for multiprocessing
+)
+
+
+def spawn_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Refuse to start real processes, which know nothing of virtual time or of faults."""
+    for holder, names in _SPAWNERS:
+        for name in names:
+            yield holder, name, refusal(simulation, getattr(holder, name), CANNOT_SPAWN)
 
 
 def process_patches(simulation: Simulation) -> Iterator[Patch]:

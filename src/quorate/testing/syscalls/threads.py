@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import asyncio
-import sys
+import _thread
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -26,6 +25,7 @@ def thread_patches(simulation: Simulation) -> Iterator[Patch]:
     for name in ("_start_new_thread", "_start_joinable_thread"):  # up to Python 3.12, and later
         if hasattr(threading, name):
             yield threading, name, dispatch(simulation, getattr(threading, name), start)
+    yield _thread, "start_new_thread", dispatch(simulation, _thread.start_new_thread, start)
     submit = ThreadPoolExecutor.submit
 
     def submitted(pool: Any, /, *args: Any, **options: Any) -> Any:
@@ -33,26 +33,6 @@ def thread_patches(simulation: Simulation) -> Iterator[Patch]:
         return (submit if process is None else process.submit)(pool, *args, **options)
 
     yield ThreadPoolExecutor, "submit", submitted
-
-    anyio = sys.modules.get("anyio")  # it has its own threads, which Starlette and FastAPI use
-    if anyio is not None:
-        real = anyio.to_thread.run_sync
-
-        async def run_sync(
-            func: Any,
-            *args: Any,
-            abandon_on_cancel: bool = False,
-            limiter: Any = None,
-            **options: Any,
-        ) -> Any:
-            options |= {"abandon_on_cancel": abandon_on_cancel, "limiter": limiter}
-            if simulation.caller() is None:
-                return await real(func, *args, **options)
-            async with limiter or anyio.to_thread.current_default_thread_limiter():
-                with anyio.CancelScope(shield=not abandon_on_cancel):
-                    return await asyncio.to_thread(func, *args)
-
-        yield anyio.to_thread, "run_sync", run_sync
 
 
 def wait_patches(simulation: Simulation) -> Iterator[Patch]:

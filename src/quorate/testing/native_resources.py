@@ -1,0 +1,57 @@
+"""Real threads and sockets that C libraries create, which no replacement of a function sees."""
+
+from __future__ import annotations
+
+import _socket
+import contextlib
+import gc
+import os
+import threading
+from collections.abc import Iterator
+
+_THREADS = "/proc/self/task"
+_DESCRIPTORS = "/proc/self/fd"
+
+
+class NativeResources:
+    """The threads and descriptors of the real process at the start of a run. Linux only."""
+
+    def __init__(self) -> None:
+        self._threads = _numbers(_THREADS)
+        self._sockets = _sockets()
+
+    @contextlib.contextmanager
+    def importing(self) -> Iterator[None]:
+        """Ignore what an import creates, such as the threads of numpy."""
+        before = NativeResources()
+        yield
+        self._threads |= _numbers(_THREADS) - before._threads
+        self._sockets |= _sockets() - before._sockets
+
+    def bypasses(self) -> Iterator[str]:
+        """What has appeared since. Other threads of the test may have made objects of Python."""
+        of_python = {thread.native_id for thread in threading.enumerate()}
+        if _numbers(_THREADS) - self._threads - of_python:
+            yield "a C library has started a real thread"
+        if new := _sockets() - self._sockets:
+            objects = (each for each in gc.get_objects() if issubclass(type(each), _socket.socket))
+            known = {each.fileno() for each in objects}
+            if any(fd not in known for fd, _ in new & _sockets()):
+                yield "a C library has opened a real socket"
+
+
+def _numbers(directory: str) -> set[int]:
+    try:
+        return set(map(int, os.listdir(directory)))
+    except OSError:
+        return set()
+
+
+def _sockets() -> set[tuple[int, str]]:
+    """The descriptor and the identity of each open socket."""
+    found = set()
+    for fd in _numbers(_DESCRIPTORS):
+        with contextlib.suppress(OSError):  # it is closed by now
+            if (target := os.readlink(f"{_DESCRIPTORS}/{fd}")).startswith("socket:"):
+                found.add((fd, target))
+    return found

@@ -1,0 +1,60 @@
+"""Replacements for `datetime.now` and `date.today`, which ask the real clock from C.
+
+The methods are replaced inside the classes. Substitute classes would break `type(x) is datetime`,
+and with it the libraries that encode values by their types.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import gc
+import time
+from collections.abc import Iterator
+from datetime import UTC, date, datetime, tzinfo
+from types import MethodType
+from typing import Any
+
+from quorate.testing.simulation import Simulation
+from quorate.testing.syscalls.patches import DATE_METHODS, Patch
+
+
+def _now(cls: type[datetime], tz: tzinfo | None = None) -> datetime:
+    return cls.fromtimestamp(time.time(), tz)
+
+
+def _utcnow(cls: type[datetime]) -> datetime:
+    return _now(cls, UTC).replace(tzinfo=None)
+
+
+def _today(cls: type[date]) -> date:
+    return cls.fromtimestamp(time.time())
+
+
+class _Attributes:
+    """The attributes of a built-in class, which Python does not let programs set."""
+
+    _kind: type
+    _own: dict[str, Any]
+
+    def __init__(self, kind: type) -> None:
+        [own] = gc.get_referents(vars(kind))  # the dict behind the read-only view
+        vars(self).update(_kind=kind, _own=own)
+
+    def __getattr__(self, name: str) -> Any:
+        return self._own[name]
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        self._own[name] = value
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(self._kind))  # clears cached lookups
+
+
+def date_patches(_: Simulation) -> Iterator[Patch]:
+    """Ask `time.time`, which answers for the calling host."""
+    methods: list[tuple[type, str, Any]] = [
+        (datetime, "now", _now),
+        (datetime, "utcnow", _utcnow),
+        (date, "today", _today),
+    ]
+    for kind, name, method in methods:
+        yield _Attributes(kind), name, classmethod(method)
+        yield DATE_METHODS, name, MethodType(method, kind)

@@ -1,0 +1,37 @@
+"""Replacements for the parts of asyncio whose order depends on addresses in memory."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterator
+from typing import Any
+
+from quorate.testing.loop import Future, Task
+from quorate.testing.process import Process
+from quorate.testing.simulation import Simulation
+from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
+
+_RealGathering: Any = asyncio.tasks._GatheringFuture  # type: ignore[attr-defined]
+
+
+class _Gathering(_RealGathering, Future[Any]):  # type: ignore[misc]
+    """The result of `asyncio.gather`, with the same hash in every run."""
+
+
+def future_patches(simulation: Simulation) -> Iterator[Patch]:
+    """Give sets of futures the same order in every run."""
+    real = asyncio.as_completed
+
+    def as_completed(_: Process, fs: Any, **options: Any) -> Any:
+        if not (asyncio.isfuture(fs) or asyncio.iscoroutine(fs)):  # asyncio refuses those
+            # Otherwise asyncio starts the coroutines in the order of a set.
+            fs = [asyncio.ensure_future(each) for each in dict.fromkeys(fs)]
+        return real(fs, **options)
+
+    def ordered(plain: type, kind: type) -> type:
+        return stand_in(simulation, plain, lambda _, *args, **options: kind(*args, **options))
+
+    yield asyncio, "as_completed", dispatch(simulation, real, as_completed)
+    yield asyncio, "Future", ordered(asyncio.Future, Future)
+    yield asyncio, "Task", ordered(asyncio.Task, Task)
+    yield asyncio.tasks, "_GatheringFuture", ordered(_RealGathering, _Gathering)
