@@ -28,7 +28,7 @@ def future_patches(simulation: Simulation) -> Iterator[Patch]:
             fs = [asyncio.ensure_future(each) for each in dict.fromkeys(fs)]
         return real(fs, **options)
 
-    def ordered(plain: type, kind: type) -> type:
+    def ordered(plain: type, kind: type) -> Any:
         return stand_in(simulation, plain, lambda _, *args, **options: kind(*args, **options))
 
     yield asyncio, "as_completed", dispatch(simulation, real, as_completed)
