@@ -1,11 +1,12 @@
 """Compares the checker with TLC and Stateright: processor time and memory, as JSON.
 
 Usage: python -m benchmarks.specifications --tlc COMMAND --examples DIR --stateright DIR
+       [--only FILE ...]
 
 COMMAND runs TLC, for example "java -XX:+UseParallelGC -cp tla2tools.jar tlc2.TLC". The first DIR is
 a clone of tlaplus/Examples, the second the folder of Stateright's examples, built by `cargo build
 --release --examples`. Each search has a process of its own and one worker. All checkers must find
-the same number of states. A summary goes to stderr.
+the same number of states. A summary goes to stderr. `--only` names files of the gallery.
 """
 
 from __future__ import annotations
@@ -51,6 +52,18 @@ def two_phase(n: int, tlc: bool) -> Model:
     )
 
 
+def natural_paxos(ballots: int) -> Model:
+    """Paxos in the natural style, in which actions loop over the set of messages."""
+    return Model(
+        "paxos_natural.py",
+        (f"ballots={ballots}",),
+        "PaxosHowToWinATuringAward/MCPaxos",
+        f"CONSTANTS MaxBallot = {ballots - 1} a1 = a1 a2 = a2 a3 = a3 v1 = v1 v2 = v2 None = None\n"
+        "Acceptor = {a1, a2, a3} Value = {v1, v2} Quorum = {{a1, a2}, {a1, a3}, {a2, a3}}\n"
+        "Ballot <- def_ov_1560336937634609000\nINIT Init\nNEXT Next\nINVARIANT TypeOK",
+    )
+
+
 MODELS = (
     two_phase(7, tlc=True),
     two_phase(8, tlc=True),
@@ -76,15 +89,13 @@ MODELS = (
         "CONSTANTS RM = {r1, r2} Acceptor = {a1, a2, a3} Ballot = {0, 1}\n"
         "Majority = {{a1, a2}, {a1, a3}, {a2, a3}}\nINIT PCInit\nNEXT PCNext\nINVARIANT PCTypeOK",
     ),
+    natural_paxos(2),
+    natural_paxos(3),
 )
 
 
-TLAPS = """---- MODULE TLAPS ----
-PTL == TRUE
-Z3 == TRUE
-====
-"""
-"""Replaces a module of the proof system that some specifications extend, but TLC does not have."""
+PROOF_MODULES = {"TLAPS": "PTL == TRUE\nZ3 == TRUE", "FiniteSetTheorems": "FS_EmptySet == TRUE"}
+"""Replace modules of the proof system that some specifications extend, but TLC does not have."""
 
 
 def measured(command: list[str], count: str, cwd: Path | None = None) -> dict[str, Any]:
@@ -118,7 +129,8 @@ def tlc(model: Model, command: str, examples: Path) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as scratch:
         config = Path(scratch) / "model.cfg"
         config.write_text(model.config)
-        (Path(scratch) / "TLAPS.tla").write_text(TLAPS)
+        for name, text in PROOF_MODULES.items():
+            (Path(scratch) / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}\n====\n")
         os.environ["JAVA_TOOL_OPTIONS"] = f"-DTLA-Library={scratch}"
         options = ["-workers", "1", "-deadlock", "-metadir", scratch, "-config", str(config)]
         words = [*shlex.split(command), *options, module.name]
@@ -131,12 +143,15 @@ def main() -> None:
     parser.add_argument("--tlc")
     parser.add_argument("--examples", type=Path)
     parser.add_argument("--stateright", type=Path)
+    parser.add_argument("--only", nargs="+", metavar="FILE")
     given = parser.parse_args()
     compileall.compile_dir(Path(terminal.__file__).parent, quiet=1)  # as pip does when it installs
     if hasattr(os, "sched_setaffinity"):
         os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})  # one core for each
     rows = []
     for model in MODELS:
+        if given.only and model.name not in given.only:
+            continue
         row: dict[str, Any] = {"model": " ".join((model.name, *model.settings))}
         row["quorate"] = quorate(model)
         if given.tlc and model.module:

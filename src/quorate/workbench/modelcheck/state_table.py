@@ -80,10 +80,15 @@ class RowLayout:
 
     def rows(self, words: Words) -> list[tuple[int, ...]]:
         """Rows as tuples."""
+        return list(map(tuple, self.table(words).T.tolist()))
+
+    def table(self, words: Words) -> Numbers:
+        """All columns of rows."""
         values = words.take(self.words[:-1], axis=0)
         values >>= self.shifts[:-1, None]
         values &= self.masks[:-1, None]
-        return list(map(tuple, values.T.tolist()))
+        numbers: Numbers = values.view(np.int64)
+        return numbers
 
     def pack(self, columns: list[Numbers]) -> Words:
         """Rows from their columns."""

@@ -81,6 +81,7 @@ MODELS = (
         None,
         16,
     ),
+    Published("paxos_natural:Paxos", "PaxosHowToWinATuringAward/MCPaxosTiny", 3_921, None, 17),
     Published("peterson:Peterson", "locks_auxiliary_vars/Peterson", 42, 77, 11),
     Published("prisoners:Prisoners", "Prisoners/Prisoners", 214, 860, 14),
     Published("prisoners_and_a_lamp:Lamp", "Prisoners_Single_Switch/Prisoner", 16, 49, 5),

@@ -6,6 +6,8 @@ import time
 from collections.abc import Iterator
 from typing import Any, cast
 
+from msgspec.structs import replace
+
 from quorate.errors import UsageError
 from quorate.kernel import truth
 from quorate.workbench.modelcheck.search import GRAPH_MAX, STATES_MAX, Limits, Progress, gc_disabled
@@ -13,6 +15,7 @@ from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
 from quorate.workbench.modelcheck.specs.lint import find_warnings, require_all_declared
 from quorate.workbench.modelcheck.specs.result import Result
 from quorate.workbench.modelcheck.specs.search import SpecSearch, SpecViews
+from quorate.workbench.modelcheck.specs.variables import TooManyEntries, Variables
 from quorate.workbench.modelcheck.specs.verdicts import STEP_KINDS, Judge, needs_runs
 from quorate.workbench.spec import Spec, initial_states, properties_of
 
@@ -77,7 +80,27 @@ def check_spec(
     if not isinstance(spec, Spec):
         raise UsageError(f"check_spec takes an instance of a specification, not {spec!r}")
     require_all_declared(type(spec))
-    views = _views(spec)
+    limits = Limits(states_max, depth_max, memory_max_bytes)
+    whole: frozenset[str] = frozenset()
+    while True:
+        try:
+            views = _views(spec, whole)
+            result = _check(spec, views, limits, keep_going, symmetry, progress, graph_max)
+        except TooManyEntries as crowded:
+            whole |= {crowded.name}
+        else:
+            return replace(result, seconds=time.perf_counter() - began)
+
+
+def _check(
+    spec: Spec,
+    views: SpecViews,
+    limits: Limits,
+    keep_going: bool,
+    symmetry: bool,
+    progress: Progress | None,
+    graph_max: int,
+) -> Result:
     if symmetry:
         views.use_symmetry()
     properties = properties_of(type(spec), views.actions.constants())
@@ -87,7 +110,7 @@ def check_spec(
     keep_max = graph_max if keeps_graph else 0
     search = SpecSearch(cast("Any", views), cast("Any", evaluator), keep_going, keep_max=keep_max)
     with gc_disabled():
-        stats = search.run(Limits(states_max, depth_max, memory_max_bytes), progress)
+        stats = search.run(limits, progress)
         views.actions.require_constant_arguments()
         if search.failure is None:
             search.require_deterministic()
@@ -100,14 +123,14 @@ def check_spec(
         stop_reason=stats.stop_reason,
         growing=stats.growing,
         warnings=() if stats.stop_reason else tuple(_warnings(search)),
-        seconds=time.perf_counter() - began,
+        seconds=0,
         verdicts=verdicts,
         cut=search.cut,
         scope=tuple(judge.scope()),
     )
 
 
-def _views(spec: Spec) -> SpecViews:
+def _views(spec: Spec, whole: frozenset[str]) -> SpecViews:
     kind = type(spec)
     if not kind.__variables__:
         raise UsageError(f"{kind.__name__} has no variables: declare them as in `n: int = 0`")
@@ -118,7 +141,7 @@ def _views(spec: Spec) -> SpecViews:
         side.append(state)
     if not inside:
         raise UsageError(f"{kind.__name__} has no initial state within its limits")
-    return SpecViews(inside, outside, kind)
+    return SpecViews(inside, outside, Variables(kind, whole))
 
 
 def _warnings(search: SpecSearch) -> Iterator[str]:

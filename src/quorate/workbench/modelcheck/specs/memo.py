@@ -2,6 +2,9 @@
 
 What a function reads is kept as a tree: the column that it reads first and, for each value there,
 the column that it reads next, until it answers. Whole arrays of rows walk down the tree at once.
+
+Where that does not pay (see budget.py), the function is called for each state, as in a plain
+search. The answers are the same, so nothing else in the checker depends on the choice.
 """
 
 from __future__ import annotations
@@ -17,6 +20,8 @@ import numpy as np
 from quorate.errors import UsageError
 from quorate.kernel import truth
 from quorate.workbench.lint.introspection import returns_nothing
+from quorate.workbench.modelcheck.specs.budget import Budget
+from quorate.workbench.modelcheck.specs.plain_states import plain_states
 from quorate.workbench.modelcheck.specs.variables import Row, Variables
 from quorate.workbench.modelcheck.state_table import Numbers, RowLayout, RowSet, Words
 
@@ -26,6 +31,8 @@ DENSE_MAX = 1 << 17
 """The most places in an array of answers, so that it stays in the processor's cache."""
 VALUES_MAX = 256
 """The most values of a column for which a node of the tree has a place for each."""
+PLAIN_MAX = 1 << 10
+"""The most rows that are turned into ordinary states at a time."""
 NONDETERMINISTIC = (
     "{} does not do the same twice in one state: make chance an argument, with all its values, and "
     "anything else that matters a variable"
@@ -118,6 +125,10 @@ class Rows:
         """The rows at some places."""
         return Rows(self.words.take(places, axis=1), self._fields)
 
+    def table(self, start: int, end: int) -> Numbers:
+        """All columns of a range of rows."""
+        return self._fields.table(self.words[:, start:end])
+
     def all(self) -> list[Row]:
         """The rows as numbers."""
         return self._fields.rows(self.words)
@@ -180,17 +191,22 @@ class _Stale(Exception):
     """A variable has more entries now, and the function had read all of them."""
 
 
+class Unprofitable(Exception):
+    """A table costs more than it saves, so `call_plainly` must give its answers."""
+
+
 class MemoTable:
     """A function of a state, which is called once for each distinct way of reading a state.
 
-    `ask`: gets a state that notes what is read, and returns the number of an answer. `name`: used
-    in error messages.
+    `ask`: gets a state, which may note what is read, and returns the number of an answer. `name`:
+    used in error messages.
     """
 
     def __init__(self, variables: Variables, name: str, ask: Callable[[Any], int]) -> None:
         self._variables = variables
         self.name = name
-        self._ask = ask
+        self.ask = ask
+        self.budget = Budget(variables.reserve)
         self._forget()
 
     def _forget(self) -> None:
@@ -217,7 +233,7 @@ class MemoTable:
     @property
     def was_called(self) -> bool:
         """Whether it was called for any state."""
-        return self._edges[0] != _UNKNOWN
+        return self.budget.served > 0
 
     @property
     def reads_nothing(self) -> bool:
@@ -234,22 +250,37 @@ class MemoTable:
 
     def of(self, rows: Rows) -> Numbers:
         """The numbers of the answers for some rows."""
-        while True:
+        try:
+            answers = self.look_up(rows)
+        except Unprofitable:
+            (answers,) = call_plainly(self._variables, [self], rows)
+        else:
+            self.budget.record(len(rows))
+        return answers
+
+    def look_up(self, rows: Rows) -> Numbers:
+        """The same from the table alone; the caller records it in `budget`. Raises Unprofitable."""
+        while not self.budget.is_suspended:
             try:
                 return self._look_up(rows)
             except _Stale:
                 self._forget()
+            except Unprofitable:
+                self._forget()
+                self.budget.suspend(len(rows))
+        raise Unprofitable
 
     def require_deterministic(self, rows: Iterable[Row]) -> None:
         """Raise UsageError unless it gives the same answers again for some states."""
         with suppress(_Stale):
             self._check_fresh()
             for row in rows:
-                if self._answer_for(row) != self._ask(self._variables.tracked_state(row)):
+                known = self._answer_for(row, None)
+                if known != self.ask(self._variables.tracked_state(row)):
                     raise UsageError(NONDETERMINISTIC.format(self.name))
 
     def _look_up(self, rows: Rows) -> Numbers:
-        """The same. Raises _Stale."""
+        """The answers for some rows. Raises _Stale and Unprofitable."""
         self._check_fresh()
         found = self._dense.of(rows, self._walk)
         return self._walk(rows) if found is None else found
@@ -257,7 +288,7 @@ class MemoTable:
     def _walk(self, rows: Rows) -> Numbers:
         """The answers for some rows, by walking down the tree."""
         if len(rows) <= FEW:
-            return np.array([self._answer_for(row) for row in rows.all()], np.int64)
+            return np.array([self._answer_for(row, self.budget) for row in rows.all()], np.int64)
         places = np.arange(len(rows))
         edges = np.zeros(len(rows), np.int64)
         answers = np.empty(len(rows), np.int64)
@@ -273,12 +304,12 @@ class MemoTable:
                 edges = self._edge(leads, rows.values(places, self._all_nodes.rows[0].take(leads)))
         return answers
 
-    def _answer_for(self, row: Row) -> int:
+    def _answer_for(self, row: Row, budget: Budget | None) -> int:
         """The answer for one row."""
         edge = 0
         while (lead := self._edges[edge]) > _ANSWERS:
             if lead == _UNKNOWN:
-                self._learn(row)
+                self._learn(row, budget)
             else:
                 column = self._nodes[lead][0]
                 edge = self._edge_of(lead, row[column] if column < len(row) else 0)
@@ -292,7 +323,7 @@ class MemoTable:
         if unknown.size:
             _, first = np.unique(edges.take(unknown), return_index=True)
             for row in rows.rows(places.take(unknown.take(first))):
-                self._learn(row)
+                self._learn(row, self.budget)
             self._sync_arrays()
             leads = self._all_edges.rows[0].take(edges)
         return leads
@@ -330,14 +361,16 @@ class MemoTable:
             self._dirty.append(edge)
         return edge
 
-    def _learn(self, row: Row) -> None:
+    def _learn(self, row: Row, budget: Budget | None) -> None:
         """Call the function for a row, and record what it read before it answered."""
         state = self._variables.tracked_state(row)
         try:
-            answer = self._ask(state)
+            answer = self.ask(state)
         except Exception:
             with calling(self.name, self._variables, row):  # too slow to enter for every call
                 raise
+        if budget is not None and not budget.spend(len(state._read_set.columns)):
+            raise Unprofitable
         self._scanned = {**state._read_set.scanned, **self._scanned}
         self._dense.reads |= state._read_set.columns
         self._check_fresh()  # the call itself may have added entries
@@ -361,6 +394,25 @@ class MemoTable:
         entries = self._variables.entries
         if any(len(entries[name]) > count for name, count in self._scanned.items()):
             raise _Stale
+
+
+def call_plainly(variables: Variables, tables: list[MemoTable], rows: Rows) -> list[Numbers]:
+    """The answers of some functions, each called for every row, with an ordinary state."""
+    found = [np.empty(len(rows), np.int64) for _ in tables]
+    for start in range(0, len(rows) if tables else 0, PLAIN_MAX):
+        states = plain_states(variables, rows.table(start, start + PLAIN_MAX))
+        for table, answers in zip(tables, found, strict=True):
+            some: list[int] = []
+            try:
+                some.extend(map(table.ask, states))
+            except Exception:
+                (row,) = rows.rows(np.array([start + len(some)]))
+                with calling(table.name, variables, row):
+                    raise
+            answers[start : start + len(some)] = some
+    for table in tables:
+        table.budget.record(len(rows))
+    return found
 
 
 def predicate_table(variables: Variables, name: str, holds: Callable[[Any], Any]) -> MemoTable:

@@ -39,9 +39,9 @@ class SpecViews:
     model = None
     observers_at = None
 
-    def __init__(self, initials: list[Spec], outside: list[Spec], spec: type[Spec]) -> None:
-        self.spec = spec
-        self.variables = Variables(spec)
+    def __init__(self, initials: list[Spec], outside: list[Spec], variables: Variables) -> None:
+        self.spec = variables.spec
+        self.variables = variables
         self._initials = [self.variables.row(state) for state in initials]
         self.outside = [self.variables.row(state) for state in outside]
         self.actions = Actions(self.variables, self._initials)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from functools import partial
 from math import prod
 from typing import Any, NamedTuple
@@ -13,7 +14,15 @@ import numpy as np
 from quorate.errors import UsageError
 from quorate.kernel import truth
 from quorate.workbench.modelcheck.numpy_successors import ColumnOverflow
-from quorate.workbench.modelcheck.specs.memo import DenseMemo, GrowableArrays, MemoTable, Rows
+from quorate.workbench.modelcheck.specs.memo import (
+    DenseMemo,
+    GrowableArrays,
+    MemoTable,
+    Rows,
+    Unprofitable,
+    call_plainly,
+)
+from quorate.workbench.modelcheck.specs.plain_states import differences
 from quorate.workbench.modelcheck.specs.variables import (
     ReadSet,
     Row,
@@ -32,6 +41,8 @@ from quorate.workbench.spec import (
     variables_of,
 )
 
+NO_OUTCOMES = 0
+"""The answer of an action that is not enabled."""
 SPARE = 8  # the fewest columns kept free for new entries
 GROUP_MAX = 1 << 10
 """The most combinations of values that actions evaluated together may read."""
@@ -60,10 +71,10 @@ class Actions:
         self.labels: list[Label] = []
         self.writes: list[Writes] = []  # by outcome
         self.label_of: list[int] = []  # by outcome
-        self.answers: list[tuple[int, ...]] = []  # outcomes
+        self.answers: list[tuple[int, ...]] = [()]  # outcomes
         self._outcome_ids: dict[tuple[int, Writes], int] = {}
         self._label_ids: dict[Label, int] = {}
-        self._answer_ids: dict[tuple[int, ...], int] = {}
+        self._answer_ids: dict[tuple[int, ...], int] = {(): NO_OUTCOMES}
         self._asks: list[tuple[str, Callable[[Any], int]]] = [
             (action.name, partial(self._ask, action, given, action.label(given)))
             for action in declared(variables.spec, Action)
@@ -99,9 +110,8 @@ class Actions:
                 )
 
     def _ask(self, action: Action, given: dict[str, Any], label: Label, state: Any) -> int:
-        return self._answer(
-            self._outcome(label, state, each) for each in action.successors(state, given)
-        )
+        outcomes = [self._outcome(label, state, each) for each in action.successors(state, given)]
+        return self._answer(outcomes) if outcomes else NO_OUTCOMES
 
     def _ask_next(self, state: Any) -> int:
         steps = named_steps(self.variables.spec, state)
@@ -110,7 +120,8 @@ class Actions:
     def _outcome(self, label: Label, before: Any, state: Any) -> int:
         if not isinstance(state, self.variables.spec):
             raise UsageError(f"{label.name} gives {state!r}, not a state: use self.replace")
-        if "_read_set" not in vars(state):  # it was not made by `replace`
+        is_plain = type(before) is self.variables.plain_kind
+        if not is_plain and "_read_set" not in vars(state):  # it was not made by `replace`
             state = replace_tracked(before, **variables_of(state))
         if self.step_properties:
             broken = (p for p in self.step_properties if not truth(p.name, p.holds(before, state)))
@@ -118,7 +129,10 @@ class Actions:
         number = self._label_ids.setdefault(label, len(self.labels))
         if number == len(self.labels):
             self.labels.append(label)
-        outcome = number, self.variables.writes(state)
+        if is_plain:
+            outcome = number, differences(self.variables, before, state)
+        else:
+            outcome = number, self.variables.writes(state)
         known = self._outcome_ids.setdefault(outcome, len(self.writes))
         if known == len(self.writes):
             self.writes.append(outcome[1])
@@ -168,13 +182,19 @@ class ActionGroup:
         self.tables.append(table)
         self._dense.reads |= table.reads
 
-    def of(self, rows: Rows) -> list[Numbers]:
-        """Arrays of answers for some rows; a row has the outcomes of all of its answers."""
-        found = self._dense.of(rows, self._ask) if len(self.tables) > 1 else None
-        return [table.of(rows) for table in self.tables] if found is None else [found]
+    def of(self, rows: Rows) -> Numbers | None:
+        """The joint answers for some rows; None if the tables must be asked one by one."""
+        try:
+            found = self._dense.of(rows, self._ask) if len(self.tables) > 1 else None
+        except Unprofitable:
+            return None
+        if found is not None:
+            for table in self.tables:
+                table.budget.record(len(rows))
+        return found
 
     def _ask(self, rows: Rows) -> Numbers:
-        answers = [table.of(rows).tolist() for table in self.tables]
+        answers = [table.look_up(rows).tolist() for table in self.tables]
         for table in self.tables:
             self._dense.reads |= table.reads
         return np.array([self._actions.joint(each) for each in zip(*answers, strict=True)])
@@ -197,8 +217,9 @@ class Successors:
         """The places in `moves` of the steps that lead beyond the bound."""
         self.stuck = nothing
         """The places of the rows in which no action is enabled."""
+        self._pending: list[Numbers] = []
         self._groups: list[ActionGroup] = []
-        self._grouped_by: list[tuple[int, int]] = []
+        self._grouped_by: list[tuple[MemoTable, int, int]] = []
         self.lay_out()
 
     def lay_out(self) -> RowLayout:
@@ -232,16 +253,35 @@ class Successors:
 
     def _ask(self, rows: Rows) -> list[Numbers]:
         """Arrays of answers for some rows; a row has the outcomes of all of its answers."""
-        tables = self.actions.tables
-        if len(rows) < JOINT_ROWS_MIN:
-            return [table.of(rows) for table in tables]
-        reads = [(len(table.reads), table.scanned) for table in tables]
+        answers = []
+        single = self.actions.tables
+        if len(rows) >= JOINT_ROWS_MIN:
+            single = [table for table in single if table.budget.is_suspended]
+            for group in self._current_groups():
+                joint = group.of(rows)
+                if joint is None:
+                    single += group.tables
+                else:
+                    answers.append(joint)
+        found = {}
+        for table in single:
+            with suppress(Unprofitable):
+                found[table] = table.look_up(rows)
+                table.budget.record(len(rows))
+        plain = [table for table in single if table not in found]
+        found |= zip(plain, call_plainly(self.actions.variables, plain, rows), strict=True)
+        return answers + [found[table] for table in single]
+
+    def _current_groups(self) -> list[ActionGroup]:
+        """The tables that are in use, in groups. These change with what the tables read."""
+        tables = [table for table in self.actions.tables if not table.budget.is_suspended]
+        reads = [(table, len(table.reads), table.scanned) for table in tables]
         if reads != self._grouped_by:
             self._grouped_by = reads
             self._groups = []
             for table in tables:
                 self._add_to_group(table)
-        return [answer for joint in self._groups for answer in joint.of(rows)]
+        return self._groups
 
     def _add_to_group(self, table: MemoTable) -> None:
         """Put a table into the group that reads most of the same columns, or into a new one."""
@@ -256,9 +296,10 @@ class Successors:
 
         Raises ColumnOverflow if a new value does not fit its column.
         """
-        seen = self.rows(rows)
-        answers = self._ask(seen)
+        answers = self._pending or self._ask(self.rows(rows))
+        self._pending = answers  # after an overflow, the same rows come again
         self._learn()
+        self._pending = []
         first, count = self._answers.rows
         found = []
         for answer in answers:

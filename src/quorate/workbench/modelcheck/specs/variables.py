@@ -1,6 +1,7 @@
 """The variables of a specification as columns of small numbers, and states that note what is read.
 
-Each variable has a column. Each key of a Map and each member of a frozenset has its own column too.
+Each variable has a column. Each key of a Map and each member of a frozenset has its own column too,
+unless the variable has so many that it is kept whole.
 """
 
 from __future__ import annotations
@@ -9,13 +10,14 @@ import dataclasses
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from functools import partial
+from operator import is_
 from typing import Any, TypeVar
 
 from msgspec import Struct, structs
 
 from quorate.errors import UsageError
 from quorate.kernel.maps import Map
-from quorate.properties.history.values import with_type
+from quorate.workbench.modelcheck.specs.budget import Reserve
 from quorate.workbench.spec import Spec, variables_of
 
 Row = tuple[int, ...]
@@ -26,6 +28,18 @@ S = TypeVar("S", bound=Spec)
 ABSENT: Any = type("Absent", (), {"__repr__": lambda self: "(absent)"})()
 """The value of an entry that does not exist."""
 _ATOMS = (str, int, bool, type(None))
+ENTRIES_MAX = 512
+"""The most columns for one variable. Each of them takes time and memory in every state."""
+
+
+class TooManyEntries(BaseException):
+    """The search must start again, with the variable `name` kept whole.
+
+    This passes through the functions of the specification, which must not catch it.
+    """
+
+    def __init__(self, name: str) -> None:
+        self.name = name
 
 
 class Values:
@@ -34,27 +48,48 @@ class Values:
     def __init__(self, *values: Any) -> None:
         self.values: list[Any] = []
         self._numbers: dict[Any, int] = {}
+        # By number: later values that Python considers equal to that one, as True is to 1.
+        self._twins: dict[int, list[int]] = {}
         for value in values:
             self.number(value)
 
     def number(self, value: Any) -> int:
-        """The number of a value. Raises UsageError for a mutable value."""
-        known = self._numbers.get(value) if type(value) is str or type(value) is int else None
-        return self._new(value) if known is None else known
-
-    def _new(self, value: Any) -> int:
-        value = untracked(value)
-        key = value if type(value) is str or type(value) is int else with_type(value)
+        """The number of an untracked value. Raises UsageError for a mutable value."""
         try:
-            known = self._numbers.setdefault(key, len(self.values))
+            first = self._numbers.setdefault(value, len(self.values))
         except TypeError as error:
             raise UsageError(
                 f"a variable holds {value!r}, which can change: use a tuple, frozenset or Map"
             ) from error
-        if known == len(self.values):
+        if first == len(self.values):
             self.values.append(value)
-        _require_distinct_types(self.values[known], value)
-        return known
+        known = self.values[first]
+        if known is value or _have_same_types(known, value):
+            return first
+        twins = self._twins.setdefault(first, [])
+        for twin in twins:
+            if _have_same_types(self.values[twin], value):
+                return twin
+        twins.append(len(self.values))
+        self.values.append(value)
+        return twins[-1]
+
+
+def _have_same_types(one: Any, other: Any) -> bool:
+    """Whether equal values are the same in a state. True and 1 are not, even inside others."""
+    if one is other:
+        return True
+    if type(one) is tuple and type(other) is tuple:
+        return all(map(is_, one, other)) or all(map(_have_same_types, one, other))
+    if isinstance(one, frozenset):
+        own = {*map(id, one)}
+        fresh = [member for member in other if id(member) not in own]
+        members = dict(zip(one, one, strict=True)) if fresh else {}
+        return all(_have_same_types(members[member], member) for member in fresh)
+    if isinstance(one, Map):
+        return all(_have_same_types(item, other[key]) for key, item in one.items())
+    _require_distinct_types(one, other)
+    return type(one) is type(other) or not {type(one), type(other)} & {bool, tuple}
 
 
 def _require_distinct_types(one: Any, other: Any) -> None:
@@ -66,10 +101,15 @@ def _require_distinct_types(one: Any, other: Any) -> None:
 
 
 class Variables:
-    """The columns of a specification that have been found so far."""
+    """The columns of a specification that have been found so far.
 
-    def __init__(self, spec: type[Spec]) -> None:
+    `whole`: the variables that have no columns for their entries.
+    """
+
+    def __init__(self, spec: type[Spec], whole: frozenset[str] = frozenset()) -> None:
         self.spec = spec
+        self.whole = whole
+        self.reserve = Reserve()
         self.columns: list[Values] = []
         self.bases = {name: self._add() for name in spec.__variables__}
         self.entries: dict[str, dict[Hashable, int]] = {name: {} for name in spec.__variables__}
@@ -80,21 +120,39 @@ class Variables:
         fields = {name: property(partial(_get, name=name)) for name in spec.__variables__}
         for name, value in {"replace": replace_tracked, **fields}.items():
             setattr(self._kind, name, value)
+        self.plain_kind: Any = type(spec.__name__, (spec,), own)
+        self.plain_kind.replace = _replace_plain
 
     def _add(self, *values: Any) -> int:
         self.columns.append(Values(*values))
         return len(self.columns) - 1
 
     def entry(self, name: str, key: Hashable) -> int:
-        """The column of a key or member."""
+        """The column of a key or member. Raises TooManyEntries."""
         known = self.entries[name].get(key)
         if known is None:
+            if len(self.entries[name]) >= ENTRIES_MAX:
+                raise TooManyEntries(name)
             key = untracked(key)
             known = self.entries[name][key] = self._add(ABSENT)
             self._keys[known] = key
         elif isinstance(key, tuple):
             _require_distinct_types(self._keys[known], key)
         return known
+
+    def write(self, name: str, key: Hashable, item: Any) -> tuple[int, int]:
+        """The column of an entry, and the number of an untracked value there."""
+        column = self.entry(name, key)
+        return column, 0 if item is ABSENT else self.columns[column].number(item)
+
+    def split(self, name: str, value: Any) -> tuple[dict[Hashable, Any], Any]:
+        """The entries of an untracked value, and what the column of the variable holds."""
+        if name not in self.whole:
+            if type(value) is Map:
+                return value._entries.copy(), Map
+            if type(value) is frozenset or type(value) is OrderedSet:
+                return dict.fromkeys(value, True), frozenset
+        return {}, value
 
     def sizes(self, ahead: bool = False) -> list[int]:
         """The number of values of each column; `ahead`: with room for those expected soon."""
@@ -117,12 +175,10 @@ class Variables:
         """A state as numbers."""
         row = {}
         for name, value in variables_of(state).items():
-            entries, kind = _entries(value)
+            entries, rest = self.split(name, value)
             base = self.bases[name]
-            row[base] = self.columns[base].number(value if kind is None else kind)
-            for key, item in entries.items():
-                column = self.entry(name, key)
-                row[column] = self.columns[column].number(item)
+            row[base] = self.columns[base].number(rest)
+            row.update(self.write(name, key, item) for key, item in entries.items())
         return tuple([row.get(column, 0) for column in range(len(self.columns))])
 
     def state(self, spec: type[S], row: Row) -> S:
@@ -138,14 +194,11 @@ class Variables:
             if isinstance(value, TrackedEntries) and value.is_of(reading, name):
                 entries = value.changed
             else:
-                value = untracked(value)
-                entries, kind = _entries(value)
-                base = self.columns[self.bases[name]]
-                found[self.bases[name]] = base.number(value if kind is None else kind)
+                entries, rest = self.split(name, untracked(value))
+                base = self.bases[name]
+                found[base] = self.columns[base].number(rest)
                 entries = dict.fromkeys(reading.entries(name), ABSENT) | entries
-            for key, new in entries.items():
-                column = self.entry(name, key)
-                found[column] = 0 if new is ABSENT else self.columns[column].number(new)
+            found.update(self.write(name, key, untracked(new)) for key, new in entries.items())
         return tuple(found.items())
 
 
@@ -306,13 +359,27 @@ class TrackedSet(TrackedEntries, AbstractSet[Any]):
         return frozenset(self._all())
 
 
-def _entries(value: Any) -> tuple[dict[Hashable, Any], type | None]:
-    """The entries of a Map or frozenset, and which of the two it is."""
-    if type(value) is Map:
-        return dict(value.items()), Map
-    if type(value) is frozenset:
-        return dict.fromkeys(value, True), frozenset
-    return {}, None
+class OrderedSet(frozenset[Any]):
+    """A frozenset that is iterated in the order of its columns, as a TrackedSet is.
+
+    So an action that takes the first member does the same with and without a table.
+    """
+
+    __slots__ = ("_members",)
+    _members: list[Any]
+
+    @classmethod
+    def of(cls, members: list[Any]) -> OrderedSet:
+        """The set of these members, in this order."""
+        made = cls(members)
+        made._members = members
+        return made
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self._members)
+
+    def __repr__(self) -> str:
+        return repr(frozenset(self))
 
 
 def untracked(value: Any) -> Any:
@@ -344,6 +411,18 @@ def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
 
 def _get(state: Any, name: str) -> Any:
     return state._changed[name] if name in state._changed else state._read_set.get(name)
+
+
+def _replace_plain(state: Any, /, **values: Any) -> Any:
+    """`Spec.replace` without the constructor, which takes longer than most actions."""
+    names = state.__variables__
+    new = object.__new__(type(state))
+    own = new.__dict__
+    own.update(state.__dict__)
+    own.update(values)
+    if len(own) > len(names):  # there is a cached property, or a name is wrong
+        return type(state)(**variables_of(state) | values)
+    return new
 
 
 def replace_tracked(state: Any, /, **values: Any) -> Any:

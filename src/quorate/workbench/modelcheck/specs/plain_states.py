@@ -1,0 +1,79 @@
+"""Converts between rows and ordinary states, for the functions that are called without a table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import Any
+
+import numpy as np
+
+from quorate.kernel.maps import Map
+from quorate.workbench.modelcheck.specs.variables import ABSENT, OrderedSet, Variables, Writes
+from quorate.workbench.modelcheck.state_table import Numbers
+from quorate.workbench.spec import Spec
+
+
+def plain_states(variables: Variables, table: Numbers) -> list[Spec]:
+    """The states of some rows. `table[column, place]` is a number; later columns are 0."""
+    names = tuple(variables.bases)
+    states = []
+    for values in zip(*(_values_of(variables, name, table) for name in names), strict=True):
+        state = object.__new__(variables.plain_kind)
+        state.__dict__.update(zip(names, values, strict=True))
+        states.append(state)
+    return states
+
+
+def _values_of(variables: Variables, name: str, table: Numbers) -> Iterator[Any]:
+    """The value of one variable in each row."""
+    base = variables.bases[name]
+    bases = [*map(variables.columns[base].values.__getitem__, table[base].tolist())]
+    entries = {key: at for key, at in variables.entries[name].items() if at < len(table)}
+    columns = list(entries.values())
+    numbers = table.take(np.array(columns, np.int64), axis=0).T
+    places, present = np.nonzero(numbers)
+    keys = np.fromiter(entries, object, len(entries)).take(present).tolist()
+    items = []
+    if any(value is Map for value in bases):
+        known = [variables.columns[column].values for column in columns]
+        pairs = zip(present.tolist(), numbers[places, present].tolist(), strict=True)
+        items = [known[entry][number] for entry, number in pairs]
+    spans = pairwise(np.searchsorted(places, np.arange(len(numbers) + 1)).tolist())
+    for value, (start, end) in zip(bases, spans, strict=True):
+        if value is frozenset:
+            yield OrderedSet.of(keys[start:end])
+        elif value is Map:
+            yield Map(zip(keys[start:end], items[start:end], strict=True))
+        else:
+            yield value
+
+
+def differences(variables: Variables, before: Spec, after: Spec) -> Writes:
+    """The changes from a state that `plain_states` made to a successor of it."""
+    found = []
+    was = before.__dict__
+    now = after.__dict__
+    for name, base in variables.bases.items():
+        old = was[name]
+        new = now[name]
+        if new is old:
+            continue
+        if name in variables.whole:
+            found.append((base, variables.columns[base].number(new)))
+        elif type(old) is OrderedSet and type(new) is frozenset:  # the usual case, but faster
+            added = new - old
+            found += [variables.write(name, member, True) for member in added]
+            if len(old) + len(added) > len(new):
+                found += [(variables.entry(name, member), 0) for member in old - new]
+        else:
+            old_entries, old_base = variables.split(name, old)
+            new_entries, new_base = variables.split(name, new)
+            if new_base is not old_base:
+                found.append((base, variables.columns[base].number(new_base)))
+            for key, item in new_entries.items():
+                if old_entries.pop(key, ABSENT) is not item:
+                    found.append(variables.write(name, key, item))
+            if old_entries:
+                found += [(variables.entry(name, key), 0) for key in old_entries]
+    return tuple(found)
