@@ -11,6 +11,7 @@ The verdicts are the published ones too: every property holds, unless `violates`
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -153,6 +154,35 @@ def test_a_specification_has_the_published_size(model: Published) -> None:
 @pytest.mark.parametrize("model", LARGE, ids=lambda model: model.source)
 def test_a_large_specification_has_the_published_size(model: Published) -> None:
     look(model)
+
+
+@pytest.mark.parametrize(
+    ("name", "old", "new", "violates"),
+    [
+        ("allocator.py", 'fair="strong"', "fair=True", "clients obtain(c1, r1)"),
+        ("alternating_bit.py:AlternatingBit", 'fair="strong"', "fair=True", "implements transfer"),
+        ("barrier.py", "if len(self.waiting) == self.n", "if self.waiting", "nobody leaves early"),
+    ],
+)
+def test_a_published_verdict_depends_on_the_model(
+    name: str, old: str, new: str, violates: str, tmp_path: Path
+) -> None:
+    file = name.partition(":")[0]
+    (tmp_path / file).write_text((GALLERY / file).read_text().replace(old, new))
+    spec: Any = spec_in(str(tmp_path / name))
+    verdicts = {v.name: v.verdict for v in check_spec(spec(), keep_going=True).verdicts}
+    assert verdicts[violates] == "violated"
+
+
+def test_paxos_does_not_implement_voting_if_proposers_ignore_earlier_votes() -> None:
+    paxos: Any = spec_in(f"{GALLERY / 'paxos_refinement.py'}:PaxosImplementsVoting")
+
+    def heard(self: Any, a: str, ballot: int) -> Any:
+        return paxos.heard(self, a, ballot) and (-1, "")
+
+    violation = check_spec(type("Forgetful", (paxos,), {"heard": heard})()).violation
+    assert violation is not None
+    assert violation.name == "implements voting"
 
 
 def test_every_specification_of_the_gallery_is_tested() -> None:
