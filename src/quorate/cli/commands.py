@@ -179,6 +179,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
                 "quorate check paxos --set proposers=1",
                 "quorate check paxos --mutant quorum_too_small --trace bug.html",
                 "quorate check my_protocol.py",
+                "quorate check my_specification.py --keep-going",
             ],
         ),
         "simulate": Command(

@@ -90,7 +90,7 @@ def find_warnings(
     for name in vacuous:
         yield f"{name!r} reads nothing"
     if not declared(spec, Property):
-        yield f"{spec.__name__} has no properties: states are only counted, not judged"
+        yield f"{spec.__name__} has no properties: only deadlocks and exceptions are found"
     for name in _unused(spec):
         yield f"{name} is never called: does it lack @action, or @always?"
 
