@@ -213,7 +213,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "flp": Command(
             f"{STUDIES}.flp.command:flp_command",
             "Show what a protocol gives up under FLP.",
-            ["quorate flp two_phase_commit"],
+            ["quorate flp two_phase_commit", "quorate flp paxos"],
         ),
         "impossible": Command(
             f"{STUDIES}.three_generals.command:impossible_command",

@@ -136,3 +136,28 @@ def test_the_command_shows_violations_valences_and_the_run(
     assert (data["gives_up"], data["bivalent"]) == (DISAGREES, ["011"])
     assert run(["flp", VOTE, "--inputs", "000"]) == BAD_ARGUMENTS
     assert run(["flp", VOTE, "--inputs", "votes=000"]) == 2
+
+
+@pytest.mark.slow
+def test_the_command_shows_the_duel_of_paxos(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["flp", "paxos"]) == 0
+    out = capsys.readouterr().out
+    assert "No node stops, and none ever decides:" in out
+    assert "This is the world duel." in out
+
+
+@pytest.mark.parametrize(
+    ("arguments", "says"),
+    [
+        ("paxos --world small --states-max 5", "may still happen: each proposer leads rounds"),
+        ("paxos --set learners=0 --states-max 5000", "quorate flp paxos --world main --stages 30"),
+        ("two_phase_commit --states-max 5", "the search ended at"),
+        ("ricart_agrawala --states-max 5", "No node decides in any run"),
+        (f"{VOTE} --inputs votes=000", "Only one decision is possible."),
+    ],
+)
+def test_a_search_that_finds_nothing_says_why(
+    arguments: str, says: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run(["flp", *arguments.split()]) == 2
+    assert says in " ".join(capsys.readouterr().out.split())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Annotated, Any, Protocol, TypeVar
@@ -17,10 +18,12 @@ from quorate.workbench.studies.flp import adversary, point_of_no_return, trilemm
 from quorate.workbench.studies.flp.trilemma import STATES_MAX
 
 ONE = "this one"
+STAGES = 30
 
 
 WorldName = Annotated[
-    str | None, typer.Option(metavar="NAME", help="Default: small if it exists, otherwise main.")
+    str | None,
+    typer.Option(metavar="NAME", help="Default: the first of duel, small and main that exists."),
 ]
 Inputs = Annotated[
     str | None,
@@ -60,7 +63,9 @@ def flp_command(
     pending message, after such other steps as keep the decision open.
     """
     if world is None:
-        world = "small" if "small" in worlds_of(protocol) else "main"
+        # A duel has no end, which the point of no return needs, and few settings.
+        preferred = ("small",) if point or settings or inputs else ("duel", "small")
+        world = next((name for name in preferred if name in worlds_of(protocol)), "main")
     headers = _headers(protocol, world, display.parse_settings(settings), inputs)
     worlds = {
         name: build_world(header.protocol, header.world, header.settings)
@@ -76,7 +81,19 @@ def flp_command(
     result = trilemma.flp(worlds, network=network, states_max=states_max, headers=headers)
     run = result.given_up.trace if result.given_up else None
     _print(result, trilemma.show, run, trace, json)
+    if not json:
+        _advise(result, protocol, world)
     return 0 if result.given_up else 2
+
+
+def _advise(result: trilemma.FlpResult, protocol: str, world: str) -> None:
+    """Name the world that was searched and, if it showed nothing, where else to look."""
+    print()
+    others = ", ".join(name for name in worlds_of(protocol) if name != world)
+    terminal.say(f"This is the world {world}." + (f" For --world: {others}." if others else ""))
+    if result.given_up is None and result.limits:
+        terminal.say("To look for a run that never decides, beyond the bounds of this search:")
+        print(f"  quorate flp {shlex.quote(protocol)} --world main --stages {STAGES}")
 
 
 def _point_of_no_return(

@@ -67,10 +67,14 @@ class Initial(msgspec.Struct, frozen=True):
 
 
 class FlpResult(msgspec.Struct, frozen=True):
-    """Each of VIOLATIONS, in that order, and the initial configurations of a protocol."""
+    """Each of VIOLATIONS, in that order, and the initial configurations of a protocol.
+
+    `limits` says what kept the search from covering all runs.
+    """
 
     violations: tuple[Violation, ...]
     initials: tuple[Initial, ...]
+    limits: tuple[str, ...] = ()
 
     @property
     def given_up(self) -> Violation | None:
@@ -89,6 +93,7 @@ class FlpResult(msgspec.Struct, frozen=True):
             "violations": {each.name: each.result for each in self.violations},
             "decisions": {one.name: one.decisions for one in self.initials},
             "bivalent": self.bivalent,
+            "limits": self.limits,
         }
 
 
@@ -109,7 +114,7 @@ def flp(
     that flips coins, to which the theorem does not apply.
     """
     found: dict[str, Violation] = {}
-    excluded = set(VIOLATIONS)
+    limits: list[str] = []
     initials = []
     for name, world in worlds.items():
         links = world.network if network is None else network
@@ -120,18 +125,21 @@ def flp(
             search = _Search(runs, decision)
             decisions |= search.decisions
             complete = runs.graph.stop_reason is None and runs.ballots is None
-            if not complete or world.bounds:
-                excluded.clear()
+            limits += world.bounds
+            if runs.graph.stop_reason is not None:
+                limits.append(f"the search ended at {runs.graph.stop_reason}")
+            if runs.ballots is not None:
+                limits.append("ballots grow without end, so only some runs without a crash count")
             for violation, trace in search.violations(header):
                 found.setdefault(violation, Violation(violation, "found", name, trace))
             if found:
                 break
         initials.append(Initial(name, tuple(sorted(decisions, key=str)), complete))
     violations = (
-        found.get(each) or Violation(each, "excluded" if each in excluded else "not found")
+        found.get(each) or Violation(each, "not found" if limits else "excluded")
         for each in VIOLATIONS
     )
-    return FlpResult(tuple(violations), tuple(initials))
+    return FlpResult(tuple(violations), tuple(initials), tuple(dict.fromkeys(limits)))
 
 
 class _Stopping(Model):
@@ -221,6 +229,27 @@ class _Search:
         return self._runs.trace(lasso, named)
 
 
+def _why_nothing(result: FlpResult) -> str | None:
+    """Why the theorem does not promise a violation here, if that is known."""
+    decisions = {decision for one in result.initials for decision in one.decisions}
+    if not decisions:
+        return (
+            "No node decides in any run that was searched. The theorem is about protocols that "
+            "output `Decided`, as those for consensus and commit do."
+        )
+    if result.given_up or result.limits:
+        return None
+    if len(decisions) == 1:
+        return (
+            "Only one decision is possible. The theorem is about protocols that can decide either "
+            "way: give other initial configurations with --inputs."
+        )
+    return (
+        "This world assumes more than the theorem allows, such as synchronous rounds, accurate "
+        "news of failures, or nodes that cannot crash."
+    )
+
+
 def show(result: FlpResult) -> None:
     """Print the violations and the initial configurations, and the run of the first violation."""
     terminal.table(
@@ -239,7 +268,13 @@ def show(result: FlpResult) -> None:
             for one in result.initials
         ],
     )
+    if result.limits:
+        print()
+        terminal.say(f"What was not found may still happen: {'; '.join(result.limits)}.")
     given_up = result.given_up
+    if why := _why_nothing(result):
+        print()
+        terminal.say(why)
     if given_up is not None and given_up.trace is not None:
         print(f"\n{given_up.name[0].upper()}{given_up.name[1:]}:\n")
         display.print_diagram(given_up.trace)
