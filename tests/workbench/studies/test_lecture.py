@@ -5,8 +5,12 @@ from __future__ import annotations
 import pytest
 
 from quorate.cli import run
+from quorate.kernel import Context, NodeId
 from quorate.protocols import names
-from quorate.workbench.studies.lecture import Finding, claims, find_claim, verdict_of
+from quorate.protocols.paxos import Promise, Proposer
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import paxos, swapped, two_phase_commit
+from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.outline import HEADINGS, SHOWN_BY, WORDS_ALONE
 
 LONG = {
@@ -52,6 +56,42 @@ FIRST = {claim.section: claim.name for claim in reversed(claims())}
 )
 def test_a_claim_holds(name: str) -> None:
     assert run(["lecture", name]) == 0
+
+
+class TakesOldestVote(Proposer):
+    """Adopts the vote with the lowest ballot."""
+
+    def on_promise(self, ctx: Context, src: NodeId, m: Promise) -> None:
+        votes = [vote for _, vote in (*self.promises, (src, m.vote)) if vote is not None]
+        oldest = min(votes, default=None)
+        if m.ballot == self.ballot:
+            self.promises = frozenset((node, oldest) for node, _ in self.promises)
+        Proposer.on_promise(self, ctx, src, Promise(m.ballot, oldest))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "broken"),
+    [
+        ("a-suitable-value", TakesOldestVote),
+        ("paxos-is-safe", TakesOldestVote),
+        ("ballots-are-unique", paxos.ReusesBallot),
+        ("agents-log-before-they-answer", paxos.ForgetsPromise),
+        ("agents-deny-old-ballots", paxos.AcceptsLate),
+        ("nodes-restart", paxos.ForgetsVote),
+        ("log-locally-commit-globally", two_phase_commit.CoordinatorForgets),
+        ("commit-if-unanimous", two_phase_commit.DoesNotWait),
+    ],
+)
+def test_a_claim_fails_if_the_real_protocol_is_broken(
+    name: str, broken: type, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The broken role takes the place of the real one in every world that is checked."""
+    monkeypatch.setattr(
+        evidence, "check", lambda world, **how: check(swapped(world, broken), **how)
+    )
+    wrong = [each for each in find_claim(name).show() if not each.agrees]
+    assert any(each.found.startswith("violated") for each in wrong)
 
 
 def test_names_are_unique_and_all_named_protocols_exist() -> None:

@@ -4,8 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
+import msgspec
+
+from quorate.kernel import always
 from quorate.kernel.cost import QUANTITIES, Cost
-from quorate.protocols import find
+from quorate.properties.consensus import Decided
+from quorate.protocols import build_world, find
+from quorate.protocols.paxos import Proposer
+from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.fault_script import Crash, Delivery, Moment, Partition
 from quorate.workbench.studies.cost import cost_rows
@@ -100,6 +106,51 @@ def _degenerate() -> tuple[Finding, ...]:
         )
         for colocated, where in ((False, ""), (True, ", with a participant"))
         for participants in (2, 3, 5, 8)
+    )
+
+
+def _without_a_veto() -> Finding:
+    """Plain Paxos, in which two participants propose their votes."""
+    world = build_world("paxos", "small")
+    for proposer, vote in zip(world.processes, ("commit", "abort"), strict=False):
+        assert isinstance(proposer, Proposer)
+        proposer.value = vote
+    veto = always(
+        UNANIMOUS, lambda view: all(each.value != "commit" for _, each in view.outputs(Decided))
+    )
+    result = check(msgspec.structs.replace(world, properties=(veto,)))
+    return Finding(
+        what=f"plain Paxos, in which one proposes commit and another abort: {UNANIMOUS}",
+        expected="violated",
+        found=next(each.verdict for each in result.verdicts if each.name == UNANIMOUS),
+        detail="the first leader to control a majority dictates the value",
+    )
+
+
+def _with_a_veto() -> tuple[Finding, ...]:
+    """The exercise, solved: votes decide which value a leader may propose, and Paxos does the rest.
+
+    Only a coordinator with all votes proposes commit. A later leader proposes what an acceptor
+    reports, as always in Paxos, and otherwise abort, which is never wrong.
+    """
+    runs = (
+        ("all vote to commit, and only then is commit proposed", "commits", ()),
+        ("one does not vote", "aborts", (crash("rm2", "Prepare", before=True),)),
+        (
+            "the coordinator fails for good before it proposes: a leader proposes abort",
+            "aborts",
+            (crash("tm", "Prepared", 2, before=True),),
+        ),
+        (
+            "it fails for good once a majority has accepted commit: a leader completes that",
+            "commits",
+            (crash("tm", "vote"), crash("l1", "Accepted", before=True)),
+        ),
+    )
+    return (
+        *(scripted(what, REPLICATED, end, *faults, settings=APART) for what, end, faults in runs),
+        checked("every schedule", REPLICATED, UNANIMOUS, "holds", settings={"participants": 1}),
+        simulated(RANDOM_FAULTS, REPLICATED, 30),
     )
 
 
@@ -523,6 +574,14 @@ CLAIMS = (
         source=f"{GRAY}, section 5",
         protocols=(TWO_PHASE, PAXOS_COMMIT),
         show=_degenerate,
+    ),
+    Claim(
+        name="multiple-choice-voting",
+        section="From 2PC to Paxos Commit",
+        says="Paxos gains a veto if commit may be proposed only after a unanimous vote.",
+        source=f"The lecture's exercise; {GRAY}, section 4",
+        protocols=("paxos", REPLICATED),
+        show=lambda: (_without_a_veto(), *_with_a_veto()),
     ),
     Claim(
         name="who-takes-part",

@@ -4,20 +4,25 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 import msgspec
 
-from quorate.kernel import Header, Network, NodeId, Trace
+from quorate.kernel import Header, Network, NodeId, Trace, World
 from quorate.properties.commit import ending
+from quorate.protocols import configured
 from quorate.workbench.modelcheck import check
-from quorate.workbench.mutants import build_world
+from quorate.workbench.mutants import build_world, find_mutants
 from quorate.workbench.sim import Task, campaign
 from quorate.workbench.sim.campaigns import CHUNK
 from quorate.workbench.sim.editable_trace import violation_kind
 from quorate.workbench.sim.fault_script import Fault, run_scripted
 from quorate.workbench.studies.flp.trilemma import flp
 from quorate.workbench.studies.lecture.claim import Finding
+
+CONTROL_STATES = 20_000
+"""How many more states of the real protocol are searched than it took to catch its mutant."""
 
 
 def checked(
@@ -32,7 +37,10 @@ def checked(
     crashes: int | None = None,
     network: Network | None = None,
 ) -> Finding:
-    """Check the property named `judged` in all schedules of a world."""
+    """Check the property named `judged` in all schedules of a world.
+
+    The violation of a mutant counts only if the real protocol has none in its place.
+    """
     header = Header(
         protocol=protocol,
         world="main" if mutant else world,
@@ -41,17 +49,22 @@ def checked(
         executor="check",
     )
     built = build_world(protocol, header.world, header.settings, mutant)
-    # Other properties may break after as few steps, and engines may report either.
-    only = tuple(prop for prop in built.properties if prop.name == judged)
-    only_that = msgspec.structs.replace(built, properties=only)
-    result = check(only_that, crashes=crashes, network=network, header=header)
+    search = partial(check, crashes=crashes, network=network)
+    result = search(_with_only(built, judged), header=header)
     verdict = next(each for each in result.verdicts if each.name == judged)
-    found = verdict.verdict
+    found: str = verdict.verdict
     detail = f"{result.distinct:,} states"
     if verdict.trace is not None:
         detail = f"in as few as {len(verdict.trace.records)} steps"
     elif result.bounds:
         detail += f"; {', '.join(result.bounds)}"
+    if found == "violated" and mutant and (control := _control(protocol, mutant, settings, built)):
+        real = search(_with_only(control, judged), states_max=result.distinct + CONTROL_STATES)
+        if any(each.verdict == "violated" for each in real.verdicts if each.name == judged):
+            found = "violated by the real protocol, too"
+        else:
+            extent = "the first" if real.stop_reason else "any of its"
+            detail += f"; by the real protocol, not in {extent} {real.distinct:,} states"
     words = ["quorate", "check", protocol]
     words += ["--mutant", mutant] if mutant else [] if world == "small" else ["--world", world]
     words += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
@@ -65,6 +78,19 @@ def checked(
         command=shlex.join(words),
         trace=verdict.trace,
     )
+
+
+def _with_only(world: World, judged: str) -> World:
+    """Drop the other properties: they may break after as few steps, and engines report either."""
+    only = tuple(prop for prop in world.properties if prop.name == judged)
+    return msgspec.structs.replace(world, properties=only)
+
+
+def _control(protocol: str, mutant: str, settings: Mapping[str, Any], built: World) -> World | None:
+    """The real protocol in the configuration of a mutant; None if only that is wrong with it."""
+    maker = next(each.control for each in find_mutants(protocol) if each.name == mutant)
+    control = configured(maker, settings)
+    return None if control.processes == built.processes else control
 
 
 def scripted(

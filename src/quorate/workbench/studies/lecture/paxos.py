@@ -30,6 +30,18 @@ def _safe() -> tuple[Finding, ...]:
         checked(
             "every schedule of two rivals and a crash", "paxos", "agreement", "holds", crashes=1
         ),
+        _three_rivals(),
+    )
+
+
+def _three_rivals() -> Finding:
+    """It takes a third ballot for a leader to hear of two different votes, and have to choose."""
+    return checked(
+        "every schedule of three rivals, each of which asks another majority",
+        "paxos",
+        "agreement",
+        "holds",
+        settings={"proposers": 3, "thrifty": True, "learners": 0},
     )
 
 
@@ -262,6 +274,7 @@ CLAIMS = (
         source=SIMPLE,
         protocols=("paxos",),
         show=lambda: (
+            _three_rivals(),
             _lacking("ignores_votes", "a leader that ignores accepted values"),
             _lacking("takes_first_vote", "a leader that adopts any of them, not the latest"),
         ),

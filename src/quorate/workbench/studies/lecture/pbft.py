@@ -4,8 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 
+import msgspec
+
+from quorate.kernel import Byzantine, Network, NodeId, Threshold, World
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world, find
+from quorate.protocols.pbft.client import Client
+from quorate.protocols.pbft.replica import Replica
+from quorate.workbench.modelcheck import check
 from quorate.workbench.sim.failure_free import failure_free_diagram, failure_free_run
 from quorate.workbench.sim.fault_script import (
     Crash,
@@ -16,10 +22,12 @@ from quorate.workbench.sim.fault_script import (
     run_scripted,
 )
 from quorate.workbench.studies.lecture.claim import Claim, Finding
-from quorate.workbench.studies.lecture.evidence import simulated
+from quorate.workbench.studies.lecture.evidence import checked, simulated
 from quorate.workbench.traces.cost import measure
 
 PBFT = "pbft"
+SIGNED = "signed_generals"
+AGREEMENT = "replica agreement"
 CASTRO = "Castro and Liskov, Practical Byzantine Fault Tolerance, TOCS 20(4) 2002"
 STEPS = {"Request": 1, "PrePrepare": 3, "Prepare": 9, "Commit": 12, "Reply": 4}
 """The number of messages in each step, with a client and four replicas."""
@@ -81,7 +89,94 @@ def _answered(what: str, delay: Fault, expected: int) -> Finding:
     )
 
 
+class _AtLeast(Byzantine, frozen=True, tag=True, kw_only=True):
+    """Quorums of a chosen size, whether or not that is safe."""
+
+    votes: int
+
+    def holds(self, voters: frozenset[NodeId]) -> bool:
+        return len(voters) >= self.votes
+
+
+def _among_three(world: World, quorum: int) -> World:
+    """A world of four replicas without r4. PBFT itself refuses to run with so few."""
+    names = ("r1", "r2", "r3")
+    quorums = {"strong": _AtLeast(names, 0, votes=quorum), "weak": Threshold(names, 2)}
+    members = [each for each in world.processes if each.me != "r4"]
+    for each in members:
+        assert isinstance(each, Replica | Client)
+        each.group = msgspec.structs.replace(each.group, **quorums)
+    lies = {
+        traitor: tuple((to, message) for to, message in said if to != "r4")
+        for traitor, said in world.byzantine.items()
+    }
+    return msgspec.structs.replace(
+        world, processes=tuple(members), byzantine=lies, crashable=frozenset(names)
+    )
+
+
+def _waiting_for_two() -> Finding:
+    """Three replicas that sign their messages. The primary tells the others different things."""
+    world = _among_three(build_world(PBFT, "small"), quorum=2)
+    agreement = tuple(each for each in world.properties if each.name == AGREEMENT)
+    result = check(msgspec.structs.replace(world, properties=agreement))
+    return Finding(
+        what=f"three replicas that sign and wait for two; one is a traitor: {AGREEMENT}",
+        expected="violated",
+        found=next(each.verdict for each in result.verdicts if each.name == AGREEMENT),
+        detail="two quorums may share only the traitor",
+    )
+
+
+def _waiting_for_three(what: str, expected: int, *faults: Fault) -> Finding:
+    """Three replicas that sign their messages, and act only on the votes of all."""
+    four = build_world(PBFT, settings={"signed": True, "clients": 1, "operations": 1})
+    view = run_scripted(_among_three(four, quorum=3), faults, until_ms=10_000).monitor.view()
+    return Finding(
+        what=f"three that sign and wait for all; {what}: requests answered, of 1",
+        expected=str(expected),
+        found=str(len(view.outputs(Accepted))),
+    )
+
+
+def _signed() -> tuple[Finding, ...]:
+    """Signatures lift the bound in synchronous rounds only.
+
+    A signature proves who said something, but not that a silent node has nothing to say. So a
+    quorum must do without f nodes, and two such quorums share a loyal node only if n > 3f.
+    """
+    return (
+        checked("three generals that sign, in synchronous rounds", SIGNED, "agreement", "holds"),
+        checked(
+            "the same, but messages may be late",
+            SIGNED,
+            "agreement",
+            "violated",
+            network=Network.FIFO,
+        ),
+        _waiting_for_two(),
+        _waiting_for_three("all are loyal", 1),
+        _waiting_for_three("one is silent", 0, Crash(at=Moment(node="r3", event="start"))),
+        simulated(
+            "four that sign and wait for three; one is a traitor",
+            PBFT,
+            10,
+            settings={"signed": True},
+            adversaries={"r1": "equivocator"},
+        ),
+    )
+
+
 CLAIMS = (
+    Claim(
+        name="signatures-keep-the-bound",
+        section="Summary: Byzantine Consensus",
+        says="Unless rounds are synchronous, it takes n > 3f even with signed messages.",
+        source="Dwork, Lynch and Stockmeyer, Consensus in the Presence of Partial Synchrony, "
+        "JACM 35(2) 1988, section 4",
+        protocols=(SIGNED, PBFT),
+        show=_signed,
+    ),
     Claim(
         name="compare-notes-and-vote",
         section="Byzantine Fault Tolerance",
