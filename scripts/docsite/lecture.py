@@ -8,9 +8,9 @@ from collections.abc import Callable
 from docsite.diagrams import sequence
 from docsite.markup import block, escape, figure, fill
 from quorate.protocols import find
-from quorate.workbench.display import world_of
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
+from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import build_diagram
 
 

@@ -57,8 +57,10 @@ MAY_IMPORT: dict[str, set[str]] = {
         *CORE, "workbench.adversary", "workbench.lint", "workbench.mutants", "workbench.traces",
     },
     "workbench.display": {
-        *CATALOGUE, "workbench.adversary", "workbench.mutants", "workbench.traces",
+        *CATALOGUE, "workbench.trace_world", "workbench.traces",
     },
+    "workbench.trace_world": {*CATALOGUE, "workbench.adversary", "workbench.mutants"},
+    "workbench.playground": {*CATALOGUE, "workbench"},
     "workbench.studies": {*CORE, "workbench"},
     "testing": {"kernel", "runtime", "service"},
     "cli": {*CORE, "service", "testing", "workbench"},

@@ -4,12 +4,9 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Sequence
-from functools import reduce
-from operator import or_
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
-import msgspec
 import typer
 
 from quorate._util.terminal import warn, width, wrapped
@@ -17,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.kernel.parameters import unquoted
 
 if TYPE_CHECKING:
-    from quorate.kernel import Header, Trace, World
+    from quorate.kernel import Trace
 
 PROTOCOL_HELP = "One of quorate protocols, or your own FILE.py."
 
@@ -98,26 +95,9 @@ def lines_of(trace: Trace) -> tuple[str, ...]:
     return tuple(record.line for record in trace.records)
 
 
-def world_of(header: Header) -> World:
-    """The world of a trace, including its traitors."""
-    from quorate.kernel import decode_hook, messages_of
-    from quorate.workbench.adversary import with_adversaries
-    from quorate.workbench.adversary.arbitrary_sender import with_traitors
-    from quorate.workbench.mutants import build_world
-
-    world = build_world(header.protocol, header.world, header.settings, header.mutant)
-    if header.lies:
-        kinds: Any = reduce(or_, messages_of(world.processes))
-        lies = {
-            name: tuple((to, msgspec.convert(raw, kinds, dec_hook=decode_hook)) for to, raw in each)
-            for name, each in header.lies.items()
-        }
-        world = msgspec.structs.replace(world, byzantine=lies, symmetry=())
-    return with_traitors(with_adversaries(world, header.adversaries))
-
-
 def print_diagram(trace: Trace, lines_max: int = 0) -> None:
     """Print a space-time diagram on stdout; with `lines_max`, only its first and last lines."""
+    from quorate.workbench.trace_world import world_of
     from quorate.workbench.traces.diagram_model import build_diagram
     from quorate.workbench.traces.text_diagram import text_diagram
 
@@ -128,6 +108,7 @@ def print_diagram(trace: Trace, lines_max: int = 0) -> None:
 def write_trace(trace: Trace, path: Path) -> None:
     """Write a trace file in the format that its name sets. Warns if it cannot be replayed."""
     from quorate.kernel import messages_of
+    from quorate.workbench.trace_world import world_of
     from quorate.workbench.traces import export, reader
 
     processes = world_of(trace.header).processes

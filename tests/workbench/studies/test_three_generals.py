@@ -12,10 +12,10 @@ from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.kernel import Header, messages_of
 from quorate.protocols import build_world
-from quorate.workbench.display import world_of
 from quorate.workbench.sim import replay
 from quorate.workbench.studies.three_generals.census import Census, agrees, census, obeys, protocols
 from quorate.workbench.studies.three_generals.hexagon import Scene, hexagon, refuted
+from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.reader import read_trace
 
 TRUST = '''

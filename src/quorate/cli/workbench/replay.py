@@ -15,6 +15,7 @@ from quorate.kernel import Header, messages_of
 from quorate.workbench import display
 from quorate.workbench.sim import Task
 from quorate.workbench.sim.replayer import load_recording, replay
+from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge
@@ -79,7 +80,7 @@ def _replay_trace(
             f"{trace} does not say which file it is from: in Python, give check or simulate "
             f'header=Header(protocol="FILE.py", executor="{header.executor}")'
         )
-    world = display.world_of(header)
+    world = world_of(header)
     recorded = read_trace(trace, messages_of(world.processes))
     outcome = replay(world, recorded)
     if outcome.difference:

@@ -13,6 +13,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Trace
 from quorate.workbench import display
 from quorate.workbench.sim import Shrunk, faults_in, shrink
+from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.export import is_replayable
 
 STEPS_SHOWN = 30
@@ -42,7 +43,7 @@ def shrunk_as_data(shrunk: Shrunk) -> dict[str, Any]:
         "after": shrunk.after,
         "runs": shrunk.runs,
         "settings": trace.header.settings,
-        "faults": faults_in(display.world_of(trace.header), trace),
+        "faults": faults_in(world_of(trace.header), trace),
         "steps": display.lines_of(trace),
     }
 
@@ -70,7 +71,7 @@ def print_shrunk(shrunk: Shrunk, path: Path | None) -> None:
         if later := len(trace.records) - len(lines):
             print(f"      … {later:,} later steps; --trace FILE keeps them")
     print()
-    faults = faults_in(display.world_of(header), trace)
+    faults = faults_in(world_of(header), trace)
     print("Faults that matter:" if faults else "No fault is needed.")
     for fault in faults:
         print(terminal.wrapped(f"  {fault}", "    "))

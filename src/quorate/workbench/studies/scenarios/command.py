@@ -17,6 +17,7 @@ from quorate.workbench import display
 from quorate.workbench.sim import Faults, Run, Task, simulate
 from quorate.workbench.sim.fault_schedule import Scenario, read_scenario
 from quorate.workbench.studies.scenarios.builtin import find_scenario, scenarios_of
+from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import build_diagram
 
 LIST = "list"
@@ -129,7 +130,7 @@ def _draw(trace: Trace) -> None:
 def _story(trace: Trace) -> list[tuple[int, str]]:
     """The acts, and some of the outputs between them, in the order of time."""
     told = [(note.at_us, note.note) for note in trace.notes]
-    diagram = build_diagram(trace, display.world_of(trace.header).processes)
+    diagram = build_diagram(trace, world_of(trace.header).processes)
     emitted = [
         (step.at_us, f"{role}: {brief(output)}")
         for step in diagram.steps
