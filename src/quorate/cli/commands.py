@@ -190,6 +190,15 @@ SECTIONS: dict[str, dict[str, Command]] = {
                 "quorate simulate paxos --seed 7 --set drop=0.2 --trace run.json",
             ],
         ),
+        "play": Command(
+            "quorate.workbench.playground.command:play_command",
+            "Steer a run by hand, in the browser.",
+            [
+                "quorate play paxos",
+                "quorate play my_protocol.py --set nodes=3",
+                "quorate play --claim three-generals",
+            ],
+        ),
         "replay": Command(
             f"{WORKBENCH}.replay:replay_command",
             "Run a recorded trace again.",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
+from itertools import count
 from typing import Annotated, Any
 
 import typer
@@ -110,6 +111,7 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
         "Code", ", ".join(f"quorate show {name} --source" for name in claim.protocols), 9
     )
     terminal.entry("Verdict", verdict_of(findings), 9)
+    runs = count(1)
     for finding in findings:
         print()
         print(terminal.wrapped(f"{_mark(finding.agrees)} {finding.what}", "  "))
@@ -118,6 +120,7 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
         if finding.command:
             print(f"  $ {finding.command}")
         if finding.trace is not None:
+            print(f"  $ quorate play --claim {claim.name}:{next(runs)}")
             print()
             display.print_diagram(finding.trace, LINES_MAX)
 

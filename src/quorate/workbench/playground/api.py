@@ -1,0 +1,166 @@
+"""The one call behind the page: a request in JSON, and an answer in JSON."""
+
+from __future__ import annotations
+
+import enum
+import inspect
+from collections.abc import Sequence
+
+import msgspec
+
+from quorate import protocols
+from quorate.errors import QuorateError, UsageError
+from quorate.kernel import Header, encode_hook
+from quorate.kernel.parameters import typed
+from quorate.workbench.lint.introspection import error_location
+from quorate.workbench.mutants import find_mutants, world_maker
+from quorate.workbench.playground.autoplay import next_move
+from quorate.workbench.playground.links import EXECUTOR, Run, fragment_of, run_in
+from quorate.workbench.playground.moves import Lie, Move, StartNode
+from quorate.workbench.playground.page_state import Data, page_state
+from quorate.workbench.playground.session import Session
+from quorate.workbench.playground.violation_search import find_violation
+from quorate.workbench.trace_world import world_of
+
+FIRST_RUN = Run(Header(protocol="paxos", executor=EXECUTOR))
+NODES_MAX = 24
+COUNT_MAX = 100
+"""The most nodes, requests or the like that a setting of the catalogue may ask for."""
+UNITS = ("_ms", "_ppm")
+
+
+class Action(enum.Enum):
+    """What to do after the moves of a run have been made."""
+
+    SHOW = "show"
+    ADVANCE = "advance"
+    SEARCH = "search"
+
+
+class Request(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """An action on `run`, or on the run in the `fragment` of a link, or on the first run."""
+
+    action: Action = Action.SHOW
+    run: Run | None = None
+    fragment: str = ""
+
+
+class Playground:
+    """Answers the requests of the page. Each answer depends on its request alone.
+
+    Args:
+        first: The run to show if a request names none. If its protocol is a file, that is the only
+            file that requests may name: they come from links, which anybody can write.
+    """
+
+    def __init__(self, first: Run = FIRST_RUN) -> None:
+        self._first = first
+        self._protocols = tuple(dict.fromkeys((*protocols.names(), first.header.protocol)))
+        self._latest: tuple[object, Session] | None = None
+
+    def call(self, request: str | bytes) -> str:
+        """Answer a `Request` with what the page shows, or with {"error": text}."""
+        try:
+            answer = self.answer(msgspec.json.decode(request, type=Request))
+        except (QuorateError, msgspec.DecodeError) as error:
+            answer = {"error": str(error)}
+        except Exception as error:  # a property or a world of the user's has failed
+            answer = {"error": f"{error!r}{error_location(error)}"}
+        return msgspec.json.encode(answer, enc_hook=encode_hook).decode()
+
+    def answer(self, request: Request) -> Data:
+        """What the page shows. Raises UsageError for an unknown world or an impossible move."""
+        run = request.run or (run_in(request.fragment) if request.fragment else self._first)
+        self._admit(run.header)
+        moves = run.moves
+        if moves is None:
+            moves = tuple(StartNode(process.me) for process in world_of(run.header).processes)
+        at = len(moves) if run.at is None else max(0, min(run.at, len(moves)))
+        session = self._session(run.header, moves[:at])
+        latest = self._latest
+        self._latest = None  # an action that fails leaves the session unusable
+        notice = None
+        if request.action is Action.ADVANCE:
+            move = next_move(session)
+            if move is None:
+                notice = "Nothing more happens by itself."
+            else:
+                session.make(move)
+        elif request.action is Action.SEARCH:
+            result = find_violation(session)
+            notice = result.text
+            if not result.found:  # take back the repairs that the search began with
+                session = self._session(run.header, moves[:at])
+                latest = self._latest
+        self._latest = latest
+        if len(session.moves) > at:
+            run = Run(run.header, tuple(session.moves), len(session.moves))
+        else:
+            run = Run(run.header, moves, at, run.title)
+        return {
+            "run": run,
+            "fragment": fragment_of(run),
+            "notice": notice,
+            "setup": self._setup(run.header),
+            **page_state(session),
+        }
+
+    def _admit(self, header: Header) -> None:
+        """Refuse files other than the user's own, and worlds that would fill the memory."""
+        if header.protocol.endswith(".py"):
+            if header.protocol not in self._protocols:
+                raise UsageError(f"a link cannot open a file: run quorate play {header.protocol}")
+            return
+        if header.protocol not in self._protocols:
+            raise protocols.unknown("protocol", header.protocol, self._protocols)
+        defaults = protocols.settings_of(world_maker(header.protocol, header.world, header.mutant))
+        for name, value in header.settings.items():
+            if type(defaults.get(name)) is int and not name.endswith(UNITS) and value is not None:
+                most = max(COUNT_MAX, defaults[name])
+                if typed(name, value, int) > most:
+                    raise UsageError(f"the playground takes at most {name}={most}")
+
+    def _session(self, header: Header, moves: Sequence[Move]) -> Session:
+        """The session after these moves. Most requests add one move to the latest session."""
+        # A node that lies is a traitor from the start, so that its earlier outputs do not count.
+        liars = {move.node for move in moves if isinstance(move, Lie)}
+        key = (header, liars)
+        latest = self._latest
+        self._latest = None
+        if latest and latest[0] == key and latest[1].moves == list(moves[: len(latest[1].moves)]):
+            session = latest[1]
+        else:
+            world = world_of(header)
+            if len(world.processes) > NODES_MAX:
+                raise UsageError(f"the playground shows at most {NODES_MAX} nodes")
+            session = Session(world, liars)
+        for move in moves[len(session.moves) :]:
+            session.make(move)
+        self._latest = (key, session)
+        return session
+
+    def _setup(self, header: Header) -> Data:
+        """What the page offers for choosing a world, and how it describes the chosen one."""
+        name = header.protocol
+        maker = world_maker(name, header.world, header.mutant)
+        mutants = {mutant.name: mutant.summary for mutant in find_mutants(name)}
+        settings = protocols.settings_of(maker) | header.settings
+        setup: Data = {
+            "protocols": self._protocols,
+            "worlds": list(protocols.worlds_of(name)),
+            "mutants": list(mutants),
+            "settings": {key: _as_typed(value) for key, value in settings.items()},
+            "title": name,
+            "summary": " ".join((inspect.getdoc(maker) or "").split()),
+            "model": None,
+            "mistake": mutants.get(header.mutant or ""),
+        }
+        if not name.endswith(".py"):
+            protocol = protocols.find(name)
+            setup |= {"title": protocol.title, "summary": protocol.summary, "model": protocol.model}
+        return setup
+
+
+def _as_typed(value: object) -> str:
+    """A setting as one would write it after --set."""
+    return str(value.value if isinstance(value, enum.Enum) else value)

@@ -1,0 +1,109 @@
+"""The command `quorate play`."""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+import threading
+import webbrowser
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate._util import terminal
+from quorate.errors import UsageError
+from quorate.kernel import Header, messages_of
+from quorate.workbench import display
+from quorate.workbench.playground.api import Playground, Request
+from quorate.workbench.playground.links import EXECUTOR, Run
+from quorate.workbench.playground.server import PlaygroundServer
+from quorate.workbench.playground.trace_import import run_of
+from quorate.workbench.trace_world import world_of
+from quorate.workbench.traces.reader import read_header, read_trace
+
+PORT = 7300
+"""The same port each time, so that links to runs stay valid."""
+
+
+def play_command(
+    protocol: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="PROTOCOL",
+            help="One of quorate protocols, your own FILE.py, or a TRACE.json. Default: paxos.",
+        ),
+    ] = None,
+    world: Annotated[str | None, typer.Option(metavar="NAME", help="Default: main.")] = None,
+    settings: display.Settings = [],  # noqa: B006 - Typer copies it
+    mutant: display.MutantName = None,
+    claim: Annotated[
+        str | None,
+        typer.Option(metavar="NAME[:N]", help="Open the first, or Nth, run of a lecture's claim."),
+    ] = None,
+    port: Annotated[
+        int | None,
+        typer.Option(min=0, max=65535, metavar="N", help=f"Default: {PORT}, or a free one."),
+    ] = None,
+    no_browser: Annotated[bool, typer.Option("--no-browser", help="Only print the URL.")] = False,
+    json: terminal.Json = False,
+) -> int:
+    """Steer a run in the browser: deliver or drop messages, fire timers, crash nodes, tell lies.
+
+    The page is served to this machine only, until Ctrl-C.
+    """
+    is_trace = protocol is not None and protocol.endswith(".json")
+    if claim and protocol:
+        raise UsageError("a claim has its own protocol: leave out PROTOCOL")
+    if (claim or is_trace) and (world or settings or mutant):
+        raise UsageError("a recorded run has its own world: leave out --world, --set and --mutant")
+    if claim:
+        run = _run_of_claim(claim)
+    elif is_trace:
+        path = Path(str(protocol))
+        run = run_of(read_trace(path, messages_of(world_of(read_header(path)).processes)))
+    else:
+        header = Header(
+            protocol=protocol or "paxos",
+            world=world or "main",
+            mutant=mutant,
+            settings=display.parse_settings(settings),
+            executor=EXECUTOR,
+        )
+        run = Run(header)
+    playground = Playground(run)
+    playground.answer(Request())  # report a mistake here, not in the browser
+    with _listen(playground, port) as server, contextlib.suppress(KeyboardInterrupt):
+        if json:
+            terminal.print_json({"url": server.url})
+        else:
+            print(server.url)
+            terminal.warn("The playground is open at this address. Ctrl-C ends it.")
+        sys.stdout.flush()
+        if not no_browser:  # some browsers do not return until they are closed
+            threading.Thread(target=webbrowser.open, args=(server.url,), daemon=True).start()
+        server.serve_forever()
+    return 0
+
+
+def _run_of_claim(claim: str) -> Run:
+    # Imported late: the lecture needs numpy and scipy, which the playground can do without.
+    from quorate.workbench.studies.lecture import find_claim
+
+    name, _, number = claim.partition(":")
+    traced = [(each.trace, each.what) for each in find_claim(name).show() if each.trace]
+    runs = {str(index): run for index, run in enumerate(traced, start=1)}
+    if not runs:
+        raise UsageError(f"{name} has no single run to show; see quorate lecture {name}")
+    if (number or "1") not in runs:
+        raise UsageError(f"{name} has no run {number}; there is: {', '.join(runs)}")
+    return run_of(*runs[number or "1"])
+
+
+def _listen(playground: Playground, port: int | None) -> PlaygroundServer:
+    try:
+        return PlaygroundServer(playground, PORT if port is None else port)
+    except OSError as error:
+        if port is None:
+            return PlaygroundServer(playground)
+        raise UsageError(f"cannot listen on port {port}: {error.strerror}; try --port 0") from error

@@ -1,0 +1,96 @@
+"""What a traitor can say in place of a message."""
+
+from __future__ import annotations
+
+import enum
+import sys
+from collections.abc import Callable, Collection, Iterable
+from functools import partial
+from itertools import islice
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import Actor, Authenticated, Effect, Event, Message, NodeId, Signed, roles_of
+from quorate.workbench.adversary import Strategy
+
+FORGERIES_MAX = 8
+
+
+class Liar(Strategy, gc=False):
+    """Runs the real code, while the player changes its messages. Properties leave it out."""
+
+    def act(self, event: Event, effects: tuple[Effect, ...]) -> tuple[Effect, ...]:
+        return effects
+
+
+class Forger:
+    """Changes one value wherever it occurs in a message, but not in what another node has signed.
+
+    A text is replaced by one that means something in the protocol, if there is one: another value
+    of an actor's field with the same name, or another constant of a module of the actors.
+    """
+
+    def __init__(self, processes: Iterable[Actor]) -> None:
+        self._roles = [role for process in processes for role in roles_of(process)]
+        self._names = {role.me for role in self._roles}
+        self._constants = {
+            value
+            for role in self._roles
+            for name, value in vars(sys.modules[type(role).__module__]).items()
+            if name.isupper() and isinstance(value, str)
+        }
+
+    def forgeries(self, message: Message, keys: Collection[NodeId]) -> list[Message]:
+        """The messages that a node with these keys can make of `message`, in a fixed order."""
+        values: dict[tuple[str, Any], Any] = {}
+        _rewritten(message, "", keys, lambda field, value: values.setdefault((field, value), value))
+        forgeries = (
+            _rewritten(message, "", keys, partial(_swap, field, value, other))
+            for field, value in values
+            for other in self._others(field, value)
+        )
+        return list(islice(forgeries, FORGERIES_MAX))
+
+    def _others(self, field: str, value: Any) -> list[Any]:
+        match value:
+            case enum.Enum():
+                return [member for member in type(value) if member is not value]
+            case bool():
+                return [not value]
+            case int():
+                return [value + 1]
+            case str() if value not in self._names:
+                return self._other_texts(value, field)
+            case bytes():
+                return [value + b"'"]
+            case _:
+                return []
+
+    def _other_texts(self, text: str, field: str) -> list[str]:
+        values = (getattr(role, field, None) for role in self._roles)
+        known = {value for value in values if value and isinstance(value, str)}
+        if text in self._constants:
+            known |= self._constants
+        return sorted(known - {text}) or [text + "'"]
+
+
+def _swap(field: str, old: Any, new: Any, here: str, value: Any) -> Any:
+    return new if (here, value) == (field, old) else value
+
+
+def _rewritten(
+    value: Any, field: str, keys: Collection[NodeId], change: Callable[[str, Any], Any]
+) -> Any:
+    """`value` with `change` applied to each simple value in it, and to the name of its field."""
+    if isinstance(value, tuple):
+        return tuple(_rewritten(item, field, keys, change) for item in value)
+    if isinstance(value, Signed | Authenticated):
+        if value.author not in keys:
+            return value
+        return msgspec.structs.replace(value, content=_rewritten(value.content, "", keys, change))
+    if isinstance(value, msgspec.Struct):
+        fields = msgspec.structs.asdict(value).items()
+        parts = {name: _rewritten(part, name, keys, change) for name, part in fields}
+        return msgspec.structs.replace(value, **parts)
+    return change(field, value)

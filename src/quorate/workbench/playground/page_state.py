@@ -1,0 +1,185 @@
+"""A session as plain data for the page. Every button is described here, with its move."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from quorate.kernel import Actor, Crash, Emit, Note, brief, plan_of, roles_of, unwrapped
+from quorate.workbench.adversary import Traitor
+from quorate.workbench.adversary.strategy import MEMORY, Strategy, is_faithful
+from quorate.workbench.playground.moves import (
+    CrashNode,
+    Cut,
+    Deliver,
+    Drop,
+    Duplicate,
+    Fire,
+    Heal,
+    Lie,
+    Loss,
+    Move,
+    Pick,
+    StartNode,
+)
+from quorate.workbench.playground.session import Session
+from quorate.workbench.playground.verdicts import verdicts
+from quorate.workbench.sim.trace_executor import ExecutedNode
+from quorate.workbench.traces.diagram_model import Step
+from quorate.workbench.traces.step_descriptions import describe_effects
+
+Data = dict[str, Any]
+
+
+def page_state(session: Session) -> Data:
+    """The nodes, the messages in flight, the properties and the space-time diagram."""
+    return {
+        "now_ms": session.now_ms,
+        "nodes": [_node(session, node) for node in session.nodes],
+        "in_flight": [_message(session, number) for number in session.in_flight],
+        "cuts": sorted(sorted(cut) for cut in session.cuts),
+        "heal": _button("Repair all links", Heal()) if session.cuts else None,
+        "properties": verdicts(session),
+        "broken_assumptions": list(session.broken_assumptions),
+        "rows": [_row(entry) for entry in session.log],
+        "arrows": [_arrow(session, number) for number in range(len(session.messages))],
+    }
+
+
+def _button(label: str, move: Move, obstacle: str | None = None) -> Data:
+    return {"label": label, "move": move, "obstacle": obstacle}
+
+
+def _node(session: Session, node: ExecutedNode) -> Data:
+    me = node.initial.me
+    lane = session.nodes.index(node)
+    reachable = [
+        other.initial.me
+        for index, other in enumerate(session.nodes)
+        if index != lane and frozenset((lane, index)) not in session.cuts
+    ]
+    faults = list(_crash_buttons(node))
+    if reachable:
+        faults.append(_button("Cut off", Cut(me, tuple(reachable))))
+    outputs = [out for role, out in session.execution.emitted if session.lanes[role] == lane]
+    timers = [
+        (pending.due_ms, pending.since_ms)
+        for (role, _), pending in session.timers(node).items()
+        if role not in session.world.byzantine
+    ]
+    time_left = 0.0
+    if timers:
+        due_ms, since_ms = min(timers)
+        time_left = max(0, due_ms - session.now_ms) / max(1, due_ms - since_ms)
+    return {
+        "name": me,
+        "up": node.up,
+        "traitor": not is_faithful(node.actor),
+        "roles": [_role(node, role) for role in roles_of(node.actor)],
+        "output": brief(outputs[-1]) if outputs else None,
+        "time_left": time_left,
+        "events": list(_event_buttons(session, node)),
+        "faults": faults,
+        "links": [_button(other, Cut(me, (other,))) for other in reachable],
+    }
+
+
+def _crash_buttons(node: ExecutedNode) -> Iterator[Data]:
+    me = node.initial.me
+    if not node.up:
+        yield _button("Restart" if node.started else "Start", StartNode(me))
+        return
+    yield _button("Crash", CrashNode(me))
+    if node.losable():
+        yield _button("Crash, losing lazy writes", CrashNode(me, Loss(forgets=node.losable())))
+
+
+def _event_buttons(session: Session, node: ExecutedNode) -> Iterator[Data]:
+    def of(role: str) -> str:
+        return "" if role == node.initial.me else f"{role}: "
+
+    for (role, key), options in node.choices.items():
+        for value in options:
+            yield _button(f"{of(role)}Choose {key} = {brief(value)}", Pick(role, key, value))
+    obstacle = "it has a choice to make first" if node.choices else None
+    for role, timer in node.timers:
+        label = f"Fire {brief(timer)}"
+        if role in session.world.byzantine:
+            to, message = session.world.byzantine[role][int(str(timer))]
+            label = f"Tell {to} {brief(message)}"
+        yield _button(of(role) + label, Fire(role, timer), obstacle)
+
+
+def _role(node: ExecutedNode, role: Actor) -> Data:
+    first = next(each for each in roles_of(node.initial) if each.me == role.me)
+    plan = plan_of(type(role))
+    hidden = {"me", *(MEMORY if isinstance(role, Strategy) else ())}
+    names = () if isinstance(role, Traitor) else role.__struct_fields__
+    defaults = len(role.__struct_defaults__)
+    required = role.__struct_fields__[: len(role.__struct_fields__) - defaults]
+    durability = dict.fromkeys(plan.stable, "stable") | dict.fromkeys(plan.lazy, "lazy")
+    fields = [
+        {
+            "name": name,
+            "value": brief(getattr(role, name)),
+            "durability": durability.get(name),
+            # A field without a default that keeps its value is configuration, not state.
+            "is_configuration": name in required
+            and name not in durability
+            and getattr(role, name) == getattr(first, name),
+        }
+        for name in names
+        if name not in hidden
+    ]
+    kind = next(each for each in type(role).__mro__ if not issubclass(each, Strategy))
+    return {"name": role.me, "kind": kind.__name__, "fields": fields}
+
+
+def _message(session: Session, number: int) -> Data:
+    message = session.messages[number]
+    sender = session.nodes[message.source].initial.me
+    return {
+        "number": number,
+        "src": message.src,
+        "to": message.to,
+        "source": message.source,
+        "target": message.target,
+        "name": message.name,
+        "text": brief(message.msg),
+        "forged": number in session.forged,
+        "buttons": [
+            _button("Deliver", Deliver(number), session.obstacle(number)),
+            _button("Drop", Drop(number)),
+            _button("Duplicate", Duplicate(number)),
+        ],
+        "lies": [
+            _button(brief(forgery), Lie(sender, number, index))
+            for index, forgery in enumerate(session.forgeries(number))
+        ],
+    }
+
+
+def _row(entry: Step | Note) -> Data:
+    if isinstance(entry, Note):
+        return {"node": None, "title": entry.note, "details": [], "outputs": [], "crash": False}
+    others = (effect for effect in entry.effects if not isinstance(unwrapped(effect), Emit))
+    return {
+        "node": entry.node,
+        "title": entry.title,
+        "details": [*entry.changes, *describe_effects(others)],
+        "outputs": [brief(output) for _, output in entry.outputs],
+        "crash": isinstance(entry.event, Crash),
+    }
+
+
+def _arrow(session: Session, number: int) -> Data:
+    message = session.messages[number]
+    return {
+        "source": message.source,
+        "target": message.target,
+        "sent": message.sent,
+        "received": message.received,
+        "name": message.name,
+        "in_flight": number in session.in_flight,
+        "forged": number in session.forged,
+    }

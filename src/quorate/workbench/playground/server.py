@@ -1,0 +1,80 @@
+"""Serves the page and its one call on the loopback interface."""
+
+from __future__ import annotations
+
+import threading
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+from quorate.workbench.playground.api import Playground
+from quorate.workbench.playground.links import RUN_MAX_BYTES
+
+STATIC = Path(__file__).with_name("static")
+TYPES = {
+    ".html": "text/html",
+    ".css": "text/css",
+    ".js": "text/javascript",
+    ".svg": "image/svg+xml",
+}
+
+
+class PlaygroundServer(ThreadingHTTPServer):
+    """An HTTP server on 127.0.0.1. Port 0 picks a free one."""
+
+    def __init__(self, playground: Playground, port: int = 0) -> None:
+        super().__init__(("127.0.0.1", port), _Handler)
+        self.url = f"http://127.0.0.1:{self.server_port}/"
+        self._playground = playground
+        self._lock = threading.Lock()
+
+    def call(self, request: bytes) -> bytes:
+        """Pass a request on to the playground, which answers one at a time."""
+        with self._lock:
+            return self._playground.call(request).encode()
+
+
+class _Handler(BaseHTTPRequestHandler):
+    server: PlaygroundServer
+
+    def do_GET(self) -> None:
+        files = {f"/{file.name}": file for file in STATIC.iterdir() if file.suffix in TYPES}
+        file = files.get("/index.html" if self.path == "/" else self.path)
+        if not self._is_from_the_page():
+            self.send_error(HTTPStatus.FORBIDDEN)
+        elif file is None:
+            self.send_error(HTTPStatus.NOT_FOUND)
+        else:
+            self._reply(TYPES[file.suffix], file.read_bytes())
+
+    def do_POST(self) -> None:
+        length = self.headers.get("Content-Length", "")
+        # Browsers let other sites post forms and plain text, but not JSON.
+        if not self._is_from_the_page() or self.headers.get_content_type() != "application/json":
+            self.send_error(HTTPStatus.FORBIDDEN)
+        elif self.path != "/call":
+            self.send_error(HTTPStatus.NOT_FOUND)
+        elif not length.isdecimal() or int(length) > RUN_MAX_BYTES:
+            self.send_error(HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
+        else:
+            self._reply("application/json", self.server.call(self.rfile.read(int(length))))
+
+    def _is_from_the_page(self) -> bool:
+        """False for scripts of other sites, also if their name resolves to 127.0.0.1."""
+        host = self.headers.get("Host", "")
+        own = f"http://{host}"
+        is_loopback = host.partition(":")[0] in ("127.0.0.1", "localhost")
+        return is_loopback and self.headers.get("Origin", own) == own
+
+    def _reply(self, content_type: str, body: bytes) -> None:
+        self.send_response(HTTPStatus.OK)
+        self.send_header("Content-Type", f"{content_type}; charset=utf-8")
+        self.send_header("Content-Length", str(len(body)))
+        self.send_header("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'")
+        self.send_header("X-Content-Type-Options", "nosniff")
+        self.send_header("Cache-Control", "no-cache")
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, format: str, *args: object) -> None:
+        """Log nothing: every click is a request."""

@@ -1,0 +1,318 @@
+"""A world in which moves are made, one after the other.
+
+The trace executor runs the actors, and its monitor judges them. A session adds what a player sees
+and a trace leaves out: the copies of messages that are in flight, cut links, and a clock. The clock
+only moves forward, to the time at which the chosen message or timer is due.
+"""
+
+from __future__ import annotations
+
+import zlib
+from collections.abc import Collection, Hashable
+from typing import NamedTuple
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import (
+    At,
+    Choice,
+    Crash,
+    Event,
+    Kind,
+    Message,
+    Network,
+    NodeId,
+    Note,
+    Send,
+    SetTimer,
+    Start,
+    Timed,
+    Timeout,
+    Timer,
+    TraceEvent,
+    World,
+    address,
+    brief,
+    by_role,
+    roles_of,
+)
+from quorate.workbench.adversary.strategy import is_faithful, with_strategy
+from quorate.workbench.playground.forgery import Forger, Liar
+from quorate.workbench.playground.moves import (
+    CrashNode,
+    Cut,
+    Deliver,
+    Drop,
+    Duplicate,
+    Fire,
+    Heal,
+    Lie,
+    Loss,
+    Move,
+    Pick,
+    StartNode,
+    StepMove,
+)
+from quorate.workbench.sim.trace_executor import ExecutedNode, Execution, Impossible
+from quorate.workbench.traces.diagram_model import Sent, Step
+from quorate.workbench.traces.step_descriptions import Link, changes, handled, headline, role_of
+
+LATENCY_MS = 5
+SYNCHRONY_MS = 100
+"""The longest delay in a synchronous world; see `World.synchronous`."""
+MOVES_MAX = 5_000
+
+
+class Pending(NamedTuple):
+    """A message in flight or an armed timer: the move that caused it, its start and its end."""
+
+    move: int
+    since_ms: int
+    due_ms: int
+
+
+class Session:
+    """The state of a world after some moves.
+
+    Attributes:
+        log: What each move did. The indices of steps in `messages` refer to this list.
+        states: The state of nodes and network after each move.
+        messages: Every copy of every message so far.
+        in_flight: The numbers of those that were neither delivered nor lost.
+        forged: The numbers of those that are lies.
+        cuts: The pairs of nodes that cannot reach each other.
+        stops: Whether properties may see a node stop for good, as in the checker.
+        is_lossy: Whether the world allows messages to be lost.
+        broken_assumptions: What the player did although the world rules it out, in words.
+    """
+
+    def __init__(self, world: World, liars: Collection[NodeId] = ()) -> None:
+        self._forger = Forger(world.processes)
+        names = tuple(sorted(world.hosts()))
+        processes = tuple(
+            with_strategy(process, Liar, names) if process.me in liars else process
+            for process in world.processes
+        )
+        self.world = msgspec.structs.replace(world, processes=processes)
+        self.execution = Execution(self.world)
+        self.nodes = list(self.execution.processes.values())
+        self.lanes = self.world.hosts()
+        self.stops = any(prop.kind is Kind.AT_REST for prop in world.properties)
+        self.is_lossy = world.network is Network.SET and not world.synchronous
+        self.now_ms = 0
+        self.moves: list[Move] = []
+        self.log: list[Step | Note] = []
+        self.states: list[tuple[Hashable, tuple[Link, ...]]] = []
+        self.messages: list[Sent] = []
+        self.in_flight: dict[int, Pending] = {}
+        self.forged: set[int] = set()
+        self.cuts: set[frozenset[int]] = set()
+        self.broken_assumptions: dict[str, None] = {}
+        self._armed: dict[tuple[NodeId, Timer], Pending] = {}
+
+    def make(self, move: Move) -> None:
+        """Make a move. Raises UsageError if it is impossible; the session is then unusable."""
+        if len(self.moves) >= MOVES_MAX:
+            raise UsageError(f"a run has at most {MOVES_MAX:,} moves: go back, or start again")
+        try:
+            entry = self._carry_out(move)
+        except Impossible as why:
+            raise UsageError(f"move {len(self.moves) + 1} is impossible: {why}") from why
+        self.moves.append(move)
+        self.log.append(entry)
+        flying = tuple(map(self.envelope, self.in_flight))
+        self.execution.waiting = dict.fromkeys(flying)
+        self.states.append((self.execution.state(), flying))
+
+    # What is possible now.
+
+    def envelope(self, number: int) -> Link:
+        """The sender, receiver and content of a message."""
+        message = self.messages[number]
+        return message.src, message.to, message.msg
+
+    def timers(self, node: ExecutedNode) -> dict[tuple[NodeId, Timer], Pending]:
+        """The armed timers of a node, by role and name."""
+        return {timer: self._armed[timer] for timer in node.timers}
+
+    def obstacle(self, number: int) -> str | None:
+        """Why a message in flight cannot be delivered now; None if it can."""
+        message = self.messages[number]
+        receiver = self.nodes[message.target]
+        if not receiver.up:
+            return f"{receiver.initial.me} is down"
+        if frozenset((message.source, message.target)) in self.cuts:
+            return "the link is cut"
+        if receiver.choices and not message.local:
+            return f"{receiver.initial.me} has a choice to make first"
+        return None
+
+    def forgeries(self, number: int) -> list[Message]:
+        """The lies that the sender could tell in place of a message."""
+        message = self.messages[number]
+        if message.local or message.src in self.world.byzantine:
+            return []
+        keys = [role.me for role in roles_of(self.nodes[message.source].initial)]
+        return self._forger.forgeries(message.msg, keys)
+
+    def draw(self, count: int, purpose: object) -> int:
+        """A number below `count` that looks random, but is the same whenever a run is repeated."""
+        return zlib.crc32(f"{len(self.moves)} {purpose}".encode()) % count
+
+    # The moves.
+
+    def _carry_out(self, move: Move) -> Step | Note:
+        match move:
+            case StartNode(name):
+                node = self._node(name)
+                self.execution.gone.discard(name)
+                return self._step(move, node, Start(node.started), self.now_ms)
+            case Deliver(number):
+                return self._deliver(move, number)
+            case Fire(role, timer):
+                return self._fire(move, role, timer)
+            case Pick(role, key, value):
+                node = self._host(role)
+                event = address(node.initial, role, Choice(key, value))
+                return self._step(move, node, event, self.now_ms)
+            case CrashNode(name, loss):
+                return self._happen(self._node(name), _crash(None, loss))
+            case Drop(number):
+                self._take(number)
+                self._assume(self.is_lossy, "no message is lost")
+                return self._note(f"lost: {self._described(number)}")
+            case Duplicate(number):
+                if not 0 <= number < len(self.messages):
+                    raise Impossible("that message has not been sent")
+                self._assume(self.world.network is Network.SET, "no message is duplicated")
+                self._launch(msgspec.structs.replace(self.messages[number], again=True))
+                return self._note(f"duplicated: {self._described(number)}")
+            case Lie():
+                return self._lie(move)
+            case Cut(name, others):
+                lane = self.nodes.index(self._node(name))
+                ends = (self.nodes.index(self._node(other)) for other in others)
+                self.cuts |= {frozenset((lane, end)) for end in ends if end != lane}
+                return self._note(f"{name} is cut off from {', '.join(others)}")
+            case Heal():
+                self.cuts.clear()
+                return self._note("all links work again")
+
+    def _deliver(self, move: Deliver, number: int) -> Step:
+        pending = self._take(number)
+        if why := self.obstacle(number):
+            raise Impossible(why)
+        message = self.messages[number]
+        if self.world.network is Network.FIFO:
+            earlier = (self.envelope(other)[:2] for other in self.in_flight if other < number)
+            self._assume((message.src, message.to) not in earlier, "each link delivers in order")
+        self.messages[number] = msgspec.structs.replace(message, received=len(self.log))
+        node, event = self.execution.arrival(self.envelope(number))
+        return msgspec.structs.replace(
+            self._step(move, node, event, pending.due_ms), received=number
+        )
+
+    def _fire(self, move: Fire, role: NodeId, timer: Timer) -> Step:
+        node = self._host(role)
+        if (role, timer) not in node.timers:
+            raise Impossible(f"{role} has no timer {brief(timer)}")
+        # The timers of a traitor only stand for what it may say, which takes no time.
+        due_ms = self.now_ms if role in self.world.byzantine else self._armed[role, timer].due_ms
+        if self.world.synchronous:
+            for number, pending in self.in_flight.items():
+                receiver = self.nodes[self.messages[number].target]
+                if receiver.up and is_faithful(receiver.actor):
+                    in_time = due_ms - pending.since_ms <= SYNCHRONY_MS
+                    self._assume(in_time, "messages arrive before a timeout")
+        return self._step(move, node, address(node.initial, role, Timeout(timer)), due_ms)
+
+    def _lie(self, move: Lie) -> Note:
+        self._take(move.message)
+        honest = self.messages[move.message]
+        forgeries = self.forgeries(move.message)
+        sender = self.nodes[honest.source].initial.me
+        if sender != move.node or not 0 <= move.forgery < len(forgeries):
+            raise Impossible(f"{move.node} cannot tell that lie")
+        lie = forgeries[move.forgery]
+        self._assume(False, f"{sender} does not lie")
+        number = self._launch(msgspec.structs.replace(honest, msg=lie))
+        self.forged.add(number)
+        self.execution.sent.add(self.envelope(number))
+        return self._note(
+            f"{honest.src} lies to {honest.to}: {brief(lie)}, not {brief(honest.msg)}"
+        )
+
+    def _step(self, move: StepMove, node: ExecutedNode, event: Event, due_ms: int) -> Step:
+        self.now_ms = max(self.now_ms, due_ms if move.at_ms is None else move.at_ms)
+        if any(isinstance(role, Timed) for role in roles_of(node.initial)):
+            event = At(self.now_ms if move.at_ms is None else move.at_ms, event)
+        happening = event if move.crash is None else _crash(event, move.crash)
+        return self._happen(node, happening, move.heard)
+
+    def _happen(self, node: ExecutedNode, event: TraceEvent, heard: bool = True) -> Step:
+        me = node.initial.me
+        lane = self.nodes.index(node)
+        if isinstance(event, Crash):
+            self._assume(self.world.may_crash(node.initial), f"{me} does not crash")
+            if self.stops:
+                self.execution.gone.add(me)
+        done = self.execution.happen(me, event, heard)
+        sent = []
+        for role, effect in by_role(me, done.left):
+            if isinstance(effect, Send) and effect.to in self.lanes:
+                target = self.lanes[effect.to]
+                message = Sent(role, effect.to, effect.msg, lane, target, len(self.log))
+                sent.append(self._launch(message))
+            elif isinstance(effect, SetTimer):
+                least, most = effect.after_ms
+                due_ms = self.now_ms + least + self.draw(most - least + 1, (role, effect.timer))
+                self._armed[role, effect.timer] = Pending(len(self.log), self.now_ms, due_ms)
+        return Step(
+            at_us=self.now_ms * 1000,
+            node=lane,
+            role=role_of(handled(event), me),
+            event=event,
+            title=headline(event, me) if done.error is None else done.record(0, None).line,
+            changes=() if isinstance(event, Crash) else tuple(changes(done.before, done.after)),
+            effects=done.left,
+            received=None,
+            sent=tuple(sent),
+        )
+
+    def _launch(self, message: Sent) -> int:
+        number = len(self.messages)
+        self.messages.append(msgspec.structs.replace(message, received=None))
+        due_ms = self.now_ms + (0 if message.local else LATENCY_MS)
+        self.in_flight[number] = Pending(len(self.log), self.now_ms, due_ms)
+        return number
+
+    def _take(self, number: int) -> Pending:
+        if number not in self.in_flight:
+            raise Impossible("that message is not in flight")
+        return self.in_flight.pop(number)
+
+    def _node(self, name: NodeId) -> ExecutedNode:
+        if name not in self.execution.processes:
+            raise Impossible(f"there is no node {name!r}")
+        return self.execution.processes[name]
+
+    def _host(self, role: NodeId) -> ExecutedNode:
+        if role not in self.execution.hosts:
+            raise Impossible(f"there is no role {role!r}")
+        return self.execution.hosts[role]
+
+    def _described(self, number: int) -> str:
+        src, to, message = self.envelope(number)
+        return f"{src} → {to} {brief(message)}"
+
+    def _note(self, text: str) -> Note:
+        return Note(self.now_ms * 1000, text)
+
+    def _assume(self, holds: bool, assumption: str) -> None:
+        if not holds:
+            self.broken_assumptions[assumption] = None
+
+
+def _crash(during: Event | None, loss: Loss) -> Crash:
+    return Crash(during, loss.sent, loss.forgets, loss.undone, loss.unheard)

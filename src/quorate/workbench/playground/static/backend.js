@@ -1,0 +1,12 @@
+// Sends a request to `quorate play`. The documentation site replaces this file.
+
+export async function call(request) {
+  const response = await fetch("call", {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify(request),
+  }).catch(() => null);
+  if (!response) throw new Error("The server does not answer. Is quorate play still running?");
+  if (!response.ok) throw new Error(`The server refuses the request: ${response.statusText}`);
+  return response.json();
+}

@@ -1,0 +1,98 @@
+"""Turns the steps of the checker and the simulator into moves."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import (
+    At,
+    Choice,
+    Crash,
+    NodeId,
+    Receive,
+    Record,
+    Timeout,
+    Trace,
+    TraceEvent,
+    brief,
+    core,
+)
+from quorate.workbench.playground.links import EXECUTOR, Run
+from quorate.workbench.playground.moves import (
+    CrashNode,
+    Deliver,
+    Duplicate,
+    Fire,
+    Loss,
+    Pick,
+    StartNode,
+)
+from quorate.workbench.playground.session import Session
+from quorate.workbench.trace_world import world_of
+from quorate.workbench.traces.crash_effects import unheard_steps
+from quorate.workbench.traces.step_descriptions import Link, handled, role_of
+
+
+def run_of(trace: Trace, title: str = "") -> Run:
+    """The run of a trace. It opens at the end, where the trace shows what it was recorded for."""
+    session = Session(world_of(trace.header))
+    follow(session, trace.records)
+    header = msgspec.structs.replace(
+        trace.header, executor=EXECUTOR, seed=None, violated=None, loop=None
+    )
+    return Run(header, tuple(session.moves), title=title)
+
+
+def follow(session: Session, records: Iterable[Record]) -> None:
+    """Make the moves that cause these steps. Raises UsageError if one is impossible."""
+    steps = tuple(records)
+    unheard = unheard_steps(steps)
+    for index, record in enumerate(steps):
+        event = record.event
+        loss = None
+        if isinstance(event, Crash):
+            loss = Loss(event.sent, event.forgets, event.undone, event.unheard)
+            if event.during is None:
+                session.make(CrashNode(record.node, loss))
+                continue
+        event = handled(event)
+        at_ms = event.at_ms if isinstance(event, At) else None
+        move = _move_for(session, record.node, event)
+        session.make(
+            msgspec.structs.replace(move, at_ms=at_ms, heard=index not in unheard, crash=loss)
+        )
+
+
+def _move_for(
+    session: Session, node: NodeId, event: TraceEvent
+) -> StartNode | Deliver | Fire | Pick:
+    role = role_of(event, node)
+    match core(event):
+        case Receive(src, msg):
+            return Deliver(_put_in_flight(session, (src, role, msg)))
+        case Timeout(timer):
+            return Fire(role, timer)
+        case Choice(key, value):
+            return Pick(role, key, value)
+        case _:
+            return StartNode(node)
+
+
+def _put_in_flight(session: Session, envelope: Link) -> int:
+    """The number of a copy in flight. If there is none, a traitor or the network makes one."""
+    for number in session.in_flight:
+        if session.envelope(number) == envelope:
+            return number
+    src, to, msg = envelope
+    lies = session.world.byzantine.get(src, ())
+    sent = [each for each in range(len(session.messages)) if session.envelope(each) == envelope]
+    if (to, msg) in lies:
+        session.make(Fire(src, str(lies.index((to, msg)))))
+    elif sent:
+        session.make(Duplicate(sent[-1]))
+    else:
+        raise UsageError(f"{to} receives {brief(msg)}, which {src} has not sent")
+    return len(session.messages) - 1

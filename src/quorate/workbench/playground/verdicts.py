@@ -1,0 +1,118 @@
+"""How each property stands in the state of a session."""
+
+from __future__ import annotations
+
+import enum
+from collections import Counter
+from typing import Any
+
+import msgspec
+
+from quorate.kernel import Kind, Property, Timed, View, roles_of
+from quorate.kernel.ballot_cycles import repeats
+from quorate.workbench.playground.moves import Deliver, Fire, Pick
+from quorate.workbench.playground.session import Session
+
+CYCLE_MAX = 200
+"""The longest cycle that is looked for, in moves."""
+
+
+class Status(enum.Enum):
+    """The colour of a property. It speaks of this run only."""
+
+    HOLDS = "holds"
+    OPEN = "open"
+    VIOLATED = "violated"
+
+
+class Verdict(msgspec.Struct, frozen=True):
+    """A property, its status, and the reason in words."""
+
+    name: str
+    kind: Kind
+    status: Status
+    reason: str
+
+
+def verdicts(session: Session) -> list[Verdict]:
+    """A verdict on each property, after one for each handler that has failed."""
+    monitor = session.execution.monitor
+    monitor.check_all()
+    properties = session.world.properties
+    failures = sorted(monitor.broken - {prop.name for prop in properties})
+    return [
+        *(Verdict(name, Kind.ALWAYS, Status.VIOLATED, "violated") for name in failures),
+        *(Verdict(prop.name, prop.kind, *_judge(session, prop)) for prop in properties),
+    ]
+
+
+def _judge(session: Session, prop: Property) -> tuple[Status, str]:
+    monitor = session.execution.monitor
+    if prop.name in monitor.broken:
+        return Status.VIOLATED, "violated"
+    if monitor.unsettled:
+        return Status.OPEN, f"not judged until {min(monitor.unsettled)} is up"
+    if prop.kind is Kind.ALWAYS:
+        return Status.HOLDS, "so far"
+    if prop.kind is Kind.SOMETIMES:
+        return (
+            (Status.HOLDS, "reached") if prop.name in monitor.reached else (Status.OPEN, "not yet")
+        )
+    return _judge_ending(session, prop)
+
+
+def _judge_ending(session: Session, prop: Property) -> tuple[Status, str]:
+    """Judge a property of how runs end, supposing that nodes which are down stay down."""
+    view = session.execution.monitor.view()
+    down = {name for name, node in session.execution.hosts.items() if not node.up}
+    running = {name: actor for name, actor in view.actors.items() if name not in down}
+    try:
+        holds = prop.holds_in(View(running, view.emitted))
+    except KeyError as error:
+        if down.isdisjoint(error.args):
+            raise
+        return Status.OPEN, f"not judged while {error.args[0]} is down"
+    if holds and prop.kind is Kind.EVENTUALLY:
+        return Status.HOLDS, "for now"
+    if session.execution.at_rest():
+        if holds:
+            return Status.HOLDS, "at rest"
+        unless = " while nodes stay down" if down else ""
+        return Status.VIOLATED, f"blocked: nothing more can change{unless}"
+    if prop.kind is Kind.AT_REST:
+        return Status.OPEN, "not at rest yet"
+    first = _cycle_start(session)
+    if first is not None:
+        moves = f"moves {first + 1} to {len(session.moves)}"
+        return Status.VIOLATED, f"livelock: {moves} can repeat forever"
+    return Status.OPEN, "not yet"
+
+
+def _cycle_start(session: Session) -> int | None:
+    """The index of the first of the latest moves, if these can repeat forever.
+
+    They must lead back to the same state, apart from higher ballots. They must also be fair: they
+    contain no fault, and leave no message or timer waiting that is older than they are.
+    """
+    roles = (role for node in session.nodes for role in roles_of(node.initial))
+    if any(isinstance(role, Timed) for role in roles):
+        return None  # their state includes the time, which never repeats
+    timers = (pending for node in session.nodes for pending in session.timers(node).values())
+    waiting = [pending.move for pending in (*session.in_flight.values(), *timers)]
+    if not waiting or any(node.choices for node in session.nodes):
+        return None
+    end = len(session.moves)
+    nodes, flying = session.states[-1]
+    for first in range(end - 1, max(0, end - CYCLE_MAX), -1):
+        if not isinstance(session.moves[first], Deliver | Fire | Pick):
+            break
+        nodes_before, flying_before = session.states[first - 1]
+        if first <= min(waiting) and len(flying_before) == len(flying):
+            before = (nodes_before, _bag(flying_before))
+            if repeats(before, (nodes, _bag(flying)), session.world.rounds):
+                return first
+    return None
+
+
+def _bag(items: tuple[Any, ...]) -> frozenset[tuple[Any, int]]:
+    return frozenset(Counter(items).items())

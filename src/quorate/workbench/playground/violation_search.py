@@ -1,0 +1,151 @@
+"""Asks the model checker for the shortest way from the state of a session to a violation."""
+
+from __future__ import annotations
+
+from importlib.util import find_spec
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import Crash, Effect, Kind, Observer, Record, Timeout, TraceEvent, World, core
+from quorate.workbench.lint.predicate_dependencies import restart_on_actor_access
+from quorate.workbench.modelcheck.evaluator import Evaluator
+from quorate.workbench.modelcheck.inbox import CapacityExceeded
+from quorate.workbench.modelcheck.local_state import Clock, Envelope, LocalState, Move
+from quorate.workbench.modelcheck.python_engine import PythonSearch
+from quorate.workbench.modelcheck.search import Limits, Search, SearchStats, gc_disabled
+from quorate.workbench.modelcheck.state_vector import Views
+from quorate.workbench.modelcheck.world_model import Model
+from quorate.workbench.playground.moves import Heal, StartNode
+from quorate.workbench.playground.session import Session
+from quorate.workbench.playground.trace_import import follow
+from quorate.workbench.traces.diagram_model import Step
+from quorate.workbench.traces.step_descriptions import handled
+
+# Somebody waits for the answer, perhaps in a browser: these limits allow a few seconds.
+STATES_MAX = 300_000
+HANDLER_CALLS_MAX = 10_000
+
+
+class Answer(msgspec.Struct, frozen=True):
+    """Whether a violation was found, and what the search covered, in words."""
+
+    found: bool
+    text: str
+
+
+def find_violation(session: Session) -> Answer:
+    """Search from the state of a session, and make the moves that lead to a violation, if any.
+
+    The checker knows no cut links, and no nodes that are down for a while. So the session's links
+    are repaired first, and its nodes are restarted unless the world lets them stop for good.
+
+    Raises UsageError if the world cannot be checked.
+    """
+    before = len(session.moves)
+    if session.cuts:
+        session.make(Heal())
+    for node in session.nodes:
+        if not node.up and not (node.started and session.stops):
+            session.make(StartNode(node.initial.me))
+    monitor = session.execution.monitor
+    open_properties = tuple(
+        prop
+        for prop in session.world.properties
+        if prop.kind in (Kind.ALWAYS, Kind.AT_REST) and prop.name not in monitor.broken
+    )
+    if not open_properties:
+        raise UsageError("no safety property is left to violate: go back to where one still holds")
+    actors = monitor.view().actors.values()
+    observers = tuple(each for each in actors if isinstance(each, Observer))
+    world = msgspec.structs.replace(session.world, properties=open_properties, observers=observers)
+    search, stats = _search(world, session)
+    for name, state in search.evaluator.violations.items():
+        path = search.path(state)
+        nodes = [process.me for process in world.processes]
+        follow(session, (Record(0, nodes[p], event, "") for p, events in path for event in events))
+        return Answer(True, f"{len(session.moves) - before} more moves violate “{name}”.")
+    return Answer(False, _coverage(search.views.model, stats))
+
+
+@restart_on_actor_access
+def _search(world: World, session: Session) -> tuple[Search, SearchStats]:
+    engine: type[Search] = PythonSearch
+    if find_spec("numpy"):
+        from quorate.workbench.modelcheck.numpy_engine import NumpySearch
+
+        engine = NumpySearch
+    model = _SessionModel(world, session)
+    search = engine(Views(model), Evaluator(model))
+    with gc_disabled():
+        stats = search.run(Limits(STATES_MAX))
+    model.is_limited = False  # finding the path may take a few more calls
+    return search, stats
+
+
+def _coverage(model: Model, stats: SearchStats) -> str:
+    """What a search without a violation has shown, and what it has not."""
+    if stats.stop_reason is None:
+        result = f"No violation in any of the {stats.distinct:,} states that can follow."
+    else:
+        result = (
+            f"Unknown: no violation in {stats.distinct:,} states, but the search ended at "
+            f"{stats.stop_reason}. Try from a later move, or in a smaller world."
+        )
+    checked = ", ".join(prop.name for prop in model.world.properties)
+    limits = (f"network: {model.network.value}", f"more crashes: {model.crashes}")
+    return (
+        f"{result} Checked: {checked} ({'; '.join((*limits, *model.world.bounds))}). "
+        "Not checked: liveness, lies that the world does not declare, and new copies of messages "
+        "that are no longer in flight."
+    )
+
+
+class _SessionModel(Model):
+    """A world that begins in the state of a session."""
+
+    def __init__(self, world: World, session: Session) -> None:
+        self._session = session
+        self._past = [entry for entry in session.log if isinstance(entry, Step)]
+        crashed = sum(isinstance(step.event, Crash) for step in self._past)
+        super().__init__(world, world.network, max(0, world.crashes - crashed))
+        self.is_limited = True
+
+    def initial_moves(self, process: int) -> tuple[Move, ...]:
+        session = self._session
+        flying = map(session.envelope, session.in_flight)
+        sent = tuple(
+            self.envelope((src, to, msg))
+            for src, to, msg in flying
+            if session.lanes[src] == process and to in self.hosts
+        )
+        local = self._local_state(process)
+        states = [local]
+        if process in self.timed and self.world.clocks is not None:
+            clocks = (Clock(session.now_ms, pace) for pace in self.world.clocks.paces_ms)
+            states = [local._replace(clock=clock) for clock in clocks]
+        return tuple(Move(self.intern(process, state), sent, 0, 0, ()) for state in states)
+
+    def apply(
+        self, process: int, before: LocalState, trace_event: TraceEvent
+    ) -> tuple[LocalState, tuple[Effect, ...], list[Envelope]]:
+        if self.is_limited and self.steps >= HANDLER_CALLS_MAX:
+            raise CapacityExceeded(f"{HANDLER_CALLS_MAX:,} calls of handlers")
+        return super().apply(process, before, trace_event)
+
+    def _local_state(self, process: int) -> LocalState:
+        session = self._session
+        node = session.nodes[process]
+        if process in self.traitors:
+            return LocalState(node.initial, up=False)
+        outputs = (each for each in session.execution.emitted if session.lanes[each[0]] == process)
+        events = (core(handled(step.event)) for step in self._past if step.node == process)
+        return LocalState(
+            node.actor,
+            timers=frozenset(node.timers),
+            offers=tuple((*asked, node.choices[asked]) for asked in sorted(node.choices)),
+            outputs=tuple(dict.fromkeys(outputs)),
+            unforced=node.unforced if self.crashes else (),
+            up=node.up,
+            rounds=sum(isinstance(event, Timeout) for event in events) if self.lockstep else 0,
+        )

@@ -1,0 +1,307 @@
+"""The playground's one call: moves, links, verdicts, the checker, and runs from traces."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate.kernel import Header, Trace
+from quorate.protocols import names
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants import build_world, find_mutants
+from quorate.workbench.playground import violation_search
+from quorate.workbench.playground.api import Playground
+from quorate.workbench.playground.autoplay import next_move
+from quorate.workbench.playground.links import Run, fragment_of, run_in
+from quorate.workbench.playground.session import Session
+from quorate.workbench.playground.trace_import import run_of
+from quorate.workbench.playground.verdicts import Status, verdicts
+from quorate.workbench.sim import Task
+from quorate.workbench.studies.lecture import claims
+from quorate.workbench.trace_world import world_of
+from quorate.workbench.traces.diagram_model import Step
+
+OWN_FILE = """
+from pathlib import Path
+from quorate.workbench import Actor, World, always, eventually
+
+Path(__file__).with_name("loaded").touch()
+
+class Light(Actor):
+    on: bool = False
+
+    def on_start(self, ctx, recovered):
+        ctx.set_timer("switch", 100)
+        ctx.set_timer("fuse", 200)
+
+    def on_timer(self, ctx, timer):
+        self.on = {"switch": True}[timer]
+
+def world():
+    def is_on(view):
+        return view.actors["light"].on
+
+    properties = (always("dark", lambda view: not is_on(view)), eventually("lit", is_on))
+    return World(processes=(Light("light"),), properties=properties)
+"""
+
+
+class Game:
+    """Presses the buttons that the answers describe."""
+
+    def __init__(self, fragment: str = "", playground: Playground | None = None) -> None:
+        self.playground = playground or Playground()
+        self.send(fragment=fragment)
+
+    def send(self, **request: Any) -> None:
+        self.state = json.loads(self.playground.call(json.dumps(request)))
+
+    def act(self, action: str) -> None:
+        self.send(action=action, run=self.state["run"])
+
+    def make(self, move: dict[str, Any]) -> None:
+        run = self.state["run"]
+        self.send(run={"header": run["header"], "moves": [*run["moves"], move]})
+
+    def buttons(self, where: str) -> dict[str, Any]:
+        """The buttons of a node, or of the first message on a link such as "p1 a1"."""
+        for node in self.state["nodes"]:
+            if node["name"] == where:
+                return {each["label"]: each for each in (*node["events"], *node["faults"])}
+        message = next(m for m in self.state["in_flight"] if f"{m['src']} {m['to']}" == where)
+        return {each["label"]: each for each in (*message["buttons"], *message["lies"])}
+
+    def press(self, where: str, *labels: str) -> None:
+        for label in labels:
+            self.make(self.buttons(where)[label]["move"])
+
+    def fields(self, name: str) -> dict[str, tuple[str, str | None]]:
+        node = next(node for node in self.state["nodes"] if node["name"] == name)
+        return {f["name"]: (f["value"], f["durability"]) for f in node["roles"][0]["fields"]}
+
+    def red(self) -> list[str]:
+        return [each["name"] for each in self.state["properties"] if each["status"] == "violated"]
+
+
+def test_a_message_arrives_once_for_each_copy() -> None:
+    game = Game("protocol=paxos")
+    game.press("p1 a1", "Duplicate", "Deliver", "Deliver")
+    assert game.state["rows"][-1]["details"] == ["ignored: already promised"]
+    delivery = game.buttons("p1 a2")["Deliver"]["move"]
+    game.press("p1 a2", "Drop")
+    game.make(delivery)
+    assert game.state == {"error": "move 11 is impossible: that message is not in flight"}
+
+
+def test_a_crash_keeps_only_stable_fields() -> None:
+    game = Game("protocol=paxos")
+    game.press("p1", "Crash")
+    assert game.fields("p1")["round"] == ("1", "stable")
+    assert game.fields("p1")["phase"] == ("idle", None)
+    game.press("p1", "Restart")
+    assert game.fields("p1")["round"] == ("2", "stable")
+
+
+def test_no_message_crosses_a_cut_link() -> None:
+    game = Game("protocol=paxos")
+    game.press("a1", "Cut off")
+    cut = game.state
+    game.press("p1 a1", "Deliver")
+    assert "the link is cut" in game.state["error"]
+    game.state = cut
+    game.make(cut["heal"]["move"])
+    game.press("p1 a1", "Deliver")
+    assert game.fields("a1")["promised"] == ("1p1", "stable")
+
+
+def test_a_liar_cannot_change_what_another_node_has_signed() -> None:
+    game = Game("protocol=signed_generals&world=three")
+    game.press("p1 p3", "Deliver")
+    for link in ("p3 p2", "p1 p2"):
+        lie = next(label for label in game.buttons(link) if "retreat" in label)
+        game.press(link, lie, "Deliver")
+        assert game.fields("p2")["orders"][0] == ("{}" if link == "p3 p2" else "{retreat}")
+    relayed = game.state["rows"][-3]["title"]
+    assert "Signed(p1, Endorsement(1, attack" in relayed
+    assert "Signed(p3, Endorsement(1, retreat" in relayed
+
+
+def test_a_lying_commander_is_no_loyal_one_and_going_back_restores_him() -> None:
+    game = Game("protocol=byzantine_generals&world=three")
+    game.press("p1 p2", "1:retreat")
+    while not game.state["notice"]:
+        game.act("advance")
+    assert game.red() == []
+    assert [node["output"] for node in game.state["nodes"]] == [None, *["Decided(retreat)"] * 2]
+    game.send(run={**game.state["run"], "at": 3})
+    assert not any(node["traitor"] for node in game.state["nodes"])
+
+
+def test_moves_outside_the_model_are_named() -> None:
+    game = Game("protocol=byzantine_generals&world=three")
+    game.press("p1 p2", "Duplicate", "Drop")
+    game.press("p2", "Fire round", "Crash")
+    assert game.state["broken_assumptions"] == [
+        "no message is duplicated",
+        "no message is lost",
+        "messages arrive before a timeout",
+        "p2 does not crash",
+    ]
+
+
+def test_a_cycle_that_starves_a_message_or_a_timer_is_no_livelock() -> None:
+    game = Game("protocol=two_phase_commit")
+    game.press("rm1", "Fire prepare")
+    game.press("rm1 tm", "Drop")
+    for _ in range(3):
+        game.press("rm1", "Fire inquire")
+        game.press("rm1 tm", "Deliver")
+        game.press("tm rm2", "Drop")
+        game.press("tm rm3", "Drop")
+    assert game.red() == []
+    game = Game("protocol=heartbeat")
+    for _ in range(40):
+        game.act("advance")
+        assert game.red() == []
+
+
+@pytest.mark.slow
+def test_without_faults_every_protocol_keeps_its_properties_and_assumptions() -> None:
+    offenders = []
+    for name in names():
+        session = Session(build_world(name))
+        while len(session.moves) < 100 and (move := next_move(session)):
+            session.make(move)
+        red = [each.name for each in verdicts(session) if each.status is Status.VIOLATED]
+        offenders += [f"{name}: {what}" for what in (*red, *session.broken_assumptions)]
+    assert offenders == []
+
+
+# Links.
+
+
+def test_a_link_gives_the_same_page_in_another_playground() -> None:
+    game = Game("protocol=ben_or")
+    for _ in range(30):
+        game.act("advance")
+    assert Game(game.state["fragment"]).state == game.state
+
+
+@pytest.mark.parametrize(
+    ("fragment", "error"),
+    [
+        ("run=eJwr", "this link is damaged"),
+        ("nonsense=1", "this link is damaged"),
+        ("protocol=paxoss", "Did you mean paxos"),
+        ("protocol=paxos&world=nowhere", "there is no world"),
+    ],
+)
+def test_a_bad_link_is_explained(fragment: str, error: str) -> None:
+    assert error in Game(fragment).state["error"]
+
+
+@pytest.mark.parametrize("acceptors", ["50", "1000000000"])
+def test_a_link_cannot_ask_for_a_huge_world(acceptors: str) -> None:
+    header = Header(protocol="paxos", settings={"acceptors": acceptors}, executor="play")
+    assert "at most" in Game(fragment_of(Run(header))).state["error"]
+
+
+@pytest.fixture
+def own_file(tmp_path: Path) -> Path:
+    (tmp_path / "light.py").write_text(OWN_FILE)
+    return tmp_path / "light.py"
+
+
+def test_a_link_cannot_load_a_file(own_file: Path) -> None:
+    assert "a link cannot open a file" in Game(f"protocol={own_file}").state["error"]
+    assert not own_file.with_name("loaded").exists()
+
+
+def test_a_file_of_ones_own_is_played_with_its_failures(own_file: Path) -> None:
+    game = Game(playground=Playground(run_in(f"protocol={own_file}")))
+    game.press("light", "Crash", "Restart", "Fire switch", "Fire fuse")
+    assert game.red() == ["no step fails (light: KeyError: 'fuse')", "dark"]
+    assert "raised KeyError" in game.state["rows"][-1]["title"]
+
+
+# The checker.
+
+
+def test_the_checker_starts_from_the_present_state() -> None:
+    game = Game("protocol=paxos&mutant=ignores_votes")
+    start = game.state
+    game.press("p1 a1", "Deliver")
+    game.press("a2", "Cut off", "Crash")
+    played = game.state["run"]["moves"]
+    game.act("search")
+    assert game.red() == ["agreement"]
+    assert game.state["run"]["moves"][: len(played)] == played
+
+    game.state = start
+    while any(message["src"] == "p2" for message in game.state["in_flight"]):
+        game.make(game.state["in_flight"][-1]["buttons"][1]["move"])
+    game.press("a1", "Cut off")
+    run = game.state["run"]
+    game.act("search")
+    assert game.state["notice"].startswith("No violation in any of the")
+    assert game.state["run"] == run
+    assert game.state["cuts"]
+
+
+@pytest.mark.parametrize("protocol", ["two_phase_commit", "byzantine_generals", "two_generals"])
+def test_from_the_start_the_search_sees_as_many_states_as_the_checker(protocol: str) -> None:
+    world = "tla" if protocol == "two_phase_commit" else "small"
+    game = Game(f"protocol={protocol}&world={world}")
+    game.act("search")
+    assert f" {check(build_world(protocol, world)).distinct:,} states" in game.state["notice"]
+
+
+def test_a_search_that_was_cut_short_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(violation_search, "HANDLER_CALLS_MAX", 100)
+    game = Game("protocol=paxos")
+    game.act("search")
+    assert game.state["notice"].startswith("Unknown")
+    assert "100 calls of handlers" in game.state["notice"]
+
+
+# Traces.
+
+
+def assert_reproduced(trace: Trace) -> None:
+    """The link to a trace makes the same steps, and shows its violation."""
+    run = run_in(fragment_of(run_of(trace)))
+    session = Session(world_of(run.header))
+    for move in run.moves:
+        session.make(move)
+    steps = [(session.nodes[s.node].initial.me, s.event) for s in session.log if type(s) is Step]
+    assert steps == [(record.node, record.event) for record in trace.records]
+    red = [each.name for each in verdicts(session) if each.status is Status.VIOLATED]
+    assert trace.header.violated in (None, *red) or trace.header.loop is not None
+
+
+@pytest.mark.parametrize("protocol", ["two_phase_commit", "byzantine_generals"])
+def test_counterexamples_of_the_checker_open(protocol: str) -> None:
+    for mutant in find_mutants(protocol):
+        if mutant.found_by == "check":
+            header = Header(protocol=protocol, mutant=mutant.name, executor="check")
+            violation = check(mutant.trial(), header=header).violation
+            if violation.kind != "sometimes":  # no single run shows that
+                assert_reproduced(violation.trace)
+
+
+@pytest.mark.parametrize("protocol", ["paxos", "three_phase_commit", "ben_or"])
+def test_runs_of_the_simulator_open_with_their_faults(protocol: str) -> None:
+    for seed in range(4):
+        _, trace = Task(protocol=protocol).traced(seed=seed)
+        assert_reproduced(Trace(trace.header, trace.records[:300]))
+
+
+@pytest.mark.nightly
+def test_every_run_of_the_lecture_opens() -> None:
+    for claim in claims():
+        for finding in claim.show():
+            if finding.trace is not None:
+                assert_reproduced(finding.trace)

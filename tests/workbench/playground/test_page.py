@@ -1,0 +1,79 @@
+"""The page in Chromium, on the local server. tests/meta/test_site.py plays on the built site."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable, Iterator
+
+import pytest
+from playwright.sync_api import Browser, expect, sync_playwright
+
+from quorate.kernel import Header
+from quorate.workbench.playground.links import Run, fragment_of
+from quorate.workbench.playground.server import PlaygroundServer
+from workbench.playground.player import GAMES, TIMEOUT_MS, Player, block_two_phase_commit
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def browser() -> Iterator[Browser]:
+    program = shutil.which("chromium")
+    assert program, "Chromium is missing: sudo apt-get install chromium"
+    with sync_playwright() as playwright:
+        opened = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
+        yield opened
+        opened.close()
+
+
+@pytest.fixture
+def player(browser: Browser, server: PlaygroundServer) -> Iterator[Player]:
+    """Any error in the browser fails the test."""
+    complaints: list[str] = []
+    page = browser.new_page(viewport={"width": 1440, "height": 900}, reduced_motion="reduce")
+    page.on("console", lambda message: complaints.append(message.text))
+    page.on("pageerror", lambda error: complaints.append(str(error)))
+    page.goto(server.url)
+    yield Player(page)
+    page.close()
+    assert complaints == []
+
+
+@pytest.mark.parametrize("game", GAMES)
+def test_by_clicks_alone(game: Callable[[Player], None], player: Player) -> None:
+    game(player)
+
+
+def test_a_link_reproduces_a_run_and_one_can_try_another_future(player: Player) -> None:
+    player.page.emulate_media(reduced_motion="no-preference")
+    block_two_phase_commit(player)
+    player.page.reload()
+    player.wait()
+    assert "no participant is blocked" in player.red()
+    player.press("Back")
+    assert player.red() == {}
+    expect(player.page.locator("#run li.future")).to_contain_text("tm crash")
+    player.at_node("tm", "Fire commit")
+    player.press("Step")
+    player.press("Step")
+    assert player.outputs() == ["Decided(committed)"] * 3
+    assert "tm crash" not in player.page.inner_text("#run")
+
+
+def test_texts_from_a_link_are_not_markup(player: Player, server: PlaygroundServer) -> None:
+    markup = "<img src=x id=injected>"
+    header = Header(protocol="byzantine_generals", settings={"order": markup}, executor="play")
+    player.page.goto(f"{server.url}#{fragment_of(Run(header, title=markup))}")
+    for part in ("#notice", "#ring", "#messages", "#run"):
+        expect(player.page.locator(part)).to_contain_text(markup, timeout=TIMEOUT_MS)
+    assert player.page.locator("#injected").count() == 0
+
+
+@pytest.mark.parametrize("width", [360, 1440])
+def test_no_label_of_the_diagram_is_cut_off(player: Player, width: int) -> None:
+    player.page.set_viewport_size({"width": width, "height": 900})
+    player.choose(protocol="pbft")
+    for _ in range(6):
+        player.press("Step")
+    too_wide = "all => all.filter(each => each.scrollWidth > each.clientWidth).length"
+    assert player.page.locator("html, #diagram, #run li, #lanes b").evaluate_all(too_wide) == 0
