@@ -8,7 +8,7 @@ READY := .venv/.ready
 setup: $(READY)
 $(RUN): requirements-run.lock pyproject.toml scripts/setup
 	bash scripts/setup run && touch $@
-$(READY): requirements.lock pyproject.toml scripts/setup
+$(READY): requirements.lock pyproject.toml scripts/setup scripts/fetch_pyodide.py
 	bash scripts/setup && touch $(RUN) $@
 
 run: $(RUN)

@@ -15,7 +15,7 @@ import tomllib
 from pathlib import Path
 from typing import Any
 
-from docsite import DOCS, ROOT, catalogue, lecture, measurements, reference
+from docsite import DOCS, ROOT, catalogue, lecture, measurements, playground, reference
 from docsite.staging import PROJECT_PAGES, stage
 
 QUICK_CLAIM = "safety-and-liveness"
@@ -36,6 +36,7 @@ def build(folder: Path, *, quick: bool = False) -> Path:
     staged = folder / "docs"
     shutil.rmtree(staged, ignore_errors=True)
     shutil.copytree(DOCS / "assets", staged / "assets")
+    playground.install(staged / "playground")
     for page, text in pages.items():
         stage(page, text, DOCS / page, staged)
     for source, page in PROJECT_PAGES.items():

@@ -9,9 +9,11 @@ import io
 import os
 import re
 import select
+import shutil
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from collections.abc import Callable
 from html import escape
@@ -20,12 +22,15 @@ from typing import Any, NamedTuple
 
 import matplotlib.pyplot as plt
 from matplotlib.axes import Axes
+from playwright.sync_api import sync_playwright
 
 from docsite import DOCS, ROOT
 from docsite.diagrams import FONT, sequence
 from docsite.measurements import load_result
 from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import build_world
+from quorate.workbench.playground.api import Playground
+from quorate.workbench.playground.server import PlaygroundServer
 from quorate.workbench.traces.diagram_model import build_diagram
 
 BLUE = "#4f6bed"
@@ -179,12 +184,41 @@ def _plot_lock_latency(axes: Axes) -> None:
     axes.set_title("Acquire and release a lock\n(less is better)", fontsize=10)
 
 
-PICTURES: dict[str, Callable[[], str]] = {
+def playground() -> bytes:
+    """The playground, while a proposer that was overtaken sends its value in vain."""
+    with PlaygroundServer(Playground()) as server, sync_playwright() as playwright:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        browser = playwright.chromium.launch(
+            executable_path=shutil.which("chromium"), args=["--no-sandbox"]
+        )
+        page = browser.new_page(viewport={"width": 1440, "height": 900})
+        page.goto(server.url)
+        rows = page.locator("#messages li")
+        links = ("p1 → a1", "p1 → a2", "a1 → p1", "a2 → p1", "p2 → a2", "p1 → a1", "p1 → a2")
+        buttons = [rows.filter(has_text=link).first.get_by_text("Deliver") for link in links]
+        buttons.append(page.locator("article[aria-label=a3]").get_by_text("Crash"))
+        for button in buttons:
+            button.click()
+            page.wait_for_selector("body[aria-busy=false]")
+        page.locator("#nodes").evaluate("nodes => nodes.scrollTo(0, 0)")
+        page.mouse.move(0, 0)
+        picture = page.screenshot(animations="disabled")
+        browser.close()
+        server.shutdown()
+    return picture
+
+
+PICTURES: dict[str, Callable[[], str | bytes]] = {
     "takeover": takeover,
     "benchmark": benchmark,
     "counterexample": counterexample,
+    "playground": playground,
 }
 
 if __name__ == "__main__":
     for name in sys.argv[1:] or PICTURES:
-        (DOCS / "assets" / f"{name}.svg").write_text(PICTURES[name]())
+        picture = PICTURES[name]()
+        if isinstance(picture, bytes):
+            (DOCS / "assets" / f"{name}.png").write_bytes(picture)
+        else:
+            (DOCS / "assets" / f"{name}.svg").write_text(picture)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from docsite.diagrams import timeline
 from docsite.lecture import link_to
 from docsite.markup import block, escape, figure, fill, table
+from docsite.playground import play_link
 from quorate.kernel.cost import sentence
 from quorate.protocols import Protocol, all_protocols, paragraphs, settings_of
 from quorate.workbench.mutants import find_mutants
@@ -59,6 +60,7 @@ def _page(protocol: Protocol) -> str:
         _section("Worlds", ("World", "Settings"), worlds),
         _section("Mutants", ("Mutant", "Mistake", "Violates"), mutants),
         "## Try it\n",
+        f"{play_link('Open it in the playground', f'protocol={protocol.name}')}\n",
         block("\n".join(_commands(protocol)), "sh"),
     ]
     if mentions:

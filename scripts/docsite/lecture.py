@@ -7,7 +7,10 @@ from collections.abc import Callable
 
 from docsite.diagrams import sequence
 from docsite.markup import block, escape, figure, fill
+from docsite.playground import play_link
 from quorate.protocols import find
+from quorate.workbench.playground.links import fragment_of
+from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.studies.lecture import Claim, Finding, claims, find_claim
 from quorate.workbench.studies.lecture.outline import CHAPTERS, SHOWN_BY, chapter_of
 from quorate.workbench.trace_world import world_of
@@ -53,6 +56,9 @@ def _claim(claim: Claim, run: bool) -> str:
         if not finding.agrees:
             raise AssertionError(f"{claim.name}: {finding.what}: {finding.found}")
         parts.append(_finding(finding))
+        if finding.trace is not None:
+            fragment = fragment_of(run_of(finding.trace, finding.what))
+            parts.append(f"{play_link('Open this run in the playground', fragment)}\n")
     return "\n".join(parts)
 
 

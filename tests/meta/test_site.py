@@ -15,11 +15,12 @@ from urllib.parse import unquote, urlsplit
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from docs import build
+from docs import QUICK_CLAIM, build
 from lint_docstrings import PUBLIC_MODULES
 from quorate.cli.commands import all_commands
 from quorate.protocols import names
 from quorate.workbench.studies.lecture import claims
+from workbench.playground.player import GAMES, Player
 
 pytestmark = pytest.mark.slow
 TIMEOUT_MS = 120_000
@@ -44,7 +45,8 @@ def dead_links(site: Path) -> Iterator[str]:
             target = (page.parent / unquote(url.path)).resolve() if url.path else page
             if url.scheme:
                 continue
-            if not target.exists() or (url.fragment and url.fragment not in anchors(target)):
+            anchor = "" if "=" in url.fragment else url.fragment  # with "=", it names a run
+            if not target.exists() or (anchor and anchor not in anchors(target)):
                 yield f"{page.relative_to(site)}: {link}"
 
 
@@ -89,10 +91,10 @@ def page(site: Path) -> Iterator[Page]:
         errors: list[Exception] = []
         requested: list[str] = []
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
-        page = browser.new_page(base_url=home)
+        page = browser.new_page(base_url=home, reduced_motion="reduce")
         page.set_default_timeout(TIMEOUT_MS)
         page.on("pageerror", lambda error: errors.append(error))
-        page.on("request", lambda request: requested.append(request.url))
+        page.context.on("request", lambda request: requested.append(request.url))
         page.goto(home)
         yield page
         browser.close()
@@ -101,7 +103,7 @@ def page(site: Path) -> Iterator[Page]:
     assert [url for url in requested if url.startswith("http") and home not in url] == []
 
 
-def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
+def test_the_site_is_complete_searchable_and_playable(site: Path, page: Page) -> None:
     """One test, because each worker of pytest-xdist would build the site again."""
     assert list(dead_links(site)) == []
     assert pages_outside_the_navigation(site) == []
@@ -114,3 +116,11 @@ def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     expect(result).to_be_visible(timeout=TIMEOUT_MS)
     result.click()
     expect(page.locator("h1")).to_contain_text("One worker of many", timeout=TIMEOUT_MS)
+
+    chapter = next(each for each in site.glob("lecture/*.html") if QUICK_CLAIM in anchors(each))
+    page.goto(f"lecture/{chapter.name}")
+    page.get_by_role("link", name="Open this run in the playground").first.click()
+    player = Player(page)
+    assert player.red()
+    for game in GAMES:
+        game(player)
