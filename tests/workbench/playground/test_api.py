@@ -21,6 +21,7 @@ from quorate.workbench.playground.trace_import import run_of
 from quorate.workbench.playground.verdicts import Status, verdicts
 from quorate.workbench.sim import Task
 from quorate.workbench.studies.lecture import claims
+from quorate.workbench.studies.lecture.evidence import gives_up
 from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import Step
 
@@ -279,7 +280,7 @@ def assert_reproduced(trace: Trace) -> None:
     steps = [(session.nodes[s.node].initial.me, s.event) for s in session.log if type(s) is Step]
     assert steps == [(record.node, record.event) for record in trace.records]
     red = [each.name for each in verdicts(session) if each.status is Status.VIOLATED]
-    assert trace.header.violated in (None, *red) or trace.header.loop is not None
+    assert trace.header.violated in (None, *red)
 
 
 @pytest.mark.parametrize("protocol", ["two_phase_commit", "byzantine_generals"])
@@ -297,6 +298,10 @@ def test_runs_of_the_simulator_open_with_their_faults(protocol: str) -> None:
     for seed in range(4):
         _, trace = Task(protocol=protocol).traced(seed=seed)
         assert_reproduced(Trace(trace.header, trace.records[:300]))
+
+
+def test_a_node_that_crashes_within_its_start_blocks_those_who_wait_for_it() -> None:
+    assert_reproduced(gives_up("", "flooding_consensus", "patient", "", waits=3).trace)
 
 
 @pytest.mark.nightly

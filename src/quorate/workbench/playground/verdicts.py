@@ -50,7 +50,10 @@ def _judge(session: Session, prop: Property) -> tuple[Status, str]:
     monitor = session.execution.monitor
     if prop.name in monitor.broken:
         return Status.VIOLATED, "violated"
-    if monitor.unsettled:
+    has_begun = all(node.started for node in session.nodes)
+    # After a crash within a step, no state of that node matches its outputs.
+    lacks_state = monitor.unsettled and monitor.reads_states and prop.kind is Kind.ALWAYS
+    if lacks_state or not has_begun:
         return Status.OPEN, f"not judged until {min(monitor.unsettled)} is up"
     if prop.kind is Kind.ALWAYS:
         return Status.HOLDS, "so far"
