@@ -94,7 +94,10 @@ MODELS = (
 )
 
 
-PROOF_MODULES = {"TLAPS": "PTL == TRUE\nZ3 == TRUE", "FiniteSetTheorems": "FS_EmptySet == TRUE"}
+PROOF_MODULES = {
+    "TLAPS": "PTL == TRUE\nZ3 == TRUE",
+    "FiniteSetTheorems": "FS_EmptySet == TRUE\nFS_Singleton == TRUE",
+}
 """Replace modules of the proof system that some specifications extend, but TLC does not have."""
 
 

@@ -188,6 +188,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
             [
                 "quorate simulate paxos --seeds 100",
                 "quorate simulate paxos --seed 7 --set drop=0.2 --trace run.json",
+                "quorate simulate my_spec.py --seeds 1000 --trace bug.html",
             ],
         ),
         "play": Command(

@@ -59,6 +59,7 @@ if TYPE_CHECKING:
     from quorate.kernel.world import World as World
     from quorate.workbench.modelcheck.checker import check as check
     from quorate.workbench.modelcheck.specs.checker import check_spec as check_spec
+    from quorate.workbench.modelcheck.specs.walks import simulate_spec as simulate_spec
     from quorate.workbench.sim.faults import Faults as Faults
     from quorate.workbench.sim.single_run import simulate as simulate
 
@@ -111,6 +112,7 @@ _EXPORTS = {
     "quorate.kernel.world": ("Clocks", "Network", "World"),
     "quorate.workbench.modelcheck.checker": ("check",),
     "quorate.workbench.modelcheck.specs.checker": ("check_spec",),
+    "quorate.workbench.modelcheck.specs.walks": ("simulate_spec",),
     "quorate.workbench.sim.faults": ("Faults",),
     "quorate.workbench.sim.single_run": ("simulate",),
 }

@@ -48,7 +48,7 @@ from quorate.kernel.maps import Map
 __all__ = [
     "Fairness", "Map", "Property", "PropertyKind", "Spec", "States", "action", "always",
     "always_eventually", "at_rest", "eventually", "eventually_always", "every_step", "leads_to",
-    "refines", "sometimes",
+    "mutant", "refines", "sometimes",
 ]  # fmt: skip
 
 Function = Callable[..., Any]
@@ -680,6 +680,44 @@ def _require_valid_members(spec: type[Spec]) -> None:
                     f"{parent.__name__} loses {each.name}, from line {line}: each action and "
                     "property needs an attribute of its own, or a place in a list"
                 )
+
+
+S = TypeVar("S", bound=Spec)
+
+
+def mutant(*, breaks: str) -> Callable[[type[S]], type[S]]:
+    """Declare a subclass of a specification as a mutant: a variant that lacks one of its checks.
+
+    `quorate check FILE.py --mutants` requires that each mutant violates its property. That shows
+    that the property is strong enough, and that the check is needed. The docstring of the class
+    says what is wrong.
+
+    Args:
+        breaks: The name of the property that it must violate, or "no deadlock".
+
+    Returns:
+        A decorator for the class.
+
+    Raises:
+        UsageError: If the class is not a specification, or has no such property.
+    """
+    name = breaks.replace("_", " ")
+
+    def declare(spec: type[S]) -> type[S]:
+        if not (isinstance(spec, type) and issubclass(spec, Spec)):
+            raise UsageError("@mutant goes above a subclass of a specification")
+        known = [*(prop.name for prop in declared(spec, Property)), "no deadlock", "no step fails"]
+        if name not in known:
+            raise UsageError(f"{spec.__name__} cannot break {name!r}; there is: {', '.join(known)}")
+        spec.__breaks__ = name  # type: ignore[attr-defined]
+        return spec
+
+    return declare
+
+
+def broken_property(spec: type[Spec]) -> str | None:
+    """The name of the property that a mutant must violate; None for any other class."""
+    return vars(spec).get("__breaks__")
 
 
 def variables_of(state: Spec) -> dict[str, Any]:

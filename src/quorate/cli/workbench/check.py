@@ -8,6 +8,7 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
+from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
 from quorate.errors import UsageError
 from quorate.kernel import Network
 from quorate.protocols import find, names
@@ -65,14 +66,31 @@ def check_command(
     With --mutants, the exit code is 0 if each is caught by the expected property, 1 if one survives
     or breaks another property first, and 2 if a limit leaves one unknown.
     """
-    options: dict[str, Any] = {
-        "engine": engine,
-        "reduce": reduce,
+    limits = {
         "states_max": states_max,
         "depth_max": depth_max,
         "memory_max_bytes": memory_max_mb * 1_000_000,
     }
     given = display.parse_settings(settings)
+    if protocol is not None and (spec := spec_in(protocol)) is not None:
+        refuse_options(
+            {
+                "--world": world,
+                "--network": network,
+                "--crashes": crashes is not None,
+                "--reduce": reduce,
+                "--engine": engine != "auto",
+            }
+        )
+        target = SpecTarget(protocol, spec, given, mutant)
+        how = {**limits, "keep_going": keep_going, "symmetry": symmetry}
+        if not mutants:
+            return check_spec_file(target, how, trace, json)
+        refuse_options({"--mutant": mutant, "--trace": trace}, "is for one mutant, not for all")
+        from quorate.cli.workbench.spec_mutants import check_spec_mutants
+
+        return check_spec_mutants(target, how, json)
+    options: dict[str, Any] = {**limits, "engine": engine, "reduce": reduce}
     if mutants:
         others = (mutant, world, given, trace, network, keep_going, symmetry)
         if any(others) or crashes is not None:
@@ -88,8 +106,6 @@ def check_command(
         "keep_going": keep_going,
         "symmetry": symmetry,
     }
-    if (spec := spec_in(protocol)) is not None:
-        return check_spec_file(protocol, spec, given, options, any((world, mutant, trace)), json)
     from quorate.cli.workbench.check_world import check_world, header_of  # these load the simulator
 
     return check_world(header_of(protocol, world, mutant, given), options, trace, json)

@@ -61,6 +61,11 @@ def check_mutants(protocols: Iterable[str], options: Mapping[str, Any], json: bo
                 tick.show(f"{mutant.protocol}: {mutant.name}")
             by_seeds = mutant.found_by == "seeds"
             results.append(_by_seeds(mutant) if by_seeds else _by_checker(mutant, options))
+    return report_mutants(results, json)
+
+
+def report_mutants(results: list[MutantResult], json: bool) -> int:
+    """Print the results, and return the exit code."""
     codes = [result.exit_code for result in results]
     if json:
         terminal.print_json([msgspec.structs.asdict(result) for result in results])

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import terminal
 from quorate.cli.workbench.check_output import print_warnings, progress_on
+from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
-from quorate.kernel import Map, brief
-from quorate.protocols import configured, load_module, unknown
+from quorate.protocols import load_module, unknown
 from quorate.workbench import display
-from quorate.workbench.spec import Spec, variables_of
+from quorate.workbench.spec import Spec, broken_property
 
 if TYPE_CHECKING:
-    from quorate.workbench.modelcheck.specs.result import Verdict
+    from quorate.workbench.modelcheck.specs.result import Step, Verdict
 
 
 def spec_in(target: str) -> type[Spec] | None:
@@ -37,6 +37,7 @@ def spec_in(target: str) -> type[Spec] | None:
         if name not in known:
             raise unknown("specification", name, known)
         return known[name]
+    known = {key: value for key, value in known.items() if not broken_property(value)} or known
     if not known or hasattr(module, "world") or hasattr(module, "WORLDS"):
         return None
     if len(known) > 1:
@@ -48,48 +49,31 @@ def spec_in(target: str) -> type[Spec] | None:
 
 
 def check_spec_file(
-    target: str,
-    spec: type[Spec],
-    settings: Mapping[str, str],
-    options: dict[str, Any],
-    has_world_options: bool,
-    json: bool,
+    target: SpecTarget, options: Mapping[str, Any], trace: Path | None, json: bool
 ) -> int:
-    """Check a specification, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown.
+    """Check a specification, and report. Returns 0 if it holds, 1 if not, 2 if that is unknown."""
+    # Imported here, because they load numpy.
+    from quorate.workbench.modelcheck.specs.checker import check_spec
+    from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
 
-    `has_world_options`: whether there are options that only make sense for actors. This is an
-    error.
-    """
-    others = [options["network"], options["crashes"] is not None, options["reduce"]]
-    if has_world_options or any(others) or options["engine"] != "auto":
-        raise UsageError(
-            "a specification takes only --set, --keep-going, --symmetry and the limits"
-        )
-    options = {
-        name: options[name]
-        for name in ("states_max", "depth_max", "memory_max_bytes", "keep_going", "symmetry")
-    }
-    from quorate.workbench.modelcheck.specs.checker import check_spec  # which loads numpy
-
-    state: Any = configured(spec, settings)  # type: ignore[arg-type]
+    if trace is not None:
+        check_spec_trace_name(trace)
+    state = target.state()
     with terminal.ticker() as tick:
         result = check_spec(state, progress=progress_on(tick) if tick else None, **options)
+    if trace is not None:
+        target.write_trace(trace, result.violation)
     if json:
         terminal.print_json(result.to_json())
         return result.exit_code
-    path = target.removesuffix(f":{spec.__name__}")
     folded = " up to symmetry" if options["symmetry"] else ""
-    constants = (f"; {name}={value}" for name, value in settings.items())
-    terminal.say(f"{path}, {spec.__name__}" + "".join(constants))
+    terminal.say(target.title)
     terminal.say(
         f"{result.distinct:,} distinct states{folded}, {result.generated:,} generated, "
         f"depth {result.depth}, {result.seconds:.1f} s"
         + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
     )
-    if result.verdicts:
-        print()
-        rows = [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts]
-        terminal.table(("property", "kind", "verdict", ""), rows)
+    print_verdicts(result.verdicts)
     if result.scope:
         print()
     for sentence in result.scope:
@@ -97,64 +81,40 @@ def check_spec_file(
     print_warnings(result)
     violation = result.violation
     if violation is not None and violation.steps:
-        _print_counterexample(violation)
+        print_counterexample(violation, is_shortest=True)
     return result.exit_code
 
 
-def _print_counterexample(violation: Verdict) -> None:
+def print_verdicts(verdicts: Sequence[Verdict]) -> None:
+    """Print a table of verdicts, if there are any."""
+    if verdicts:
+        print()
+        rows = [(v.name, v.kind, v.verdict, v.reason) for v in verdicts]
+        terminal.table(("property", "kind", "verdict", ""), rows)
+
+
+def print_counterexample(violation: Verdict, is_shortest: bool) -> None:
+    """Print how a property is violated."""
     count = len(violation.steps) - 1
-    detail = f" in as few as {count} steps"
+    detail = f" in as few as {count} steps" if is_shortest else f" after {count} steps"
     if violation.loop is not None:
         detail = f", because steps {violation.loop} to {count} can repeat forever"
     elif violation.stutters:
         detail = f", because nothing has to happen after step {count}"
     print(f"\n{violation.name} is violated{detail}:\n")
-    before = None
+    print_steps(violation.steps, violation.loop)
+
+
+def print_steps(steps: Sequence[Step], loop: int | None) -> None:
+    """Print a run, which repeats forever from step `loop` on."""
+    from quorate.workbench.modelcheck.specs.trace import changes, narration
+
     image = None
-    for number, step in enumerate(violation.steps):
-        if number and number == violation.loop:
+    for number, (step, line) in enumerate(zip(steps, narration(steps), strict=True)):
+        if number and number == loop:
             print("   ↻  from here on, forever")
-        changed = " | ".join(changes(before, step.state))
-        display.print_step(number, f"{step.action} | {changed}" if step.action else changed)
+        display.print_step(number, line)
         if step.image is not None and step.image != image:
             mapped = " | ".join(changes(image, step.image))
             print(terminal.wrapped(f"      as {type(step.image).__name__}: {mapped}", " " * 8))
-        before = step.state
         image = step.image
-
-
-def changes(before: Spec | None, after: Spec) -> Iterator[str]:
-    """The differences between two states, entry by entry; all of `after` if it is the first."""
-    for name, now in variables_of(after).items():
-        if before is None:
-            yield f"{name} {_format(now)}"
-            continue
-        was = getattr(before, name)
-        if was == now:
-            continue
-        if type(was) is type(now) is Map:
-            for key in sorted({*was.keys(), *now.keys()}, key=str):
-                if key not in was or key not in now or was[key] != now[key]:
-                    yield f"{name}[{brief(key)}] {_entry(was, key)}→{_entry(now, key)}"
-        elif type(was) is type(now) is frozenset:
-            signs = (("+", now - was), ("−", was - now))
-            yield f"{name} " + " ".join(
-                sign + each for sign, some in signs for each in sorted(map(brief, some))
-            )
-        elif type(was) is type(now) is tuple and len(was) == len(now):
-            for place, (old, new) in enumerate(zip(was, now, strict=True)):
-                if old != new:
-                    yield f"{name}[{place}] {_format(old)}→{_format(new)}"
-        else:
-            yield f"{name} {_format(was)}→{_format(now)}"
-
-
-def _entry(entries: Map[Any, Any], key: Any) -> str:
-    return _format(entries[key]) if key in entries else "gone"
-
-
-def _format(value: Any) -> str:
-    if isinstance(value, Map):
-        entries = (f"{brief(key)}:{brief(item)}" for key, item in value.items())
-        return "{" + " ".join(entries) + "}"
-    return brief(value)

@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_spec import changes, spec_in
+from quorate.cli.workbench.check_spec import spec_in
 from quorate.errors import UsageError
 from quorate.protocols import configured
 from quorate.workbench import display
+from quorate.workbench.modelcheck.specs.trace import changes
 
 if TYPE_CHECKING:
     from quorate.workbench.modelcheck.specs.trace_validation import Validation

@@ -9,7 +9,6 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.workbench.determinism import checking_determinism
-from quorate.cli.workbench.log_validation import follow_log
 from quorate.errors import UsageError
 from quorate.kernel import Header, messages_of
 from quorate.workbench import display
@@ -19,7 +18,7 @@ from quorate.workbench.trace_world import world_of
 from quorate.workbench.traces.diagram_model import build_diagram
 from quorate.workbench.traces.export import write_trace
 from quorate.workbench.traces.merge import merge
-from quorate.workbench.traces.reader import read_header, read_trace
+from quorate.workbench.traces.reader import is_spec_trace, read_header, read_trace
 from quorate.workbench.traces.step_descriptions import headline
 from quorate.workbench.traces.text_diagram import text_diagram
 
@@ -53,7 +52,8 @@ def replay_command(
     """Run a recorded trace again, and find the first step that differs, if any.
 
     A trace of the simulator or the checker runs again, and every effect is compared. Recordings of
-    live nodes, by quorate.runtime or quorate serve --record, are merged and compared, too.
+    live nodes, by quorate.runtime or quorate serve --record, are merged and compared, too. The
+    trace of a specification is judged by the specification as it is now.
 
     With --model, the log of any system, as JSON lines, is checked against a specification. The exit
     code is 0 if it allows every line, 1 if not, 2 if that is unknown.
@@ -61,9 +61,15 @@ def replay_command(
     if model is not None:
         if len(traces) > 1 or written is not None:
             raise UsageError("--model takes one log, in the order in which it happened")
+        from quorate.cli.workbench.log_validation import follow_log  # which loads numpy
+
         return follow_log(traces[0], model, settings, unlogged, everything, json)
     if settings or unlogged:
         raise UsageError("--set and --unlogged require --model")
+    if len(traces) == 1 and is_spec_trace(traces[0]):
+        from quorate.cli.workbench.replay_spec import replay_spec_file  # which loads numpy
+
+        return replay_spec_file(traces[0], written, json)
     headers = [read_header(path) for path in traces]
     if all(header.executor == "runtime" for header in headers):
         return _replay_recordings(traces, everything, written, json)

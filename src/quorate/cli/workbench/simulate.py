@@ -13,8 +13,10 @@ import typer
 from quorate._util import terminal
 from quorate.cli.hang_detector import watch
 from quorate.cli.workbench.campaign_report import run_and_report, run_as_data, warnings_in
+from quorate.cli.workbench.check_spec import spec_in
 from quorate.cli.workbench.determinism import checking_determinism
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
+from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
 from quorate.errors import UsageError
 from quorate.kernel import noted
 from quorate.protocols import find, names, settings_of, unknown
@@ -71,6 +73,9 @@ Shrinking = Annotated[
         help="Look for a small trace that fails in the same way. [default: with --seeds]",
     ),
 ]
+StepsMax = Annotated[
+    int | None, typer.Option(min=1, help="The longest walk through a specification. [default: 100]")
+]
 
 
 def simulate_command(
@@ -90,18 +95,39 @@ def simulate_command(
     adversaries: Adversaries = [],  # noqa: B006
     scenario: ScenarioName = None,
     shrinking: Shrinking = None,
+    steps_max: StepsMax = None,
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
     """Run a protocol in virtual time under seeded faults, then heal and require progress.
 
     --set takes settings of the faults and of the world, which may be in a file of your own.
+
+    For a file with a specification, each seed is a random walk through its states.
     """
     if seeds is not None and not (seed is None and scenario is None):
         raise UsageError("give --seed or --scenario for one run, or --seeds for many, not both")
     if (protocol is None) != everything:
         raise UsageError("name a protocol, or give --all, not both")
     given = display.parse_settings(settings)
+    if protocol is not None and (spec := spec_in(protocol)) is not None:
+        refuse_options(
+            {
+                "--world": world != "main",
+                "--calm": calm,
+                "--scheduler": scheduler,
+                "--jobs": jobs > 1,
+                "--dask": dask,
+                "--coverage": covering,
+                "--adversary": adversaries,
+                "--scenario": scenario,
+            }
+        )
+        target = SpecTarget(protocol, spec, given, mutant)
+        count = seeds or (MUTANT_SEEDS if mutants else SEEDS)
+        walks = range(count) if seed is None else range(seed, seed + 1)
+        return _walks(target, walks, steps_max, mutants, shrinking is not False, trace, json)
+    refuse_options({"--steps-max": steps_max}, "is for specifications, not for actors")
     one = bool(adversaries or scenario or seed is not None)
     special = one or bool(mutant or world != "main")
     if mutants and (special or given or calm or trace):
@@ -126,6 +152,26 @@ def simulate_command(
     executor = executor_for(jobs, dask, watch)
     number = seeds or SEEDS
     return _run_many_seeds(tasks, covering, number, executor, shrinking, trace, json)
+
+
+def _walks(
+    target: SpecTarget,
+    seeds: range,
+    steps_max: int | None,
+    mutants: bool,
+    shrinking: bool,
+    trace: Path | None,
+    json: bool,
+) -> int:
+    # Imported here, because they load numpy.
+    from quorate.cli.workbench.simulate_spec import simulate_spec_file
+    from quorate.cli.workbench.spec_mutants import simulate_spec_mutants
+    from quorate.workbench.modelcheck.specs.walks import STEPS_MAX
+
+    if not mutants:
+        return simulate_spec_file(target, seeds, steps_max, shrinking, trace, json)
+    refuse_options({"--mutant": target.mutant, "--trace": trace}, "is for one mutant, not for all")
+    return simulate_spec_mutants(target, seeds, steps_max or STEPS_MAX, json)
 
 
 def _run_many_seeds(

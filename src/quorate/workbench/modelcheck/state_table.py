@@ -36,13 +36,15 @@ class RowLayout:
         needs = [max(size - 1, 0).bit_length() for size in sizes]
         # First-fit decreasing, so that no column straddles two words and few words are needed.
         words: list[list[int]] = []
+        used: list[int] = []  # bits, by word
         for column in sorted(range(len(needs)), key=lambda c: -needs[c]):
-            fits = (w for w in words if sum(needs[c] for c in w) + needs[column] <= WORD_BITS)
-            word = next(fits, None)
-            if word is None:
-                words.append([column])
-            else:
-                word.append(column)
+            fits = (at for at, bits in enumerate(used) if bits + needs[column] <= WORD_BITS)
+            number = next(fits, len(words))
+            if number == len(words):
+                words.append([])
+                used.append(0)
+            words[number].append(column)
+            used[number] += needs[column]
         self.width = len(words)
         self.free = self.width * WORD_BITS - sum(needs)
         self.word = [0] * len(needs)
@@ -50,7 +52,7 @@ class RowLayout:
         self.bits = [0] * len(needs)
         for number, word in enumerate(words):
             at = 0
-            spare = WORD_BITS - sum(needs[c] for c in word)
+            spare = WORD_BITS - used[number]
             for done, column in enumerate(word):
                 bits = min(needs[column] + spare // (len(word) - done), NUMBER_BITS_MAX)
                 spare -= bits - needs[column]

@@ -29,6 +29,15 @@ from quorate.kernel.jsonl import value_of
 from quorate.kernel.trace import FORMAT
 
 
+def is_spec_trace(path: Path) -> bool:
+    """Whether a file begins like the trace of a specification, which has no header."""
+    try:
+        with path.open("rb") as file:
+            return file.read(100).lstrip(b"{ \t\r\n").startswith(b'"specification"')
+    except OSError as error:
+        raise UsageError(f"cannot read {path}: {error.strerror}") from error
+
+
 def read_header(path: Path) -> Header:
     """The header of a trace file. Raises UsageError if the file is not a Quorate trace."""
     try:

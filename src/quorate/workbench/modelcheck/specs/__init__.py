@@ -2,5 +2,6 @@
 
 from quorate.workbench.modelcheck.specs.checker import check_spec
 from quorate.workbench.modelcheck.specs.result import Result, Step, Verdict
+from quorate.workbench.modelcheck.specs.walks import Walks, simulate_spec
 
-__all__ = ["Result", "Step", "Verdict", "check_spec"]
+__all__ = ["Result", "Step", "Verdict", "Walks", "check_spec", "simulate_spec"]

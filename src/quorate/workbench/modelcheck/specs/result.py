@@ -45,6 +45,19 @@ class Verdict(msgspec.Struct, frozen=True):
     loop: int | None = None
     stutters: bool = False
 
+    def to_json(self) -> dict[str, Any]:
+        """Convert the verdict to the data that `--json` prints.
+
+        Returns:
+            The attributes by name. Variables are given as text.
+        """
+        steps = [
+            {"action": step.action, "state": _as_text(step.state)}
+            | ({} if step.image is None else {"image": _as_text(step.image)})
+            for step in self.steps
+        ]
+        return msgspec.structs.asdict(self) | {"steps": steps}
+
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
     """The result of `check_spec`, with counts like those of TLC.
@@ -99,17 +112,7 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
             as text.
         """
         data = msgspec.structs.asdict(self)
-        data["properties"] = [
-            msgspec.structs.asdict(verdict)
-            | {
-                "steps": [
-                    {"action": step.action, "state": _as_text(step.state)}
-                    | ({} if step.image is None else {"image": _as_text(step.image)})
-                    for step in verdict.steps
-                ]
-            }
-            for verdict in data.pop("verdicts")
-        ]
+        data["properties"] = [verdict.to_json() for verdict in data.pop("verdicts")]
         return data
 
 

@@ -120,8 +120,7 @@ class Variables:
         fields = {name: property(partial(_get, name=name)) for name in spec.__variables__}
         for name, value in {"replace": replace_tracked, **fields}.items():
             setattr(self._kind, name, value)
-        self.plain_kind: Any = type(spec.__name__, (spec,), own)
-        self.plain_kind.replace = _replace_plain
+        self.plain_kind = _plain_kind(spec)
 
     def _add(self, *values: Any) -> int:
         self.columns.append(Values(*values))
@@ -411,6 +410,13 @@ def map_parts(value: Any, change: Callable[[Any], Any]) -> Any:
 
 def _get(state: Any, name: str) -> Any:
     return state._changed[name] if name in state._changed else state._read_set.get(name)
+
+
+def _plain_kind(spec: type[Spec]) -> Any:
+    """The class of the ordinary states that are made from rows."""
+    kind: Any = type(spec.__name__, (spec,), {"__new__": lambda _, /, **values: spec(**values)})
+    kind.replace = _replace_plain
+    return kind
 
 
 def _replace_plain(state: Any, /, **values: Any) -> Any:

@@ -14,7 +14,6 @@ from msgspec.structs import replace
 from quorate.workbench.modelcheck.result import Status
 from quorate.workbench.modelcheck.search import StateRef
 from quorate.workbench.modelcheck.specs.evaluator import SpecEvaluator
-from quorate.workbench.modelcheck.specs.memo import SpecRaised
 from quorate.workbench.modelcheck.specs.result import Step, Verdict
 from quorate.workbench.modelcheck.specs.search import SpecSearch
 from quorate.workbench.modelcheck.specs.symmetry import trimmed
@@ -54,7 +53,9 @@ class Judge:
         found = [self._verdict(prop) for prop in self._properties]
         if self._search.failure is not None:
             error, state = self._search.failure
-            found.insert(0, self._violation(NO_FAILURE, state, f"{error}{_location(error)}"))
+            found.insert(
+                0, self._violation(NO_FAILURE, state, f"{error}{location_of(error.__cause__)}")
+            )
         deadlock = self._evaluator.deadlocks.first
         if deadlock is not None:
             found.append(self._violation(NO_DEADLOCK, deadlock, "no action is enabled"))
@@ -188,10 +189,10 @@ class Judge:
         raise AssertionError("a state does not follow from the one it was reached from")
 
 
-def _location(error: SpecRaised) -> str:
+def location_of(error: BaseException | None) -> str:
     """The innermost line outside Quorate that an exception passed through."""
-    assert error.__cause__ is not None
-    for frame, line in reversed([*traceback.walk_tb(error.__cause__.__traceback__)]):
+    assert error is not None
+    for frame, line in reversed([*traceback.walk_tb(error.__traceback__)]):
         module = frame.f_globals.get("__name__", "")
         # Files of users are loaded under names like "quorate.protocols:/path".
         if ":" in module or module.partition(".")[0] not in ("quorate", "contextlib"):

@@ -1,0 +1,55 @@
+"""`quorate replay` for the trace of a specification."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from quorate._util import terminal
+from quorate.cli.workbench.check_spec import print_steps, spec_in
+from quorate.cli.workbench.spec_target import SpecTarget
+from quorate.errors import UsageError
+from quorate.workbench.modelcheck.specs.replay import replay_spec
+from quorate.workbench.modelcheck.specs.trace import SpecTrace, read_spec_trace
+
+
+def replay_spec_file(path: Path, written: Path | None, json: bool) -> int:
+    """Replay a trace, and report. Returns 1 for a violation, 2 if a step differs, else 0."""
+    trace = read_spec_trace(path)
+    target = _target_of(trace, path)
+    steps, difference, violation = replay_spec(target.state(), trace)
+    if written is not None:
+        target.write_trace(written, violation, steps)
+    if json:
+        terminal.print_json(
+            {
+                "specification": trace.specification,
+                "steps": max(len(steps) - 1, 0),
+                "difference": difference,
+                "violated": violation.name if violation else None,
+            }
+        )
+    else:
+        print_steps(steps, trace.loop)
+        print()
+        if difference:
+            terminal.say(f"The replay differs from the trace at {difference}")
+        else:
+            verdict = f"{violation.name} is violated" if violation else "nothing is violated"
+            terminal.say(f"All {len(steps) - 1} steps have the recorded results: {verdict}")
+    if difference:
+        return 2
+    return 1 if violation else 0
+
+
+def _target_of(trace: SpecTrace, path: Path) -> SpecTarget:
+    """The specification of a trace. A file that has moved is looked for beside the trace."""
+    recorded, _, name = trace.specification.rpartition(":")
+    file = Path(recorded)
+    if not file.is_file():
+        file = path.with_name(file.name)
+    spec = spec_in(f"{file}:{name}") if file.is_file() else None
+    if spec is None:
+        raise UsageError(
+            f"{path} is a run of {recorded}, which is missing: put it beside the trace"
+        )
+    return SpecTarget(str(file), spec, trace.settings, trace.mutant)

@@ -1,0 +1,71 @@
+"""`quorate simulate` for specifications: random walks."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+
+from quorate._util import terminal
+from quorate.cli.workbench.check_spec import print_counterexample, print_verdicts
+from quorate.cli.workbench.spec_target import SpecTarget
+from quorate.workbench.modelcheck.specs.trace import check_spec_trace_name
+from quorate.workbench.modelcheck.specs.walks import STEPS_MAX, Walks, simulate_spec
+
+
+def simulate_spec_file(
+    target: SpecTarget,
+    seeds: range,
+    steps_max: int | None,
+    shrink: bool,
+    trace: Path | None,
+    json: bool,
+) -> int:
+    """Take a walk for each seed, and report. Returns 1 if one violates a property, else 0."""
+    if trace is not None:
+        check_spec_trace_name(trace)
+    with terminal.ticker() as tick:
+        walks = simulate_spec(
+            target.state(),
+            seeds,
+            steps_max=steps_max or STEPS_MAX,
+            shrink=shrink,
+            progress=(lambda done: tick.show(f"{done:,} of {len(seeds):,} walks"))
+            if tick
+            else None,
+        )
+    violation = walks.violation
+    if trace is not None:
+        target.write_trace(trace, violation, walks.last if len(seeds) == 1 else ())
+    if json:
+        counts = {name: getattr(walks, name) for name in ("walks", "steps", "ended", "cut")}
+        seed = walks.seed if violation else None
+        properties = [verdict.to_json() for verdict in walks.verdicts]
+        terminal.print_json({**counts, "seed": seed, "properties": properties})
+    else:
+        _report(target, walks, steps_max)
+    return 1 if violation else 0
+
+
+def _report(target: SpecTarget, walks: Walks, steps_max: int | None) -> None:
+    terminal.say(target.title)
+    terminal.say(
+        f"{walks.walks:,} random walk{'' if walks.walks == 1 else 's'}, {walks.steps:,} steps"
+    )
+    print_verdicts(walks.verdicts)
+    if walks.violation is None:
+        print()
+        terminal.say(
+            f"No walk found a violation, which does not prove that there is none. Of the walks, "
+            f"{walks.ended:,} came to rest, {walks.cut:,} left the bound, and "
+            f"{walks.walks - walks.ended - walks.cut:,} were cut off after "
+            f"{steps_max or STEPS_MAX:,} steps (--steps-max)."
+        )
+        return
+    print_counterexample(walks.violation, is_shortest=False)
+    words = ["quorate", "simulate", f"{target.path}:{target.spec.__name__}"]
+    words += ["--mutant", target.mutant] if target.mutant else []
+    words += [
+        word for name, value in target.settings.items() for word in ("--set", f"{name}={value}")
+    ]
+    words += ["--steps-max", str(steps_max)] if steps_max else []
+    print(f"\nRun it again: {shlex.join(words)} --seed {walks.seed}")

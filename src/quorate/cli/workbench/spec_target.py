@@ -1,0 +1,85 @@
+"""The specification that a command was given: its file, its mutant and its constants."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from quorate._util import terminal
+from quorate.errors import UsageError
+from quorate.protocols import configured, load_module, unknown
+from quorate.workbench.spec import Spec, broken_property
+
+if TYPE_CHECKING:
+    from quorate.workbench.modelcheck.specs.result import Step, Verdict
+
+
+class SpecTarget:
+    """A specification in the file that `target` names, as FILE.py or FILE.py:Name."""
+
+    def __init__(
+        self, target: str, spec: type[Spec], settings: Mapping[str, str], mutant: str | None = None
+    ) -> None:
+        self.path = target.removesuffix(f":{spec.__name__}")
+        self.spec = spec
+        self.settings = dict(settings)
+        self.mutant = mutant
+
+    @property
+    def title(self) -> str:
+        """The first line of a report."""
+        parts = [f"{self.path}, {self.spec.__name__}"]
+        parts += [f"mutant {self.mutant}"] if self.mutant else []
+        return "; ".join(parts + [f"{name}={value}" for name, value in self.settings.items()])
+
+    def mutants(self) -> dict[str, type[Spec]]:
+        """Its mutants by name. Raises UsageError if there are none."""
+        found = {
+            re.sub(r"(?<!^)(?=[A-Z])", "_", name).lower(): kind
+            for name, kind in vars(load_module(Path(self.path).resolve())).items()
+            if isinstance(kind, type) and issubclass(kind, self.spec) and broken_property(kind)
+        }
+        if not found:
+            raise UsageError(
+                f"{self.spec.__name__} has no mutants: in {self.path}, put @mutant(breaks=…) "
+                "above a subclass that lacks one of its checks"
+            )
+        return found
+
+    def state(self) -> Any:
+        """An instance of the specification or of its mutant, with the constants set."""
+        kind: Any = self.spec
+        if self.mutant is not None:
+            mutants = self.mutants()
+            if self.mutant not in mutants:
+                raise unknown("mutant", self.mutant, mutants)
+            kind = mutants[self.mutant]
+        return configured(kind, self.settings)
+
+    def write_trace(self, path: Path, violation: Verdict | None, run: Sequence[Step] = ()) -> None:
+        """Write a counterexample, or else `run`. Warns if there is neither."""
+        from quorate.workbench.modelcheck.specs.trace import SpecTrace, write_spec_trace
+
+        steps = violation.steps if violation else run
+        if not steps:
+            return terminal.warn(f"quorate: there is no counterexample, so {path} is not written")
+        trace = SpecTrace(
+            specification=f"{Path(self.path).resolve()}:{self.spec.__name__}",
+            mutant=self.mutant,
+            settings=self.settings,
+            violated=violation.name if violation else None,
+            loop=violation.loop if violation else None,
+            stutters=violation.stutters if violation else False,
+        )
+        write_spec_trace(trace, steps, path)
+
+
+def refuse_options(
+    given: Mapping[str, object], why: str = "is for actors, not for specifications"
+) -> None:
+    """Raise UsageError if any of these options, by name, was given."""
+    for name, value in given.items():
+        if value:
+            raise UsageError(f"{name} {why}: leave it out")

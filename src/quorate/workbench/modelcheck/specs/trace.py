@@ -1,0 +1,200 @@
+"""The trace of a specification: a file that can be replayed, lines of text, or a page."""
+
+from __future__ import annotations
+
+import html
+import importlib.resources
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Annotated, Any
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import Map, brief
+from quorate.workbench.modelcheck.specs.result import Step
+from quorate.workbench.modelcheck.specs.variables import map_parts
+from quorate.workbench.spec import Spec, variables_of
+
+FORMAT = 1
+
+
+class RecordedStep(msgspec.Struct, frozen=True):
+    """An action with its arguments, and the variables after it, as `exact_state` gives them."""
+
+    action: str
+    state: dict[str, str]
+
+
+class SpecTrace(msgspec.Struct, frozen=True, kw_only=True):
+    """A run of a specification. `loop` and `stutters` are those of a Verdict.
+
+    `specification`: FILE.py:Name. `settings`: the constants, as given to --set.
+    """
+
+    specification: str
+    format: int = FORMAT
+    mutant: str | None = None
+    settings: dict[str, str] = {}
+    violated: str | None = None
+    loop: int | None = None
+    stutters: bool = False
+    steps: Annotated[tuple[RecordedStep, ...], msgspec.Meta(min_length=1)] = ()
+
+
+class _Verbatim(str):
+    """A text that stands for itself inside the `repr` of another value."""
+
+    __slots__ = ()
+    __repr__ = str.__str__
+
+
+def exact_state(state: Spec) -> dict[str, str]:
+    """The variables as texts that tell all values apart, and are the same in every process."""
+    return {name: repr(_with_sorted_sets(value)) for name, value in variables_of(state).items()}
+
+
+def _with_sorted_sets(value: Any) -> Any:
+    if isinstance(value, frozenset):
+        members = sorted(repr(_with_sorted_sets(member)) for member in value)
+        return _Verbatim(f"{{{', '.join(members)}}}" if members else "frozenset()")
+    return map_parts(value, _with_sorted_sets)
+
+
+def read_spec_trace(path: Path) -> SpecTrace:
+    """The trace in a file. Raises UsageError if it is damaged."""
+    try:
+        trace = msgspec.json.decode(path.read_bytes(), type=SpecTrace)
+    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+        raise UsageError(f"{path} is not the trace of a specification: {error}") from error
+    if trace.format != FORMAT:
+        raise UsageError(f"{path} has trace format {trace.format}; this version reads {FORMAT}")
+    steps = trace.steps
+    if not steps:
+        raise UsageError(f"{path} has no steps")
+    if trace.loop is not None and not (
+        0 < trace.loop < len(steps) and steps[trace.loop - 1].state == steps[-1].state
+    ):
+        raise UsageError(f"{path} is damaged: the steps from {trace.loop} on are not a loop")
+    return trace
+
+
+def check_spec_trace_name(path: Path) -> None:
+    """Raise UsageError unless the name is that of a format that specifications have."""
+    from quorate.workbench.traces.export import is_replayable  # which loads the other formats
+
+    if path.suffix not in (".html", ".txt") and not is_replayable(path):
+        raise UsageError(
+            f"{path}: that format is for nodes and messages; a specification has .html, .txt, and "
+            ".json, which can be replayed"
+        )
+
+
+def write_spec_trace(trace: SpecTrace, steps: Sequence[Step], path: Path) -> None:
+    """Write the run `steps`, which `trace` describes, in the format that the name sets."""
+    check_spec_trace_name(path)
+    if path.suffix == ".html":
+        text = _page(trace, steps)
+    elif path.suffix == ".txt":
+        lines = [f"{number:4}  {line}" for number, line in enumerate(narration(steps))]
+        text = "\n".join([_title(trace), _ending(trace, steps), *lines, ""])
+    else:
+        recorded = tuple(RecordedStep(step.action, exact_state(step.state)) for step in steps)
+        text = msgspec.json.encode(msgspec.structs.replace(trace, steps=recorded)).decode() + "\n"
+    try:
+        path.write_text(text, encoding="utf-8")
+    except OSError as error:
+        raise UsageError(f"cannot write {path}: {error.strerror}") from error
+
+
+def narration(steps: Sequence[Step]) -> Iterator[str]:
+    """Each step as its action and what it changed."""
+    before = None
+    for step in steps:
+        yield " | ".join(filter(None, (step.action, *changes(before, step.state))))
+        before = step.state
+
+
+def _title(trace: SpecTrace) -> str:
+    parts = [Path(trace.specification).name, *(f"{k}={v}" for k, v in trace.settings.items())]
+    return "; ".join([*parts, f"mutant {trace.mutant}"] if trace.mutant else parts)
+
+
+def _ending(trace: SpecTrace, steps: Sequence[Step]) -> str:
+    last = len(steps) - 1
+    if trace.violated is None:
+        return "Nothing is violated."
+    if trace.loop is not None:
+        return f"{trace.violated} is violated: steps {trace.loop} to {last} can repeat forever."
+    if trace.stutters:
+        return f"{trace.violated} is violated: nothing has to happen after step {last}."
+    return f"{trace.violated} is violated at step {last}."
+
+
+def _page(trace: SpecTrace, steps: Sequence[Step]) -> str:
+    shown = []
+    before = None
+    for step in steps:
+        values = variables_of(step.state)
+        if step.image is not None:
+            abstract = type(step.image).__name__
+            values |= {f"{abstract}.{k}": v for k, v in variables_of(step.image).items()}
+        changed = "" if before is None else " | ".join(changes(before, step.state))
+        parts = [[name, _parts(value)] for name, value in values.items()]
+        shown.append({"action": step.action, "changes": changed, "variables": parts})
+        before = step.state
+    data = {"steps": shown, "loop": trace.loop, "violated": trace.violated is not None}
+    page = importlib.resources.files(__package__).joinpath("viewer.html")
+    return page.read_text(encoding="utf-8").replace(
+        "{{HEADER}}",
+        f"<title>{html.escape(_title(trace))}</title>\n"
+        f"<header><h1>{html.escape(_title(trace))}</h1>"
+        f'<p id="ending">{html.escape(_ending(trace, steps))}</p></header>\n'
+        f'<data id="data" value="{html.escape(msgspec.json.encode(data).decode())}"></data>',
+    )
+
+
+def _parts(value: Any) -> list[str]:
+    """A value in the pieces that the page marks when they change."""
+    if isinstance(value, Map):
+        return [f"{brief(key)}: {_format(item)}" for key, item in value.sorted()]
+    if isinstance(value, frozenset):
+        return sorted(map(brief, value))
+    return [brief(value)]
+
+
+def changes(before: Spec | None, after: Spec) -> Iterator[str]:
+    """The differences between two states, entry by entry; all of `after` if it is the first."""
+    for name, now in variables_of(after).items():
+        if before is None:
+            yield f"{name} {_format(now)}"
+            continue
+        was = getattr(before, name)
+        if was == now:
+            continue
+        if type(was) is type(now) is Map:
+            for key in sorted({*was.keys(), *now.keys()}, key=str):
+                if key not in was or key not in now or was[key] != now[key]:
+                    yield f"{name}[{brief(key)}] {_entry(was, key)}→{_entry(now, key)}"
+        elif type(was) is type(now) is frozenset:
+            signs = (("+", now - was), ("−", was - now))
+            yield f"{name} " + " ".join(
+                sign + each for sign, some in signs for each in sorted(map(brief, some))
+            )
+        elif type(was) is type(now) is tuple and len(was) == len(now):
+            for place, (old, new) in enumerate(zip(was, now, strict=True)):
+                if old != new:
+                    yield f"{name}[{place}] {_format(old)}→{_format(new)}"
+        else:
+            yield f"{name} {_format(was)}→{_format(now)}"
+
+
+def _entry(entries: Map[Any, Any], key: Any) -> str:
+    return _format(entries[key]) if key in entries else "gone"
+
+
+def _format(value: Any) -> str:
+    if isinstance(value, Map):
+        entries = (f"{brief(key)}:{brief(item)}" for key, item in value.items())
+        return "{" + " ".join(entries) + "}"
+    return brief(value)
