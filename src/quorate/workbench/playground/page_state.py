@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kernel import Actor, Crash, Emit, Note, brief, plan_of, roles_of, unwrapped
+from quorate.kernel import Actor, Crash, Emit, Map, Note, brief, plan_of, roles_of, unwrapped
 from quorate.workbench.adversary import Traitor
 from quorate.workbench.adversary.strategy import MEMORY, Strategy, is_faithful
 from quorate.workbench.playground.moves import (
@@ -121,7 +121,7 @@ def _role(node: ExecutedNode, role: Actor) -> Data:
     fields = [
         {
             "name": name,
-            "value": brief(getattr(role, name)),
+            "value": _field_text(getattr(role, name)),
             "durability": durability.get(name),
             # A field without a default that keeps its value is configuration, not state.
             "is_configuration": name in required
@@ -133,6 +133,13 @@ def _role(node: ExecutedNode, role: Actor) -> Data:
     ]
     kind = next(each for each in type(role).__mro__ if not issubclass(each, Strategy))
     return {"name": role.me, "kind": kind.__name__, "fields": fields}
+
+
+def _field_text(value: object) -> str:
+    """A map gets a line for each entry."""
+    if isinstance(value, Map) and value:
+        return "\n".join(f"{brief(key)}: {brief(item)}" for key, item in value.sorted())
+    return brief(value)
 
 
 def _message(session: Session, number: int) -> Data:

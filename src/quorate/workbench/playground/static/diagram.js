@@ -4,12 +4,13 @@
 import { $, classes, colourOf, html, svg } from "./dom.js";
 
 const ROWS_MAX = 300;
+const DETAILS_MAX = 160; // characters; longer details are shown only for the current move
 const FIRST_LINE = 13; // pixels from the top of a row to the middle of its first line
 
 /** Draws the rows of `state`; those from `at` on lie in the future. */
 export function drawDiagram(state, at, goTo) {
   const view = $("#diagram");
-  const step = Math.min(44, (0.46 * view.clientWidth) / state.nodes.length);
+  const step = Math.min(40, (0.4 * view.clientWidth) / state.nodes.length);
   const x = (lane) => 6 + (lane + 0.5) * step;
   view.style.setProperty("--lane", `${step}px`);
   view.style.setProperty("--lanes", `${12 + step * state.nodes.length}px`);
@@ -39,12 +40,14 @@ export function drawDiagram(state, at, goTo) {
 
 function label(row, number, at, goTo) {
   const style = classes(number === at && "current", number > at && "future", (row.node === null || row.crash) && "fault");
+  const details = row.details.join(" · ");
+  const showsDetails = details && (number === at || details.length <= DETAILS_MAX);
   return html("li", { class: style, title: `Go to move ${number}`, onclick: () => goTo(number) },
     html("span", { class: "number" }, String(number)),
     html("div", {},
       html("b", {}, row.title),
       row.outputs.map((text) => html("span", { class: "output" }, text)),
-      row.details.length > 0 && html("small", {}, row.details.join(" · "))));
+      showsDetails && html("small", {}, details)));
 }
 
 function arrow({ source, target, sent, received, name, in_flight, forged }, x, y, at) {

@@ -4,12 +4,13 @@ import { $, classes, colourOf, html, moveButton, openMenu } from "./dom.js";
 
 const MARKS = { holds: "✓", open: "·", violated: "✗" };
 const DURABILITY = { stable: "On disk: survives a crash", lazy: "On disk, but a crash may lose the latest writes" };
+const SHORT_MAX = 24; // characters; a longer value gets the whole width of its card
 const unfolded = new Set();
 
 export function drawPanels(state, previous) {
   $("#properties").replaceChildren(...state.properties.map(property));
   $("#assumptions").textContent = state.broken_assumptions.length
-    ? `This run is outside the model, which assumes that ${state.broken_assumptions.join(", and that ")}.`
+    ? `This run goes beyond the chosen world, in which ${state.broken_assumptions.join(", and ")}.`
     : "";
   $("#count").textContent = state.in_flight.length || "";
   $("#heal").replaceChildren(state.heal ? moveButton(state.heal) : "");
@@ -73,7 +74,7 @@ function fields(role, before) {
     const old = before?.fields.find((field) => field.name === name);
     return [
       html("dt", {}, name, durability && html("span", { class: "disk", title: DURABILITY[durability] }, durability)),
-      html("dd", { class: old && old.value !== value && "changed" }, value),
+      html("dd", { class: classes(old && old.value !== value && "changed", value.length > SHORT_MAX && "long") }, value),
     ];
   }));
   const configuration = role.fields.filter((field) => field.is_configuration);

@@ -8,29 +8,36 @@ const MESSAGES_MAX = 80; // the list beside the ring has all of them
 const STOPS = [0.42, 0.5, 0.34, 0.58, 0.26, 0.66, 0.18, 0.74, 0.82]; // where along its link a message may wait
 const SHIFTS = [12, 0, 36, -12, 60, -36]; // and how far to the right of it, in pixels
 const pills = new Map(); // by the number of the message
+let drawnSize = "";
 
 /** Draws a state. If it follows the one drawn before, messages move for `duration` milliseconds. */
 export function drawRing(state, duration) {
   const ring = $("#ring");
   const width = ring.clientWidth;
   const height = ring.clientHeight;
-  const radius = Math.min(34, width / 13, (1.1 * height) / state.nodes.length);
+  const radius = Math.min(34, width / 13, (0.56 * height) / Math.max(5, state.nodes.length));
+  const oval = {
+    cx: width / 2,
+    cy: height / 2 - 10,
+    rx: Math.min(width / 2 - radius - 8, height * 0.7),
+    ry: height / 2 - radius - 22,
+  };
   const turn = state.nodes.length === 2 ? -Math.PI : -Math.PI / 2;
   const centres = state.nodes.map((_, index) => {
     const angle = turn + (2 * Math.PI * index) / state.nodes.length;
-    return {
-      x: width / 2 + Math.min(width / 2 - radius - 8, height * 0.7) * Math.cos(angle),
-      y: height / 2 - 10 + (height / 2 - radius - 22) * Math.sin(angle),
-    };
+    return { x: oval.cx + oval.rx * Math.cos(angle), y: oval.cy + oval.ry * Math.sin(angle) };
   });
   ring.querySelector("svg").replaceChildren(
+    svg("ellipse", { class: "oval", ...oval }),
     ...links(state, centres),
     ...state.nodes.map((node, index) => timerArc(node, centres[index], radius + 5)));
   ring.querySelectorAll(".node, .output").forEach((each) => each.remove());
   const kinds = [...new Set(state.nodes.map((node) => node.roles[0].kind))];
   const taken = state.nodes.flatMap((node, index) =>
     drawNode(ring, node, centres[index], radius, nthColour(kinds.indexOf(node.roles[0].kind))));
-  drawMessages(ring, state, centres, taken, duration);
+  const hasMoved = drawnSize !== `${width} ${height}`; // then all messages need new spots
+  drawnSize = `${width} ${height}`;
+  drawMessages(ring, state, centres, taken, hasMoved ? 0 : duration);
 }
 
 function links(state, centres) {
