@@ -14,7 +14,10 @@ $(READY): requirements.lock pyproject.toml scripts/setup scripts/fetch_pyodide.p
 run: $(RUN)
 	.venv/bin/quorate up --dir quorate-data
 
-test: $(READY) # three workers for two cores, because some tests wait for processes
+# The tests start hundreds of processes, which are much faster with bytecode. There are three workers
+# for two cores, because some tests wait for those processes.
+test: $(READY)
+	$(PY) -m compileall -q src
 	$(PY) -m pytest -n 3 --dist worksteal
 
 CODE := src tests scripts examples benchmarks

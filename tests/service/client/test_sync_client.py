@@ -50,7 +50,7 @@ def use(endpoint: str) -> None:
                 with pytest.raises(TimeoutError, match="not free"):
                     client.semaphore("export", 2, wait=wait).__enter__()
             assert place.held
-            with mock.patch("os.getpid", return_value=-1):
+            with mock.patch("quorate.service.client.recipes.lease.current_pid", return_value=-1):
                 assert not place.held, "a forked child must not hold the lock"
             assert [place.lock for place in client.locks()] == ["export"] * 2
     config.close()  # again, after the client was closed
