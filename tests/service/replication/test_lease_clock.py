@@ -21,7 +21,7 @@ from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
 from quorate.service.store.log_entry import Entry, Stamp
 from quorate.testing import Host, World, simulate, start_service
-from service.fakes import decided, first_write, paxos_leader
+from service.fakes import FakeClient, decided, first_write, paxos_leader
 
 TTL_S = 30.0
 CHECKPOINT_S = 1.0
@@ -172,6 +172,45 @@ def test_the_time_of_an_entry_does_not_count_behind_one_that_its_leader_did_not_
             leader.on_output("n1", Decided(slot, msgspec.msgpack.encode(entry)))
         assert leader.machine.now_ms == 5_000
         assert len(leader.machine.leases) == 1
+
+    asyncio.run(body())
+
+
+def test_a_new_leader_ends_overdue_leases_before_it_answers_reads(tmp_path: Path) -> None:
+    async def body() -> None:
+        leader, node = paxos_leader(tmp_path)
+        client = FakeClient()
+        leader.on_output("n1", decided(1, messages.Put(b"key", b"", ttl_ms=1)))
+        await asyncio.sleep(0.01)
+        leader.on_output("n1", multi_paxos.Leading(Ballot(1, "n1")))
+        leader.query(client, messages.Query(1, [messages.Get(b"key")]))
+        while len(node.submitted) < 2:  # the tick, and the request for a read index
+            await asyncio.sleep(0.001)
+        leader.on_output("n1", multi_paxos.ReadIndexReady(tag=1, slot=1))
+        assert not client.received
+        leader.on_output("n1", Decided(2, node.proposed()[0]))
+        while not client.received:
+            await asyncio.sleep(0.001)
+        assert client.received[0].results == [None]
+
+    asyncio.run(body())
+
+
+def test_a_new_leader_proposes_writes_only_in_a_slot_in_which_their_time_counts(
+    tmp_path: Path,
+) -> None:
+    """Otherwise the first write would lose all the time since the latest entry."""
+
+    async def body() -> None:
+        leader, node = paxos_leader(tmp_path, decided=1)  # the store has not applied that slot
+        write = first_write()
+        leader.write(FakeClient(), write, messages.encode_body(write))
+        await asyncio.sleep(0)
+        leader.on_output("n1", Decided(1, b""))
+        leader.on_output("n1", Decided(2, node.proposed()[0]))
+        while not any(entry.batches for entry in node.entries()):
+            await asyncio.sleep(0.001)
+        assert [entry.stamp.slot for entry in node.entries() if entry.batches] == [3]
 
     asyncio.run(body())
 
