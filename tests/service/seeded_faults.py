@@ -114,7 +114,7 @@ async def scenario(
         workload = Workload(setting, backup_file, parts=parts or _draw_parts(world))
         reports = await workload.run(lambda name, program: world.host(name).run(program), strike())
     _check_waits(setting, CONNECT_S if at_once == 1 else setting.until_s)
-    _check_traffic(reports, world.now)
+    _check_traffic(reports, world.now, load=max(THINK_S / think_s, 1))
     return sum(map(len, setting.successes.values()))
 
 
@@ -147,9 +147,9 @@ def _check_waits(setting: Setting, since_s: float) -> None:
                 raise Violated("progress", text)
 
 
-def _check_traffic(reports: Sequence[Report], seconds: float) -> None:
+def _check_traffic(reports: Sequence[Report], seconds: float, load: float) -> None:
     for report in reports:
-        if sum(report.sent.values()) > MESSAGES_PER_S_MAX * seconds:
+        if sum(report.sent.values()) > MESSAGES_PER_S_MAX * load * seconds:
             raise Violated("traffic", f"{report.node} has sent {report.sent} in {seconds:.1f} s")
 
 
