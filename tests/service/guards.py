@@ -122,7 +122,7 @@ def leads_nowhere(_: Any) -> Any:
 
 
 def never_renews(_: Any) -> Any:
-    async def mutant(self: lease.Lease) -> None:
+    async def mutant(self: lease.LeasedKey) -> None:
         await asyncio.sleep(self.remaining_s)
 
     return mutant
@@ -269,7 +269,7 @@ GUARDS = {
         {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
     ),
     "a holder renews its lease": Guard(
-        (lease.Lease, "_renew", never_renews), {"kinds": ()}
+        (lease.LeasedKey, "_renew", never_renews), {"kinds": ()}
     ),
     "the oldest place in the queue has the lock": Guard(
         (lock_queue.LockSpec, "__init__", with_two_permits), {"kinds": ()}

@@ -11,7 +11,7 @@ from weakref import WeakKeyDictionary
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, RequestFailed
 from quorate.service.client.loop_thread import LoopThread
-from quorate.service.client.recipes.lease import Lease
+from quorate.service.client.recipes.lease import LeasedKey
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 
 
@@ -20,7 +20,7 @@ class _ThreadHolds(threading.local):
 
     def __init__(self) -> None:
         # The references are weak, so an entry lasts only while its lease is in use.
-        self._identities = WeakKeyDictionary[Lease, tuple[str, str]]()
+        self._identities = WeakKeyDictionary[LeasedKey, tuple[str, str]]()
 
     def add(self, contender: Contender) -> None:
         assert contender.lease is not None

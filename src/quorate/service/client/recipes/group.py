@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from quorate.service.api.errors import ServiceError
-from quorate.service.client.recipes.lease import Lease, key_prefix
+from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.store import Store
 
 NAMESPACE = "quorate/groups/"
@@ -49,8 +49,8 @@ async def membership(store: Store, group: str, info: Any, ttl_s: float) -> Async
             await lease.end()
 
 
-async def _join(store: Store, group: str, value: bytes, ttl_s: float) -> Lease:
-    lease = Lease(store, ttl_s)
+async def _join(store: Store, group: str, value: bytes, ttl_s: float) -> LeasedKey:
+    lease = LeasedKey(store, ttl_s)
     try:
         await lease.begin(group_prefix(group), value)
     except BaseException:

@@ -44,7 +44,7 @@ def key_prefix(namespace: str, name: str) -> bytes:
     return f"{namespace}{quoted}/".encode()
 
 
-class Lease:
+class LeasedKey:
     """A key and its lease, which is renewed in the background from `begin` until `end`.
 
     Attributes:

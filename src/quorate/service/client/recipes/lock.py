@@ -9,14 +9,14 @@ from typing import Any, Self
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost
-from quorate.service.client.recipes.lease import Lease
+from quorate.service.client.recipes.lease import LeasedKey
 from quorate.service.client.recipes.lock_queue import Contender
 
 
 class _Watchdog:
     """Cancels the task in an `async with` block when a lease expires."""
 
-    def __init__(self, lease: Lease, task: asyncio.Task[Any]) -> None:
+    def __init__(self, lease: LeasedKey, task: asyncio.Task[Any]) -> None:
         self.lease = lease
         self.has_fired = False
         self.earlier_cancellations = task.cancelling()

@@ -29,7 +29,7 @@ from quorate.service.api.messages import Range, sequential_key
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import prefix_end, seconds
-from quorate.service.client.recipes.lease import Lease, key_prefix
+from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.store import Store, unavailable_after, watching
 
 NAMESPACE = "quorate/locks/"
@@ -112,7 +112,7 @@ class Contender:
     def __init__(self, spec: LockSpec) -> None:
         self.spec = spec
         self.token = 0
-        self.lease: Lease | None = None
+        self.lease: LeasedKey | None = None
         self.is_waiting = False
         self.lost_place = False
         self._saw_holder = False
@@ -179,7 +179,7 @@ class Contender:
     async def _queue(self) -> bool:
         """Join the end of the queue and wait for the lock. Returns False if the lease ran out."""
         spec = self.spec
-        lease = Lease(spec.store, spec.ttl_s)
+        lease = LeasedKey(spec.store, spec.ttl_s)
         self.lease = lease
         holder = Holder(socket.gethostname(), os.getpid(), time.time(), spec.permits)
         queued = await lease.begin(spec.prefix, msgspec.json.encode(holder))
@@ -196,7 +196,7 @@ class Contender:
         self.token = fencing_token(store_id, queued.revision)
         return self.held
 
-    async def _wait_for_turn(self, lease: Lease, key: bytes) -> int:
+    async def _wait_for_turn(self, lease: LeasedKey, key: bytes) -> int:
         """Wait until fewer keys than permits are ahead, and return the id of the store in which
         that is so. Raises LockLost if the lease ends."""
         await self._refuse_self_deadlock()
@@ -206,7 +206,7 @@ class Contender:
                 return store_id
             await self._wait_for_vacancy(lease, ahead)
 
-    async def _nearest_ahead(self, lease: Lease, key: bytes) -> tuple[set[bytes], int]:
+    async def _nearest_ahead(self, lease: LeasedKey, key: bytes) -> tuple[set[bytes], int]:
         """The keys just ahead of `key`, and the id of the store.
 
         For a lock, that is one key. For a semaphore, it is almost twice the permits. As many as the
@@ -228,7 +228,7 @@ class Contender:
             raise LockLost("its key is gone")
         return {item.key for item in items[1:]}, page.store_id
 
-    async def _read_while_live(self, lease: Lease, request: Range) -> RangeResult:
+    async def _read_while_live(self, lease: LeasedKey, request: Range) -> RangeResult:
         """Read a page. An outage costs a waiter its place only if its lease runs out."""
         while (remaining_s := lease.remaining_s) > 0:
             try:
@@ -238,7 +238,7 @@ class Contender:
                     raise
         raise LockLost("the lease ended")
 
-    async def _wait_for_vacancy(self, lease: Lease, keys: set[bytes]) -> None:
+    async def _wait_for_vacancy(self, lease: LeasedKey, keys: set[bytes]) -> None:
         """Wait until fewer of `keys` exist than there are permits."""
         if lease.remaining_s <= 0:
             return
