@@ -187,6 +187,26 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         )
 
 
+def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_path: Path) -> None:
+    """Whether it can be decoded depends on how deep the stack of a replica is already."""
+
+    def revision_after(nesting: int, frames: int, directory: Path) -> int:
+        if frames:
+            return revision_after(nesting, frames - 1, directory)
+        backend = backend_in(directory)
+        backend.execute(Operation("c", 1, operations[nesting]))
+        return backend.machine.revision
+
+    put = messages.Write(7, 1, 1, 0, [messages.OpenSession(), messages.Put(b"a", b"")])
+    operations = {}
+    txn = messages.Txn([], [messages.Put(b"b", b"")])
+    for nesting in range(1, 351):
+        operations[nesting] = messages.encode_body([put, messages.Write(7, 3, 1, 0, [txn])])
+        txn = messages.Txn([], [txn])
+    assert revision_after(messages.TRANSACTION_DEPTH_MAX, 0, tmp_path / "valid") == 2
+    assert revision_after(350, 0, tmp_path / "n1") == revision_after(350, 400, tmp_path / "n2")
+
+
 def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
     backend = backend_in(tmp_path)
     long = [messages.Put(bytes([65 + i]), bytes(messages.VALUE_BYTES_MAX)) for i in range(3)]

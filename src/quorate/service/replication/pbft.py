@@ -159,5 +159,18 @@ def _decode_requests(encoded: bytes) -> Requests | None:
         requests: Requests = _requests_decoder.decode(encoded)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return None
-    # Unknown fields may be nested so deeply that only some replicas can decode them.
+    # Transactions and unknown fields may be nested so deeply that only some replicas can decode
+    # them.
+    writes = (request for request in requests if isinstance(request, messages.Write))
+    if any(_is_too_deep(command) for write in writes for command in write.commands):
+        return None
     return requests if encode_body(requests) == encoded else None
+
+
+def _is_too_deep(command: messages.Command | messages.Range, depth: int = 0) -> bool:
+    """Whether a command, within `depth` transactions, nests more of them than is valid."""
+    if not isinstance(command, messages.Txn):
+        return False
+    if depth >= messages.TRANSACTION_DEPTH_MAX:
+        return True
+    return any(_is_too_deep(it, depth + 1) for it in (*command.success, *command.failure))
