@@ -61,6 +61,16 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     assert [each.abort.called for each in transports] == [False, False, True]
 
 
+def test_no_answers_are_encoded_for_a_client_that_was_disconnected() -> None:
+    """A thousand short writes in one entry of the log may each repeat a result of megabytes."""
+    transport = mock.Mock()
+    connection = Connection(fake_handler(), Connections(limit=10))
+    connection.connection_made(transport)
+    connection.abort()
+    connection.send(messages.Pong())
+    transport.write.assert_called_once()  # the greeting
+
+
 def test_a_client_that_reads_nothing_can_still_be_disconnected() -> None:
     """Otherwise, its file descriptor would stay in use without being counted."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Generator
 
+from quorate.service.api.errors import Overloaded
 from quorate.service.api.messages import SnapshotPart
 from quorate.service.replication.backend import Requester
 from quorate.service.store.state_machine import StateMachine, encode
@@ -29,7 +30,13 @@ class SnapshotStreams:
         self._streams: dict[Requester, Generator[SnapshotPart, None, None]] = {}
 
     def send_next(self, requester: Requester) -> None:
-        """Send a client the next part of its snapshot, or the first part of a new one."""
+        """Send a client the next part of its snapshot, or the first part of a new one.
+
+        Raises:
+            Overloaded: If the client asks without reading the earlier parts.
+        """
+        if requester.congested:
+            raise Overloaded("earlier parts of the snapshot have not been read")
         if requester not in self._streams:
             self._streams[requester] = snapshot_parts(self._machine)
         part = next(self._streams[requester])

@@ -136,6 +136,7 @@ class Connection(asyncio.Protocol):
         """Close the connection at once, even if the client does not read."""
         if self._transport is not None:
             self._transport.abort()
+            self._transport = None  # many answers may be due before `connection_lost` is called
 
     async def relay(self, leader: Address) -> None:
         """Relay the connection to the leader, until either side closes it."""
