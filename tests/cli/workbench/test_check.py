@@ -25,6 +25,14 @@ def test_if_all_properties_hold_the_exit_code_is_0(quorate: Quorate) -> None:
     assert max(map(len, out.splitlines())) <= 80
 
 
+def test_the_report_says_what_the_bounds_leave_out(quorate: Quorate) -> None:
+    code, out, _ = quorate("check", "lease")
+    said = " ".join(out.split())
+    assert code == 0
+    assert "Nothing is checked beyond the bounds: time ends" in said
+    assert "open, which the exit code does not count" in said
+
+
 def test_check_can_print_json(quorate: Quorate) -> None:
     data = msgspec.json.decode(quorate(*SMALL, "--json")[1])
     assert {"distinct", "transitions", "depth", "seconds", "properties"} <= set(data)
@@ -143,6 +151,15 @@ def test_a_mutant_is_unknown_if_the_search_was_cut_off(
     code, out, _ = quorate("check", "paxos", "--mutants", "--depth-max", 2)
     assert code == 2
     assert "unknown: depth 2" in out
+
+
+def test_a_mutant_is_unknown_if_its_property_was_not_judged(
+    quorate: Quorate, only: Callable[..., None]
+) -> None:
+    only("byzantine_generals", "waits_for_all")
+    code, out, _ = quorate("check", "byzantine_generals", "--mutants", "--reduce", "--json")
+    assert code == 2
+    assert "not judged with reduction" in out
 
 
 def test_a_mutant_that_only_simulation_finds_is_searched_with_seeds(

@@ -117,6 +117,26 @@ def test_liveness_left_unknown_is_no_success() -> None:
     assert check(counting(eventually("done", lambda v: False))).exit_code == 1
 
 
+def test_liveness_that_a_reduced_search_skips_is_no_success() -> None:
+    assert check(counting(eventually("done", lambda v: False)), reduce=True).exit_code == 2
+
+
+def test_liveness_without_scipy_is_no_success(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("quorate.workbench.modelcheck.checker.find_spec", lambda name: None)
+    assert check(counting(eventually("done", lambda v: False))).exit_code == 2
+
+
+def test_a_search_that_ends_early_is_no_success_even_if_every_verdict_is_known() -> None:
+    result = check(counting(sometimes("begun", lambda v: True)), depth_max=2)
+    assert (result.verdicts[0].verdict, result.exit_code) == ("holds", 2)
+
+
+def test_a_result_says_if_nothing_judges_the_end_of_a_run() -> None:
+    (sentence,) = check(counting(always("true", lambda v: True))).scope
+    assert sentence.startswith("Deadlocks are not checked")
+    assert check(counting(at_rest("true", lambda v: True))).scope == ()
+
+
 class Fragile(Counter):
     def on_timer(self, ctx: Context, timer: str) -> None:
         Counter.on_timer(self, ctx, timer)
@@ -254,6 +274,7 @@ def test_a_result_can_be_converted_to_plain_data() -> None:
         "stop_reason": "the first violation",
         "growing": (),
         "warnings": (),
+        "scope": (),
         "properties": [
             {
                 "name": "below two",

@@ -73,7 +73,8 @@ def test_two_rounds_of_two_proposers_can_be_searched_to_their_end() -> None:
     # A full search has 195,940,378 states in 7 GB after 18 levels, and is not even half done.
     result = search(build_world("paxos", "small", {"rounds": 2}), reduce=True)
     assert (result.distinct, result.transitions, result.depth) == (604_014, 7_707_048, 28)
-    assert (result.stop_reason, result.exit_code) == (None, 0)
+    assert (result.stop_reason, result.exit_code) == (None, 2)  # liveness is not judged
+    assert {v.verdict for v in result.verdicts if v.kind != "eventually"} == {"holds"}
 
 
 class Said(Output, frozen=True):

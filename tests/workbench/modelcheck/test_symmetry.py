@@ -29,7 +29,7 @@ from quorate.kernel import (
     sometimes,
 )
 from quorate.protocols import build_world
-from quorate.workbench.modelcheck import check
+from quorate.workbench.modelcheck import Result, check
 from quorate.workbench.modelcheck.symmetry.renaming import ConfiguredLists, Renaming
 from quorate.workbench.mutants import find_mutants
 from quorate.workbench.sim import replay
@@ -48,6 +48,11 @@ def with_symmetry(world: World, *groups: Group) -> World:
     return msgspec.structs.replace(world, symmetry=groups)
 
 
+def assert_only_liveness_is_open(result: Result) -> None:
+    assert (result.stop_reason, result.exit_code) == (None, 2)
+    assert {v.verdict for v in result.verdicts if v.kind != "eventually"} == {"holds"}
+
+
 # Counts.
 
 
@@ -62,7 +67,7 @@ def test_orbits_of_two_phase_commit_follow_the_closed_form(participants: int) ->
     count = comb(n + 3, 3) + comb(n + 5, 5) + (n + 1)
     pin("TwoPhase, orbits, closed form", result, distinct=count, depth=3 * n + 2)
     assert result.symmetry
-    assert result.exit_code == 0
+    assert_only_liveness_is_open(result)
 
 
 def orbits(world: World, network: Network) -> tuple[int, int]:
@@ -344,7 +349,7 @@ def test_ballots_that_are_compared_by_name_are_refused_with_the_step() -> None:
 def test_the_order_of_a_broadcast_is_refused_where_a_crash_can_show_it() -> None:
     world = build_world("paxos", "small", {"proposers": 1, "learners": 0})
     assert "p1 crash in mid-step after 1 sends" in refusal(world, network=Network.FIFO, crashes=1)
-    assert check(world, network=Network.FIFO, symmetry=True).exit_code == 0
+    assert_only_liveness_is_open(check(world, network=Network.FIFO, symmetry=True))
 
 
 def test_nodes_that_begin_differently_are_refused() -> None:

@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
+from quorate.cli.workbench.file_warnings import unchecked_in_file
 from quorate.cli.workbench.shrink_report import print_shrunk, shrunk_as_data, try_to_shrink
 from quorate.kernel import Kind, Noted
 from quorate.workbench import display
@@ -105,9 +106,11 @@ def _unreached(task: Task, result: Campaign) -> list[str]:
 def warnings_in(task: Task, noted: Collection[Noted], seeds: int = 1) -> tuple[str, ...]:
     """Likely mistakes in the world of a task, judged by what its seeds have done. There are none to
     report if nodes may lie."""
-    return (
-        () if task.adversaries else find_warnings(task.build(), noted, seeds >= SEEDS_FOR_WARNINGS)
-    )
+    if task.adversaries:
+        return ()
+    world = task.build()
+    mistakes = find_warnings(world, noted, seeds >= SEEDS_FOR_WARNINGS)
+    return (*mistakes, *unchecked_in_file(task.protocol, world))
 
 
 def _as_data(task: Task, result: Campaign) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 
 from quorate._util import terminal
-from quorate.workbench.modelcheck import check
+from quorate.workbench.modelcheck import Status, check
 from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim import Task, campaign
 
@@ -77,13 +77,14 @@ def report_mutants(results: list[MutantResult], json: bool) -> int:
 def _by_checker(mutant: Mutant, options: Mapping[str, Any]) -> MutantResult:
     result = check(mutant.trial(), **options)
     violation = result.violation
+    unknown = next((v.reason for v in result.verdicts if v.verdict is Status.UNKNOWN), None)
     return _result(
         mutant,
         by=f"engine {result.engine}",
         violated=violation.name if violation else None,
         trace_length=len(violation.trace.records) if violation and violation.trace else None,
         distinct=result.distinct,
-        stop_reason=None if violation else result.stop_reason,
+        stop_reason=None if violation else result.stop_reason or unknown,
     )
 
 

@@ -1,4 +1,4 @@
-"""Output that `quorate check` has for both worlds and specifications: progress and warnings."""
+"""Output that `quorate check` has for both worlds and specifications: progress, scope, warnings."""
 
 from __future__ import annotations
 
@@ -11,6 +11,14 @@ from quorate.workbench.modelcheck.search import Progress, resident_bytes
 
 if TYPE_CHECKING:
     from quorate.workbench.modelcheck import Result, specs
+
+
+def print_scope(result: Result | specs.Result) -> None:
+    """Print what the verdicts assume and leave out."""
+    if result.scope:
+        print()
+    for sentence in result.scope:
+        terminal.say(sentence)
 
 
 def print_warnings(result: Result | specs.Result) -> None:

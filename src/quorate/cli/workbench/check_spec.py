@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import print_warnings, progress_on
+from quorate.cli.workbench.check_output import print_scope, print_warnings, progress_on
 from quorate.cli.workbench.spec_target import SpecTarget
 from quorate.errors import UsageError
 from quorate.protocols import load_module, unknown
@@ -74,10 +74,7 @@ def check_spec_file(
         + (f"; cut off at {result.stop_reason}" if result.stop_reason else "")
     )
     print_verdicts(result.verdicts)
-    if result.scope:
-        print()
-    for sentence in result.scope:
-        terminal.say(sentence)
+    print_scope(result)
     print_warnings(result)
     violation = result.violation
     if violation is not None and violation.steps:

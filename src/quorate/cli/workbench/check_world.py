@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import msgspec
 
 from quorate._util import terminal
-from quorate.cli.workbench.check_output import print_warnings, progress_on
+from quorate.cli.workbench.check_output import print_scope, print_warnings, progress_on
 from quorate.cli.workbench.determinism import checking_determinism
-from quorate.kernel import Header, Kind, Property, Trace, World
-from quorate.protocols import load_module, worlds_of
+from quorate.cli.workbench.file_warnings import unchecked_in_file
+from quorate.kernel import Header, Kind, Trace
+from quorate.protocols import worlds_of
 from quorate.workbench import display
 from quorate.workbench.modelcheck import Result, Status, Verdict, check
 from quorate.workbench.mutants import build_world
@@ -42,7 +43,7 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
         result = check(
             world, header=header, progress=progress_on(tick) if tick else None, **options
         )
-    unchecked = _unchecked_properties(header.protocol, world)
+    unchecked = unchecked_in_file(header.protocol, world)
     result = msgspec.structs.replace(result, warnings=(*result.warnings, *unchecked))
     violation = result.violation
     if path is not None and violation is not None and violation.trace is not None:
@@ -56,18 +57,6 @@ def check_world(header: Header, options: Mapping[str, Any], path: Path | None, j
         if violation is not None and violation.trace is not None:
             _print_counterexample(violation, violation.trace, path, result.reduced)
     return result.exit_code
-
-
-def _unchecked_properties(protocol: str, world: World) -> Iterator[str]:
-    """Warnings about the properties at the top level of a user's file that the world lacks."""
-    if not protocol.endswith(".py"):
-        return
-    known = {prop.name for prop in world.properties}
-    for value in vars(load_module(Path(protocol).resolve())).values():
-        for each in value if isinstance(value, list | tuple) else (value,):
-            if isinstance(each, Property) and each.name not in known:
-                known.add(each.name)
-                yield f"{each.name!r} is not checked: it is not among the properties of this world"
 
 
 def _report(header: Header, result: Result) -> None:
@@ -89,6 +78,7 @@ def _report(header: Header, result: Result) -> None:
         ("property", "kind", "verdict", ""),
         [(v.name, v.kind, v.verdict, v.reason) for v in result.verdicts],
     )
+    print_scope(result)
     print_warnings(result)
     if _is_too_large(result):
         print()

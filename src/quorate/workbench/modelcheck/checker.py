@@ -234,7 +234,6 @@ def _liveness_verdicts(
 ) -> list[Verdict]:
     """Verdicts on Eventually properties, which depend on whole runs; unknown if not judged."""
     model = search.views.model
-    limited = not obstacle
     eventual = [prop for prop in model.world.properties if prop.kind is Kind.EVENTUALLY]
     if eventual and not obstacle:
         # Imported here, because scipy takes a while to load and no other property needs it.
@@ -252,8 +251,9 @@ def _liveness_verdicts(
                 return check_liveness(explore_folded(model, progress), eventual, header)
         obstacle = f"this needs the graph of over {search.keep_max:,} states"
         obstacle = obstacle if stop_reason is None else f"the search ended at {stop_reason}"
+    time_ends = bool(model.timed)
     return [
-        Verdict(prop.name, prop.kind.value, Status.UNKNOWN, obstacle or "", limited=limited)
+        Verdict(prop.name, prop.kind.value, Status.UNKNOWN, obstacle or "", bounded=time_ends)
         for prop in eventual
     ]
 

@@ -33,7 +33,8 @@ class Verdict(msgspec.Struct, frozen=True):
         verdict: Whether it holds.
         reason: Why the verdict is unknown, or a qualification of it; otherwise empty.
         trace: The counterexample, if a run violates the property.
-        limited: Whether a liveness property is unknown because of a limit of the search.
+        bounded: Whether a liveness property is unknown because the world's own bounds end its
+            runs, so that no search of this world could decide it.
     """
 
     name: str
@@ -41,7 +42,7 @@ class Verdict(msgspec.Struct, frozen=True):
     verdict: Status
     reason: str = ""
     trace: Trace | None = None
-    limited: bool = False
+    bounded: bool = False
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
@@ -92,22 +93,44 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
     def exit_code(self) -> int:
         """0: all hold; 1: one is violated; 2: one is unknown.
 
-        An unknown Eventually property counts only if a limit is the reason.
+        A search that ended early is never 0. An Eventually property that the world's own bounds
+        leave open does not count; `scope` names it.
         """
         if self.violation is not None:
             return 1
-        judged = [v for v in self.verdicts if v.limited or v.kind != Kind.EVENTUALLY.value]
-        unknown = any(v.verdict is Status.UNKNOWN for v in judged)
-        return 2 if unknown or (self.stop_reason and not judged) else 0
+        unknown = any(v.verdict is Status.UNKNOWN and not v.bounded for v in self.verdicts)
+        return 2 if unknown or self.stop_reason else 0
+
+    @property
+    def scope(self) -> tuple[str, ...]:
+        """What the verdicts leave out, as sentences: bounds and deadlocks.
+
+        It is empty if a property is violated.
+        """
+        if self.violation is not None:
+            return ()
+        sentences = []
+        if self.bounds:
+            sentences.append(f"Nothing is checked beyond the bounds: {'; '.join(self.bounds)}.")
+        if names := ", ".join(repr(v.name) for v in self.verdicts if v.bounded):
+            sentences.append(f"The bounds leave {names} open, which the exit code does not count.")
+        endings = (Kind.AT_REST.value, Kind.EVENTUALLY.value)
+        if not any(v.kind in endings for v in self.verdicts):
+            sentences.append(
+                "Deadlocks are not checked: no `at_rest` or `eventually` property says how runs "
+                "must end."
+            )
+        return tuple(sentences)
 
     def to_json(self) -> dict[str, Any]:
         """Convert the result to the data that `quorate check --json` prints.
 
         Returns:
-            The attributes by name, with the verdicts under "properties". Of a trace, only the
-            length is given.
+            The attributes and `scope` by name, with the verdicts under "properties". Of a trace,
+            only the length is given.
         """
         data = msgspec.structs.asdict(self)
+        data["scope"] = self.scope
         data["properties"] = [
             {
                 "name": v.name,

@@ -115,9 +115,8 @@ class FairRuns:
         unknown = self._why_unknown(is_bounded)
         bounds = "; ".join(self.graph.model.world.bounds)
         reason = unknown or (f"within the bounds: {bounds}" if bounds else self.fairness)
-        return Verdict(
-            prop.name, prop.kind.value, Status.UNKNOWN if unknown else Status.HOLDS, reason
-        )
+        status = Status.UNKNOWN if unknown else Status.HOLDS
+        return Verdict(prop.name, prop.kind.value, status, reason, bounded=is_bounded)
 
     def _why_unknown(self, is_bounded: bool) -> str | None:
         """Why the verdict is unknown although no run was found; None if it is known."""

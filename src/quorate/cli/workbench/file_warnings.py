@@ -1,0 +1,26 @@
+"""Warnings about the parts of a user's file that a check or a simulation of a world leaves out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from quorate.kernel import Property, World
+from quorate.protocols import load_module
+from quorate.workbench.spec import Spec, broken_property
+
+
+def unchecked_in_file(protocol: str, world: World) -> Iterator[str]:
+    """Warnings about the file's specifications, and about its properties that the world lacks."""
+    if not protocol.endswith(".py"):
+        return
+    module = load_module(Path(protocol).resolve())
+    known = {prop.name for prop in world.properties}
+    for name, value in vars(module).items():
+        is_spec = isinstance(value, type) and issubclass(value, Spec)
+        if is_spec and value.__module__ == module.__name__ and not broken_property(value):
+            yield f"the specification {name} is not checked: name it, as in {protocol}:{name}"
+        for each in value if isinstance(value, list | tuple) else (value,):
+            if isinstance(each, Property) and each.name not in known:
+                known.add(each.name)
+                yield f"{each.name!r} is not checked: it is not among the properties of this world"
