@@ -83,6 +83,8 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("check", "/"), "/ is a folder: name a file in it"),
         (("check", "no.such.file.py"), "there is no file"),
         (("simulate", "paxos", "--seeds", "0"), "--seeds"),
+        (("simulate", "paxos", "--mutants", "--shrink"), "--shrink has no effect with --mutants"),
+        (("simulate", "paxos", "--seed", "0", "--jobs", "2"), "--dask are for many seeds"),
         (("show", "paxos", "--source", "--json"), "--source and --json cannot be combined"),
         (("replay", "no.such.file"), "cannot read no.such.file: No such file"),
     ],

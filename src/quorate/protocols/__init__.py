@@ -200,7 +200,7 @@ def worlds_of(protocol: str) -> Mapping[str, WorldMaker]:
     if not all(map(callable, worlds.values())):
         raise UsageError(
             f"{protocol} has no function `world` that returns a World, and no WORLDS; a Spec is "
-            "for quorate check only"
+            "for quorate check and quorate simulate"
         )
     found: Mapping[str, WorldMaker] = worlds
     return found

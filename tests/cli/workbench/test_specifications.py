@@ -150,3 +150,33 @@ def test_the_page_steps_through_a_counterexample(quorate: Quorate, jug: str) -> 
         page.keyboard.press("End")
         assert page.inner_text("#heading") == "After step 4 of 4"
         assert page.locator("del").all_inner_texts() == ["3"]
+
+
+WORLD = """
+from quorate import workbench
+
+DARK = workbench.always("dark", lambda view: False)
+
+def world():
+    return workbench.World(processes=(workbench.Actor("a"),), properties=())
+"""
+
+
+@pytest.mark.parametrize("command", ["check", "simulate"])
+def test_a_world_names_what_else_its_file_declares(
+    quorate: Quorate, jug: str, command: str
+) -> None:
+    Path(jug).write_text(JUG + WORLD)
+    warnings = json.loads(quorate(command, jug, "--json")[1])["warnings"]
+    unchecked = [each.partition(" is not checked")[0] for each in warnings if "not checked" in each]
+    assert unchecked == ["the specification Jug", "'dark'"]
+
+
+def test_a_log_that_is_allowed_names_the_properties_that_were_not_judged(
+    quorate: Quorate, jug: str
+) -> None:
+    log = Path(jug).with_name("log.ndjson")
+    log.write_text('{"action": "pour"}\n')
+    code, out, _ = quorate("replay", log, "--model", jug)
+    assert code == 0
+    assert "Not checked, because only invariants are: is wet." in out

@@ -55,6 +55,7 @@ def follow_log(
                 "stop_reason": found.stop_reason or None,
                 "possible": [{"step": m.name, "unlike": m.unlike} for m in found.moves],
                 "unread": found.unread,
+                "unchecked": found.unchecked,
             }
         )
         return found.exit_code
@@ -70,6 +71,9 @@ def follow_log(
     if found.unread:
         print()
         terminal.say(f"Not compared, because the specification has no {', '.join(found.unread)}.")
+    if found.unchecked:
+        print()
+        terminal.say(f"Not checked, because only invariants are: {', '.join(found.unchecked)}.")
     return found.exit_code
 
 

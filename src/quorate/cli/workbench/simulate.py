@@ -109,6 +109,10 @@ def simulate_command(
         raise UsageError("give --seed or --scenario for one run, or --seeds for many, not both")
     if (protocol is None) != everything:
         raise UsageError("name a protocol, or give --all, not both")
+    if shrinking and (mutants or covering or scenario):
+        raise UsageError("--shrink has no effect with --mutants, --coverage or --scenario")
+    if (jobs > 1 or dask) and not (seed is None and scenario is None):
+        raise UsageError("--jobs and --dask are for many seeds, not for --seed or --scenario")
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:
         refuse_options(

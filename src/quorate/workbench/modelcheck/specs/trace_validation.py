@@ -41,6 +41,7 @@ class Validation(NamedTuple):
     that breaks a property; 0 if there is none. `broken`: that property. `before`: a state in which
     the system may have been then; `moves`: its possible next steps. `stop_reason`: what ended the
     search, if anything. `unread`: entries of the log that the specification does not know.
+    `unchecked`: if no line is wrong, the properties that were not judged; only invariants are.
     """
 
     lines: int
@@ -50,6 +51,7 @@ class Validation(NamedTuple):
     moves: tuple[Move, ...] = ()
     stop_reason: str = ""
     unread: tuple[str, ...] = ()
+    unchecked: tuple[str, ...] = ()
 
     @property
     def exit_code(self) -> int:
@@ -96,7 +98,8 @@ def validate_log(
                 return Validation(count, number, prop.name, broken)
     if not count or not reader.read:
         raise UsageError("the log says nothing about this specification: see Spec.from_log")
-    return Validation(count, unread=reader.unread)
+    unchecked = tuple(prop.name for prop in properties if prop not in invariants)
+    return Validation(count, unread=reader.unread, unchecked=unchecked)
 
 
 class _Reader:
