@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from cli.runner import Quorate
+from meta.source import ROOT
 from quorate.cli import BAD_ARGUMENTS
 from quorate.errors import UsageError
 from quorate.workbench import display
@@ -55,7 +56,10 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("simulate",), "name a protocol, or give --all"),
         (("check", "paxo"), "there is no protocol 'paxo'. Did you mean paxos"),
         (("check", "PBFT"), "there is no protocol 'PBFT'. Did you mean pbft"),
-        (("check", "bank.py", "--mutants"), "a mutant in a file of yours is a world of its own"),
+        (
+            ("check", str(ROOT / "examples/pbft_traitors.py"), "--mutants"),
+            "a mutant in a file of yours is a world of its own",
+        ),
         (("check", "paxos", "--world", "mian"), "there is no world 'mian'. Did you mean main?"),
         (("check", "paxos", "--mutant", "x"), "there is no mutant 'x'. There is: forgets_vote"),
         (
