@@ -134,6 +134,14 @@ def test_many_leases_end_over_several_entries_and_alike_after_a_snapshot(
         assert restored.to_bytes() == store.to_bytes()
 
 
+def test_many_compactions_of_a_long_history_are_spread_over_entries() -> None:
+    writer = Writer()
+    writer.fill(1_000)
+    results = writer(*(messages.Compact(revision) for revision in range(500)))
+    assert results[0].succeeded
+    assert results[-1] is Code.OVERLOADED
+
+
 def test_deleting_a_large_value_does_not_read_it() -> None:
     writer = Writer()
     writer(Put(b"a", BIG))

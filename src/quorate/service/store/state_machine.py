@@ -19,7 +19,7 @@ from quorate.service.api.messages import Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor
-from quorate.service.store.budget import Budget
+from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
 from quorate.service.store.cursor import StoredItem
 from quorate.service.store.history import Change, History, change_size
 from quorate.service.store.keyspace import Keyspace
@@ -289,6 +289,9 @@ class StateMachine:
     def _compact(self, command: messages.Compact) -> Result:
         if command.revision > self.revision:
             return Code.FUTURE_REVISION
+        if self._budget.is_spent:
+            return Code.OVERLOADED
+        self._budget.charge(len(self.keyspace.history) // CHANGES_PER_UNIT)
         self.keyspace.history.compact(command.revision)
         return self._result()
 
