@@ -237,3 +237,12 @@ def test_options_are_keyword_only_and_durations_take_a_timedelta() -> None:
         )
     ]
     assert offenders == []
+
+
+@simulate(seeds=1)
+async def test_a_number_that_cannot_be_sent_fails_only_its_own_call(world: World) -> None:
+    async with AsyncClient(start_service(world)) as client:
+        other = asyncio.create_task(client.put("other", ""))
+        with pytest.raises(OverflowError):
+            await client.put("key", "", lease=1 << 64)
+        assert await other

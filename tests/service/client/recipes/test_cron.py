@@ -144,6 +144,10 @@ def test_a_schedule_in_utc_needs_no_time_zone_database() -> None:
         assert Schedule("0 3 * * *").after(0) == 3 * 3600
 
 
+async def idle(_: object) -> None:
+    """A job that does nothing."""
+
+
 def test_hundreds_of_jobs_can_start_a_new_day_at_once() -> None:
     """Computing all times of a day takes 5 ms for a job that is due each minute. The program would
     hang at midnight."""
@@ -155,7 +159,7 @@ def test_hundreds_of_jobs_can_start_a_new_day_at_once() -> None:
         mock.patch.object(scheduled_job, "Job", side_effect=scheduled_job.Job) as made,
     ):
         for number in range(30):
-            client.cron("* * * * *", name=f"job {number}")(mock.AsyncMock())
+            client.cron("* * * * *", name=f"job {number}")(idle)
         for _, schedule, *_ in (call.args for call in made.call_args_list):
             minute = schedule.after(midnight.timestamp() - 60)
             assert schedule.latest(1, minute - 60, minute) == [minute]

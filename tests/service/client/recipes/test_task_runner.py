@@ -98,7 +98,7 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
     for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
         with pytest.raises(ValueError, match="a lease of 0 s is too short"):
             decorate(work)  # type: ignore[arg-type]
-    with pytest.raises(UsageError, match="not inf s"):
+    with pytest.raises(UsageError, match="a ttl is at most 86400 s"):
         client.singleton("a", ttl=math.inf)(work)  # type: ignore[arg-type]
 
 

@@ -24,6 +24,10 @@ def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
         assert clock.now() < time.time() - 3000
 
 
+async def idle(_: object) -> None:
+    """A job that does nothing."""
+
+
 def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
     """Each request for the time needs a connection, and every job starts with one."""
     client = AsyncClient(["host1", "host2", "host3"])
@@ -40,7 +44,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
 
     async def body() -> None:
         for number in range(400):
-            client.cron("0 3 * * *", name=f"job {number}")(mock.AsyncMock())
+            client.cron("0 3 * * *", name=f"job {number}")(idle)
         read = mock.AsyncMock(side_effect=Unavailable("enough"))
         with mock.patch.object(ServiceHandle, "get", read):
             async with client.lifespan():

@@ -18,13 +18,14 @@ from quorate.service.api.messages import (
     RequestKind,
     Written,
 )
+from quorate.service.api.results import RangeResult
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc import session
 from quorate.service.client.rpc.admin import status
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, simulate
 from service.client.scripted import ScriptedClient, ScriptedReplica
-from service.results import applied
+from service.results import applied, deleted
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
 
@@ -177,8 +178,8 @@ def test_a_permanent_refusal_fails_only_the_refused_call() -> None:
                         Refused(RequestKind.WRITE, first, Code.STORE_FULL, "no room", "", count)
                     )
                 else:
-                    numbers = applied(*range(first, first + count))
-                    replica.answer(Written(write.session, first, numbers))
+                    results = [deleted(number) for number in range(first, first + count)]
+                    replica.answer(Written(write.session, first, results))
                 await asyncio.sleep(0)
             with pytest.raises(StoreFull, match="no room"):
                 await large
@@ -262,7 +263,7 @@ def test_a_full_frame_of_reads_is_never_longer_than_a_replica_accepts() -> None:
             while calls:
                 query = await replica.asked.get()
                 assert len(messages.encode(query)) <= messages.FRAME_BYTES_MAX
-                replica.answer(Answer(query.id, 0, 1, [([], False)] * len(query.reads)))
+                replica.answer(Answer(query.id, 0, 1, [RangeResult(())] * len(query.reads)))
                 await asyncio.gather(*calls[: len(query.reads)])
                 del calls[: len(query.reads)]
 

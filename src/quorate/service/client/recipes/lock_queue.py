@@ -79,7 +79,7 @@ class LockSpec:
         if seconds(ttl) < TTL_MIN_S:
             raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
         if ttl > TTL_MAX_S:  # otherwise a singleton would never run
-            raise UsageError(f"a lease lasts at most {TTL_MAX_S} s, not {ttl} s, but is renewed")
+            raise UsageError(f"a ttl is at most {TTL_MAX_S} s; the client renews it as needed")
         if index(permits) < 1:
             raise ValueError(f"a semaphore has at least 1 permit, not {permits}")
         self.store = store

@@ -58,7 +58,7 @@ class Call(msgspec.Struct, eq=False):
         deadline: When it is given up, on the event loop's clock; NO_DEADLINE for never.
         in_flight: How often it was sent without being refused. At 0, it has not happened.
         outcome: The result of a call that was given up, for `resolve`.
-        size: The bytes of the command, once it has been sent.
+        size: The bytes of the command.
         frame_size: The bytes of the frame in which it was last sent.
         refused: The code of its latest refusal.
     """
@@ -71,6 +71,9 @@ class Call(msgspec.Struct, eq=False):
     size: int = 0
     frame_size: int = 0
     refused: Code | None = None
+
+    def __post_init__(self) -> None:
+        self.size = messages.encoded_size(self.command)
 
     def settle(self, result: messages.Result) -> None:
         """Pass the result on to the caller, or to `resolve` if the call was given up."""
@@ -354,7 +357,6 @@ class Session:
         self._sent.clear()
 
     def _add(self, call: Call) -> Call:
-        call.size = len(messages.encode_body(call.command))
         self._sent[self._next_number] = call
         self._unanswered_bytes += call.size
         self._next_number += 1
