@@ -24,7 +24,6 @@ from quorate.service.client.sync_client import Client
 from quorate.service.config import address, save_config
 from service.cluster import free_port, wait_for_report
 from service.counting import HANG_S
-from service.results import changed
 from workbench.traces.test_export import check_clocks, shiviz_log
 
 KILLS = 8
@@ -152,7 +151,7 @@ def test_without_a_majority_the_outcome_of_a_write_is_unknown_until_there_is_one
         happened = client.resolve(unknown, timeout=HANG_S)
         item = client.get("k")
     assert item is not None
-    assert (item.value, happened) in [(b"1", None), (b"2", changed(revision + 1))]
+    assert (item.value, happened and happened.revision) in [(b"1", None), (b"2", revision + 1)]
 
 
 def test_without_any_replica_a_write_certainly_does_not_happen() -> None:

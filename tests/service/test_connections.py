@@ -81,13 +81,13 @@ def test_a_client_that_cannot_reach_the_leader_goes_through_another_replica(
             else:
                 ends = (leader, "client") if cut == "answers" else ("client", leader)
                 world.link(*ends).partition(one_way=cut != "both ways")
-            first = world.host("client").next_port()
-            for number in range(1, 100):
-                await client.put("key", str(number))
-            item = await client.get("key")
+            with mock.patch.object(search, "connect", wraps=search.connect) as attempts:
+                for number in range(1, 100):
+                    await client.put("key", str(number))
+                item = await client.get("key")
         assert item is not None
         assert item.value == b"99"
-        assert world.host("client").next_port() - first < 10
+        assert 0 < attempts.call_count < 10
         other = next(name for name in NAMES if name != leader)
         assert (await status(f"{other}:7001")).leader == leader
 

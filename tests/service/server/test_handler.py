@@ -13,6 +13,7 @@ from quorate import Code, Unsupported
 from quorate.properties.log import Decided
 from quorate.service.api import messages
 from quorate.service.api.messages import MemberAction, RequestKind
+from quorate.service.api.results import WriteResult
 from quorate.service.server.handler import ANONYMOUS, Handler, Principal
 from service.fakes import (
     FakeClient,
@@ -53,7 +54,8 @@ def test_a_write_is_proposed_and_answered_once_it_is_decided(tmp_path: Path) -> 
         await asyncio.sleep(0)
         assert client.received == []
         backend.on_output("n1", Decided(1, *node.proposed()))
-        assert client.received == [messages.Written(1, 1, applied(0, 1))]
+        put = WriteResult(succeeded=True, revision=1, store_id=backend.machine.store_id)
+        assert client.received == [messages.Written(1, 1, [*applied(0), put])]
 
     asyncio.run(body())
 
