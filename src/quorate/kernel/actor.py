@@ -369,6 +369,7 @@ def _compile_step(cls: type[Actor], handlers: Any, stable: Fields, lazy: Fields)
     file = f"<{'logged' if log else 'plain'} step of {cls.__module__}.{cls.__qualname__}>"
     linecache.cache[file] = len(code), None, code.splitlines(True), file  # for tracebacks
     exec(compile(code, file, "exec"), names)
+    names["step"].__doc__ = Actor.step.__doc__  # it replaces that method, also for `help`
     return names["step"]
 
 
