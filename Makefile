@@ -46,9 +46,9 @@ nightly-simulator: $(READY)
 nightly-rest: $(READY)
 	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR))
 nightly-campaigns: $(READY)
-	$(PY) benchmarks/campaigns.py seeds traitors ablation coverage
+	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
-	$(PY) benchmarks/campaigns.py simulated guards
+	$(PY) -m benchmarks.campaigns simulated guards
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 
@@ -56,7 +56,7 @@ bench: $(READY)
 	$(PY) -m benchmarks.speed simulate
 	$(PY) -m benchmarks.speed check --plot benchmarks/results/check.svg
 	.venv/bin/quorate bench cost --json > benchmarks/results/cost.json
-	$(PY) benchmarks/viewer.py
+	$(PY) -m benchmarks.viewer
 	$(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json
 	$(MAKE) bench-service
 
@@ -70,7 +70,7 @@ bench-service: $(READY)
 # Takes ten minutes, too.
 bench-locks: $(READY)
 	bash scripts/lock-peers
-	$(PY) benchmarks/locks.py > benchmarks/results/locks.json
+	PYTHONPATH=. $(PY) benchmarks/locks.py > benchmarks/results/locks.json
 
 # Runs every claim of the lecture, which takes minutes; QUICK=1 leaves those runs out.
 docs: $(READY)

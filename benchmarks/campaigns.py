@@ -1,6 +1,6 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
-Usage: python benchmarks/campaigns.py [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
+Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from itertools import pairwise, product
 from pathlib import Path
 from typing import Any
 
-from quorate._util.terminal import machine
+from benchmarks.machine import describe_machine
 from quorate.protocols import build_world, names, worlds_of
 
 RESULTS = Path(__file__).parent / "results"
@@ -46,7 +46,7 @@ def seeds() -> dict[str, Any]:
         command, data = simulate(name, "--seeds", str(EACH), "--set", "unsafe_ms=5000")
         kept = ("protocol", "seeds", "steps", "deliveries", "cpu_seconds", "failures", "bounded")
         rows.append({key: data[key] for key in (*kept, "missed")} | {"command": command})
-    return {"machine": machine(), "rows": rows}
+    return {"machine": describe_machine(), "rows": rows}
 
 
 def traitors() -> dict[str, Any]:
@@ -61,13 +61,13 @@ def traitors() -> dict[str, Any]:
             {"adversary": f"{strategy}={node}", "command": command}
             | {name: data[name] for name in kept}
         )
-    return {"machine": machine(), "rows": rows}
+    return {"machine": describe_machine(), "rows": rows}
 
 
 def ablation() -> dict[str, Any]:
     """How many of 1,000 seeds it takes to find each mutant."""
     command, data = simulate("--all", "--mutants")
-    return {"command": command, "machine": machine(), "rows": data}
+    return {"command": command, "machine": describe_machine(), "rows": data}
 
 
 def coverage() -> dict[str, Any]:
@@ -83,7 +83,7 @@ def coverage() -> dict[str, Any]:
                 break
             kept = ("protocol", "seeds", "reachable", "visited", "share", "pairs", "pairs_possible")
             rows.append({key: data[key] for key in kept} | {"command": command})
-    return {"machine": machine(), "rows": rows}
+    return {"machine": describe_machine(), "rows": rows}
 
 
 def simulated() -> dict[str, Any]:
@@ -98,7 +98,7 @@ def simulated() -> dict[str, Any]:
         ]
         rows.append(added(at_once, [json.loads(text) for text in beside_each_other(commands)]))
     [lines] = beside_each_other([["tests/service/lines.py", str(LINES_SEEDS)]])
-    return {"machine": machine(), "rows": rows, "lines": json.loads(lines)}
+    return {"machine": describe_machine(), "rows": rows, "lines": json.loads(lines)}
 
 
 def added(at_once: int, parts: list[dict[str, Any]]) -> dict[str, Any]:
@@ -115,7 +115,10 @@ def added(at_once: int, parts: list[dict[str, Any]]) -> dict[str, Any]:
 def guards() -> dict[str, Any]:
     """How many seeds it takes to find that a guard of the service is missing."""
     [found] = beside_each_other([["tests/service/guards.py"]])
-    return {"machine": machine(), "rows": [json.loads(line) for line in found.splitlines()]}
+    return {
+        "machine": describe_machine(),
+        "rows": [json.loads(line) for line in found.splitlines()],
+    }
 
 
 def beside_each_other(commands: list[list[str]]) -> list[str]:

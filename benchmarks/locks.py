@@ -3,7 +3,8 @@
 Shows who holds the lock when the holder pauses, dies or works for longer than its lease, and when
 the service restarts. Also measures how long it takes to acquire and release the lock.
 
-Usage, after scripts/lock-peers: python benchmarks/locks.py [SYSTEM…] > results/locks.json
+Usage, after scripts/lock-peers: PYTHONPATH=. python benchmarks/locks.py [SYSTEM…] >
+results/locks.json
 """
 
 from __future__ import annotations
@@ -317,12 +318,15 @@ if __name__ == "__main__":
     if sys.argv[1:2] == ["work"]:
         work(*sys.argv[2:])
     else:
-        from quorate._util.terminal import machine
+        from benchmarks.machine import describe_machine
 
         rows, load = [], round(os.getloadavg()[0], 1)
         for name in sys.argv[1:] or SYSTEMS:
             rows.append(measured(name))
             print(rows[-1], file=sys.stderr, flush=True)
         print(
-            json.dumps({"machine": machine(), "load": load, "ttl_s": TTL_S, "rows": rows}, indent=1)
+            json.dumps(
+                {"machine": describe_machine(), "load": load, "ttl_s": TTL_S, "rows": rows},
+                indent=1,
+            )
         )

@@ -2,7 +2,7 @@
 repeatedly while clients write.
 
 To measure how long the singleton does not run:
-`PYTHONPATH=tests python tests/service/client/website.py STRIKES`.
+`PYTHONPATH=.:tests python tests/service/client/website.py STRIKES`.
 """
 
 from __future__ import annotations
@@ -181,9 +181,9 @@ def measure(strikes: int, port: int) -> dict[str, Any]:
 
 
 if __name__ == "__main__":
-    from quorate._util.terminal import machine
+    from benchmarks.machine import describe_machine
     from service.cluster import free_port
 
     load = round(os.getloadavg()[0], 1)
     found = measure(int(sys.argv[1]), free_port(1))
-    print(json.dumps({"machine": machine(), "load": load, **found}, indent=1))
+    print(json.dumps({"machine": describe_machine(), "load": load, **found}, indent=1))

@@ -16,7 +16,7 @@ from quorate.kernel import Message, NodeId, World
 from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, Reply
 from quorate.protocols.pbft.state import batch_digest
 from quorate.workbench.adversary import STRATEGIES
-from quorate.workbench.mutants.pbft import A, B, attacked
+from quorate.workbench.mutants.pbft import A, B, with_byzantine_primary
 from quorate.workbench.sim import Faults, Task, simulate
 
 SHORT = {"unsafe_ms": 3_000}
@@ -101,7 +101,7 @@ def split(*traitors: str) -> World:
     for messages in said.values():
         messages.append(("c2", Reply(0, 1, b"77")))
     byzantine = {**{name: tuple(messages) for name, messages in said.items()}, "c1": ()}
-    return msgspec.structs.replace(attacked(), byzantine=byzantine)
+    return msgspec.structs.replace(with_byzantine_primary(), byzantine=byzantine)
 
 
 @pytest.mark.parametrize("judged", ["replica agreement", "one order", "true results"])

@@ -37,7 +37,7 @@ from quorate.protocols.pbft.messages import (
     ViewChange,
 )
 from quorate.protocols.pbft.state import Batch, Operation, batch_digest, digest
-from quorate.workbench.mutants.pbft import attacked
+from quorate.workbench.mutants.pbft import with_byzantine_primary
 from quorate.workbench.sim import Faults, Task, simulate
 
 Universe = dict[NodeId, tuple[tuple[NodeId, Message], ...]]
@@ -206,7 +206,7 @@ class ForgetsLeaving(Replica):
 def plot(nodes: int, traitors: tuple[NodeId, ...]) -> World:
     """r1 and its colluders share their keys. They send A to one half of the others and B to the
     other half, and vote for both."""
-    world = attacked(nodes=nodes)
+    world = with_byzantine_primary(nodes=nodes)
     others = [f"r{i}" for i in range(1, nodes + 1) if f"r{i}" not in traitors]
     told: dict[NodeId, list[tuple[NodeId, Message]]] = {name: [] for name in traitors}
     for place, to in enumerate(others):
