@@ -42,7 +42,7 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("put", "", "1", "--endpoints", "127.0.0.1:1"), "a key has 1 to 4096 bytes, not 0"),
         (
             ("lock", "a", "--ttl", "inf", "--endpoints", "127.0.0.1:1", "--", "true"),
-            "a lease lasts",
+            "a ttl is at most",
         ),
         (("status", "--endpoints", ""), "--endpoints is empty"),
         (("doctor", "--endpoints", " "), "--endpoints is empty"),
