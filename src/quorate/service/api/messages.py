@@ -501,7 +501,8 @@ class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=Fals
 class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     """The first frame each way, which all versions can read. A replica adds the reading of its
     clock, whether it leads, and if not, the leader's address for clients. A client that cannot
-    reach the leader asks for a `relay`: the next frame that it gets is the leader's."""
+    reach the leader asks for a `relay`: the next frame that it gets is the leader's. A client's
+    `token` names its user."""
 
     version: int = VERSION
     cluster: str = ""
@@ -510,6 +511,10 @@ class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     leads: bool = False
     leader: str = ""
     relay: bool = False
+    token: str = ""
+
+    def __repr__(self) -> str:
+        return f"Hello(version={self.version}, cluster={self.cluster!r}, node={self.node!r})"
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
