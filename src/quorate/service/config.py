@@ -119,7 +119,12 @@ def locate(where: Where) -> str | list[str]:
     None stands for $QUORATE, or for the folder ./.quorate if that is not set.
     """
     if where is None:
-        where = os.environ.get("QUORATE") or DEFAULT_FOLDER
+        where = os.environ.get("QUORATE", DEFAULT_FOLDER)
+        if not where.strip(STRAY_CHARACTERS):  # in a folder of its own, each host gets every lock
+            raise UsageError(
+                "QUORATE is set but empty: set it to the addresses of the replicas or to a "
+                f"folder, or unset it to use the folder {DEFAULT_FOLDER}"
+            )
     if isinstance(where, os.PathLike):
         where = os.path.join(".", os.path.expanduser(where))
     if not isinstance(where, str):
