@@ -48,7 +48,7 @@ if TYPE_CHECKING:
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
     from quorate.service.client.operations import branch as branch
-    from quorate.service.client.recipes.lock import Lock as Lock
+    from quorate.service.client.recipes.lock import AsyncLock as AsyncLock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
     from quorate.service.client.recipes.mirror import Mirror as Mirror
@@ -57,7 +57,7 @@ if TYPE_CHECKING:
     from quorate.service.client.rpc.watch import ChangeStream as ChangeStream
     from quorate.service.client.sync_client import Client as Client
     from quorate.service.client.sync_lease import Lease as Lease
-    from quorate.service.client.sync_lock import HeldLock as HeldLock
+    from quorate.service.client.sync_lock import Lock as Lock
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
@@ -67,12 +67,12 @@ _EXPORTS = {
     "quorate.service.client.fencing.tokens": ("fence_headers",),
     "quorate.service.client.recipes.transaction": ("Transaction",),
     "quorate.service.client.recipes.scheduled_job": ("JobRun",),
-    "quorate.service.client.recipes.lock": ("Lock",),
+    "quorate.service.client.recipes.lock": ("AsyncLock",),
     "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
     "quorate.service.client.recipes.mirror": ("Mirror",),
     "quorate.service.client.rpc.watch": ("ChangeStream",),
     "quorate.service.client.sync_client": ("Client",),
-    "quorate.service.client.sync_lock": ("HeldLock",),
+    "quorate.service.client.sync_lock": ("Lock",),
     "quorate.service.client.async_lease": ("AsyncLease",),
     "quorate.service.client.sync_lease": ("Lease",),
     "quorate.service.client.operations": ("Key", "KeyRange", "branch"),

@@ -6,7 +6,7 @@ import asyncio
 import random
 from functools import partial
 
-from quorate import AsyncClient, Lock, ServiceError
+from quorate import AsyncClient, AsyncLock, ServiceError
 from service.workload.setting import Setting, Violated
 
 PAUSE_S = 0.1
@@ -36,7 +36,7 @@ class Locks:
             raise
         setting.counts["locks"] += 1
 
-    async def _hold(self, name: str, client: AsyncClient, lock: Lock) -> None:
+    async def _hold(self, name: str, client: AsyncClient, lock: AsyncLock) -> None:
         queue = await client.locks()
         if lock.held and (not queue or queue[0].token != lock.token):
             raise Violated("order", f"{name} has the lock with {lock.token}, ahead of {queue[:1]}")

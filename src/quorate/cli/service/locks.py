@@ -20,7 +20,7 @@ from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import QueueEntry
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
@@ -142,7 +142,7 @@ class _LockedCommand:
         elif self._process.returncode is None and not got_it_from_terminal:
             os.kill(self._signal_target, number)
 
-    async def _run_command(self, lock: Lock, ttl: float, dog: _Watchdog) -> int:
+    async def _run_command(self, lock: AsyncLock, ttl: float, dog: _Watchdog) -> int:
         try:
             process = await asyncio.create_subprocess_exec(
                 *self._command,
@@ -172,7 +172,7 @@ class _LockedCommand:
 class _Watchdog:
     """A process that stops the command when the lock may be lost, even if this one is paused."""
 
-    def __init__(self, lock: Lock, grace_s: float) -> None:
+    def __init__(self, lock: AsyncLock, grace_s: float) -> None:
         self._lock = lock
         # It inherits the mask, and so survives the signals that are sent to the command's group.
         mask = signal.pthread_sigmask(signal.SIG_BLOCK, FORWARDED_SIGNALS)

@@ -31,7 +31,7 @@ from quorate.service.client.operations import (
 )
 from quorate.service.client.paging import read_range
 from quorate.service.client.recipes.group import group_prefix, membership
-from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec, QueueEntry, list_queues
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.recipes.task_runner import TaskRunner, require_async
@@ -49,7 +49,7 @@ log = logging.getLogger("quorate")
 
 P = ParamSpec("P")
 T = TypeVar("T")
-SingletonFunction = TypeVar("SingletonFunction", bound=Callable[[Lock], Awaitable[None]])
+SingletonFunction = TypeVar("SingletonFunction", bound=Callable[[AsyncLock], Awaitable[None]])
 JobFunction = TypeVar("JobFunction", bound=Callable[..., Awaitable[None]])
 
 _NUMBER_MAX = 1 << 60
@@ -777,7 +777,7 @@ class AsyncClient:
 
     # Locks and groups.
 
-    def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
+    def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> AsyncLock:
         """Return a cluster-wide lock, to be used in an `async with` block.
 
         Clients get the lock in the order in which they ask for it. Its lease is renewed in the
@@ -802,11 +802,13 @@ class AsyncClient:
             ...     print(lock.held)
             True
         """
-        return Lock(Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait))))
+        return AsyncLock(
+            Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait)))
+        )
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
-    ) -> Lock:
+    ) -> AsyncLock:
         """Return a cluster-wide lock that several clients can hold at once.
 
         It cannot be used with a fence, because a fence admits only the latest holder.
@@ -831,7 +833,7 @@ class AsyncClient:
             ...     print([entry.holds for entry in await client.locks()])
             [True, True]
         """
-        return Lock(
+        return AsyncLock(
             Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait), permits))
         )
 
@@ -908,7 +910,7 @@ class AsyncClient:
     ) -> Callable[[SingletonFunction], SingletonFunction]:
         """Decorate a coroutine function so that it runs in only one of many processes.
 
-        Each process calls `run` or uses `lifespan`. The function gets the `Lock` that it holds as
+        Each process calls `run` or uses `lifespan`. The function gets its `AsyncLock` as
         its argument. If its process ends, pauses or is cut off, another one starts it within `ttl`
         seconds, and it is cancelled in the first. Both may run for a while; `fence` makes that
         harmless.

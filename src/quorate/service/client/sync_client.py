@@ -16,7 +16,7 @@ from quorate.service.client.operations import Condition, HasLeaseId
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.sync_lease import Lease
-from quorate.service.client.sync_lock import HeldLock
+from quorate.service.client.sync_lock import Lock
 from quorate.service.config import Members, Where
 
 T = TypeVar("T")
@@ -669,7 +669,7 @@ class Client:
 
     # Locks and groups.
 
-    def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> HeldLock:
+    def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
         """Return a cluster-wide lock, to be used in a `with` block.
 
         Clients get the lock in the order in which they ask for it. Its lease is renewed by a
@@ -694,14 +694,14 @@ class Client:
             ...     print(lock.held)
             True
         """
-        return HeldLock(
+        return Lock(
             self._loop,
             LockSpec(channel_of(self._client), name, seconds(ttl), optional_seconds(wait)),
         )
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
-    ) -> HeldLock:
+    ) -> Lock:
         """Return a cluster-wide lock that several clients can hold at once.
 
         It cannot be used with a fence, because a fence admits only the latest holder.
@@ -726,7 +726,7 @@ class Client:
             ...     print([entry.holds for entry in client.locks()])
             [True, True]
         """
-        return HeldLock(
+        return Lock(
             self._loop,
             LockSpec(channel_of(self._client), name, seconds(ttl), optional_seconds(wait), permits),
         )

@@ -37,7 +37,7 @@ class _ThreadHolds(threading.local):
 _thread_holds = _ThreadHolds()
 
 
-class HeldLock:
+class Lock:
     """A cluster-wide lock or semaphore for blocking code, for use in a `with` block.
 
     Created by `Client.lock` and `Client.semaphore`.
@@ -64,7 +64,7 @@ class HeldLock:
         self._is_in_use = False
         self._owner = 0  # the thread that has acquired this very object last
         # The locks of the threads that acquired this object while it was in use.
-        self._siblings: list[tuple[int, HeldLock]] = []
+        self._siblings: list[tuple[int, Lock]] = []
 
     @property
     def name(self) -> str:
@@ -171,7 +171,7 @@ class HeldLock:
             lock._is_in_use = False
             return lock._contender
 
-    def _for_this_thread(self) -> HeldLock:
+    def _for_this_thread(self) -> Lock:
         """The object that this thread has entered last."""
         thread = threading.get_ident()
         for owner, sibling in self._siblings[::-1]:  # a copy: other threads may change the list

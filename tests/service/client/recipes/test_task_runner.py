@@ -12,7 +12,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.scheduled_job import JobRun
 from quorate.testing import World, simulate
 from service.simulated import ENDPOINTS, start_replicas
@@ -27,7 +27,7 @@ async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: Wo
     starts = list[int]()
 
     @client.singleton("mailer", ttl=TTL_S)
-    async def mailer(lock: Lock) -> None:
+    async def mailer(lock: AsyncLock) -> None:
         starts.append(lock.token)
 
     async def app() -> None:
@@ -40,7 +40,7 @@ async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: Wo
     assert starts[0] < starts[1]
 
 
-async def work(lock: Lock) -> None:
+async def work(lock: AsyncLock) -> None:
     """Do nothing."""
 
 

@@ -54,7 +54,7 @@ def fence(connection: Any, lock: Fenceable) -> None:
         connection: A DB-API connection or cursor, such as one of sqlite3, psycopg or PyMySQL, a
             `Connection` or `Session` of SQLAlchemy, or `django.db.connection`. With SQLAlchemy's
             asyncio classes, write `await session.run_sync(fence, lock)`.
-        lock: A `Lock`, `HeldLock` or `JobRun`.
+        lock: An `AsyncLock`, `Lock` or `JobRun`.
 
     Raises:
         Fenced: If a later holder has been there, or the lock has been released. Roll back.

@@ -33,7 +33,7 @@ def fence_file(path: str | os.PathLike[str], lock: Fenceable) -> Iterator[None]:
 
     Args:
         path: The file to protect. It need not exist.
-        lock: A `Lock`, `HeldLock` or `JobRun`.
+        lock: An `AsyncLock`, `Lock` or `JobRun`.
 
     Raises:
         Fenced: On entering, if a later holder has used the file, or the lock has been released.

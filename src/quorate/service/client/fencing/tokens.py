@@ -13,7 +13,7 @@ HEADER = "Fencing-Token"
 
 
 class Fenceable(Protocol):
-    """Anything with the name and the token of a lock: a Lock, a HeldLock or a JobRun."""
+    """Anything with the name and the token of a lock: an AsyncLock, a Lock or a JobRun."""
 
     @property
     def name(self) -> str:
@@ -28,7 +28,7 @@ def fence_headers(lock: Fenceable) -> dict[str, str]:
     """Return the HTTP header that announces a lock to a server with a `FenceMiddleware`.
 
     Args:
-        lock: A `Lock`, `HeldLock` or `JobRun`.
+        lock: An `AsyncLock`, `Lock` or `JobRun`.
 
     Returns:
         The header, as in `httpx.post(url, headers=fence_headers(lock))`.

@@ -32,7 +32,7 @@ class _Watchdog:
         self.lease.on_end = None
 
 
-class Lock:
+class AsyncLock:
     """A cluster-wide lock or semaphore, for use in an `async with` block.
 
     Created by `AsyncClient.lock` and `AsyncClient.semaphore`.
@@ -56,7 +56,7 @@ class Lock:
         self._contender = contender
         self._watchdog: _Watchdog | None = None
         # The locks of other tasks that entered this object while it was in use.
-        self._siblings: dict[asyncio.Task[Any] | None, list[Lock]] = {}
+        self._siblings: dict[asyncio.Task[Any] | None, list[AsyncLock]] = {}
 
     @property
     def name(self) -> str:

@@ -20,7 +20,7 @@ from msgspec.structs import replace
 
 from quorate.service.api.errors import LockLost, OutcomeUnknown, RequestFailed
 from quorate.service.client.recipes.cron import Schedule
-from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 from quorate.service.client.recipes.restart_policy import (
     RETRY_MAX_S,
@@ -56,7 +56,7 @@ class JobRun(msgspec.Struct, frozen=True):
     job: str
     scheduled: datetime
     attempt: int
-    lock: Lock
+    lock: AsyncLock
 
     @property
     def id(self) -> str:
@@ -173,7 +173,7 @@ class Job:
         while True:
             progress = self._plausible(await key.load())
             if progress is None or not progress.done or self._due_slots(progress):
-                async with Lock(Contender(self._lock)) as lock:
+                async with AsyncLock(Contender(self._lock)) as lock:
                     await self._clock.synchronize()
                     await self._run_next_due(key, lock)
             else:
@@ -213,7 +213,7 @@ class Job:
             progress = replace(progress, streak_start=slot)
         return replace(progress, slot=slot, attempt=0, done=False)
 
-    async def _run_next_due(self, key: ProgressKey, lock: Lock) -> None:
+    async def _run_next_due(self, key: ProgressKey, lock: AsyncLock) -> None:
         """Run the job for the first scheduled time that is due, if any, until it is done."""
         stored = await key.load()
         progress = self._plausible(stored) or await key.save(self._restarted(stored))
@@ -239,7 +239,7 @@ class Job:
         saving.add_done_callback(_ignore_error)
         await asyncio.shield(saving)
 
-    async def _attempt(self, progress: Progress, lock: Lock) -> bool:
+    async def _attempt(self, progress: Progress, lock: AsyncLock) -> bool:
         """Call the function. Returns whether it succeeded."""
         scheduled = datetime.fromtimestamp(progress.slot, self._schedule.tz)
         run = JobRun(self._name, scheduled, progress.attempt, lock)

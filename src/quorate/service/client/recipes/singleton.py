@@ -11,7 +11,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 
 from quorate.service.api.errors import ServiceError, Unavailable
-from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 from quorate.service.client.recipes.restart_policy import (
     RETRY_S,
@@ -31,7 +31,7 @@ class Singleton:
     The process keeps the lock afterwards, so that no other one runs the function again.
     """
 
-    def __init__(self, spec: LockSpec, function: Callable[[Lock], Awaitable[None]]) -> None:
+    def __init__(self, spec: LockSpec, function: Callable[[AsyncLock], Awaitable[None]]) -> None:
         self._spec = spec
         self._function = function
 
@@ -48,7 +48,7 @@ class Singleton:
             had_outage = True  # unless the lock is acquired below
             # A new lock each time: a thread that outlives its term must not see the next token.
             contender = Contender(self._spec)
-            async with Lock(contender) as lock:
+            async with AsyncLock(contender) as lock:
                 if contender.lost_place and not has_returned:
                     raise Unavailable("it lost its place in the queue, probably in an outage")
                 had_outage = False
@@ -59,7 +59,7 @@ class Singleton:
 
         await supervise(f"singleton {self._spec.name!r}", term)
 
-    async def _call(self, lock: Lock) -> None:
+    async def _call(self, lock: AsyncLock) -> None:
         try:
             await run_isolated(self._function(lock))
         except ServiceError as error:

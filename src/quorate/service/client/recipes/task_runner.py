@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.recipes.lock import Lock
+from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import LockSpec
 from quorate.service.client.recipes.singleton import Singleton
 from quorate.service.client.recipes.store import Store
@@ -37,7 +37,7 @@ class TaskRunner:
         return not self._runners
 
     def add_singleton(
-        self, name: str, function: Callable[[Lock], Awaitable[None]], ttl: float
+        self, name: str, function: Callable[[AsyncLock], Awaitable[None]], ttl: float
     ) -> None:
         """Run `function` while this process holds the lock `name`."""
         _check_function(name, function)
