@@ -9,6 +9,9 @@ cluster = "orders"                 # unique: clients tell clusters apart by thei
 protocol = "multi_paxos"           # the protocol that orders commands
 bootstrap = false                  # the cluster exists: an empty replica must not create it anew
 
+[auth]                             # clients must prove who they are
+root_token_hash = "…"              # of the first token of the user root; the same on every replica
+
 [replicas.n1]
 peer = "127.0.0.1:7101"            # for the other replicas
 client = "127.0.0.1:7001"          # for clients
@@ -29,11 +32,12 @@ import re
 import tomllib
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Literal, TypeVar
+from typing import Annotated, Literal, TypeVar
 
 import msgspec
 
 from quorate.errors import UsageError
+from quorate.service.api.tokens import HASH_PATTERN
 
 DEFAULT_PORT = 7001
 PEER_PORT_OFFSET = 100
@@ -66,6 +70,12 @@ class Replica(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defa
     key: str = ""
 
 
+class Auth(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [auth], which turns authentication on."""
+
+    root_token_hash: Annotated[str, msgspec.Meta(pattern=HASH_PATTERN)]
+
+
 class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
     """The public configuration of a cluster."""
 
@@ -95,6 +105,7 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     secret: str
     directory: str
     bootstrap: bool = True
+    auth: Auth | None = None
 
 
 ConfigT = TypeVar("ConfigT", bound=Members)
@@ -243,8 +254,11 @@ def save_config(members: Members, path: Path) -> None:
     lines = [
         f"{name} = {msgspec.json.encode(value).decode()}"
         for name, value in msgspec.structs.asdict(members).items()
-        if name != "replicas" and (name, value) not in (("signed", False), ("bootstrap", True))
+        if name not in ("replicas", "auth")
+        and (name, value) not in (("signed", False), ("bootstrap", True))
     ]
+    if isinstance(members, Config) and members.auth is not None:
+        lines += ["", "[auth]", f'root_token_hash = "{members.auth.root_token_hash}"']
     for node, replica in sorted(members.replicas.items()):
         is_bare = re.fullmatch(r"[\w-]+", node, re.ASCII)
         lines += ["", f"[replicas.{node if is_bare else msgspec.json.encode(node).decode()}]"]
