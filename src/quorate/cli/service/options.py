@@ -9,7 +9,7 @@ import typer
 
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout
-from quorate.service.config import CLUSTER_FILE, locate, resolve_endpoints
+from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER, locate, resolve_endpoints
 
 Endpoints = Annotated[
     str,
@@ -38,6 +38,8 @@ def require_store(endpoints: str, may_create: bool = False) -> None:
 
     With `may_create`, an empty or missing folder is accepted.
     """
+    if endpoints == DEFAULT_FOLDER:
+        locate(None)  # refuses an empty $QUORATE, which typer takes for one that is not set
     where = locate(endpoints)
     if not any(where):  # such as from a variable that is not set
         raise UsageError("--endpoints is empty: name a folder, or a replica such as host1:7001")
