@@ -100,8 +100,8 @@ SECTIONS: dict[str, dict[str, Command]] = {
         ),
         "locks": Command(
             f"{SERVICE}.locks:locks_command",
-            "List locks with their holders and waiters.",
-            ["quorate locks", "quorate locks --json"],
+            "List the holders and waiters of locks, or break one.",
+            ["quorate locks", "quorate locks --json", "quorate locks --break migrate"],
         ),
         "doctor": Command(
             f"{SERVICE}.doctor:doctor_command",

@@ -75,20 +75,41 @@ def lock_command(
 
 
 def locks_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
-) -> None:
+    to_break: Annotated[
+        str | None,
+        typer.Option("--break", metavar="NAME", help="Take this lock away from its holder."),
+    ] = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> int:
     """List the processes that hold a lock or wait for one, in the order of the queue.
 
     `since` is when a process asked for the lock, on its own clock. Several processes can hold a
     semaphore.
+
+    With --break, the next waiter gets the lock at once, while the former holder may still be at
+    work: only a fence makes this safe. The exit code is 1 if nobody held the lock.
     """
     require_store(endpoints)
     with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+        if to_break is not None:
+            return _break(client, to_break, json)
         entries = client.locks()
     if json:
         terminal.print_json(entries)
     else:
         terminal.table(("lock", "state", "process", "since", "token"), map(_row, entries))
+    return 0
+
+
+def _break(client: Client, name: str, json: bool) -> int:
+    was_held = client.break_lock(name)
+    if json:
+        terminal.print_json({"lock": name, "broken": was_held})
+    elif was_held:
+        print(f"Lock {name!r} was taken away from its holder.")
+    return 0 if was_held else fail(f"nobody holds lock {name!r}", 1)
 
 
 def _row(entry: QueueEntry) -> tuple[str, ...]:

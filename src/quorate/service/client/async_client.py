@@ -32,7 +32,13 @@ from quorate.service.client.operations import (
 from quorate.service.client.paging import read_range
 from quorate.service.client.recipes.group import group_prefix, membership
 from quorate.service.client.recipes.lock import AsyncLock
-from quorate.service.client.recipes.lock_queue import Contender, LockSpec, QueueEntry, list_queues
+from quorate.service.client.recipes.lock_queue import (
+    Contender,
+    LockSpec,
+    QueueEntry,
+    evict_holders,
+    list_queues,
+)
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.recipes.task_runner import TaskRunner, require_async
 from quorate.service.client.recipes.transaction import (
@@ -855,6 +861,31 @@ class AsyncClient:
             [('invoices', True)]
         """
         return await list_queues(self._service, optional_seconds(timeout))
+
+    async def break_lock(self, name: str, *, timeout: Duration | None = None) -> bool:
+        """Take a lock away from its holder, or a semaphore from all its holders.
+
+        The next waiter gets the lock at once, with a higher token. The former holder learns of the
+        loss within a second, unless it is paused or cut off. Until it has stopped, both are at
+        work: only a `fence` makes this safe.
+
+        Args:
+            name: The name of the lock, as `locks` lists it.
+            timeout: Seconds to wait for each answer. None uses the client's timeout.
+
+        Returns:
+            False if nobody held the lock.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            OutcomeUnknown: If the lock may have been broken. Look at `locks` before you try again,
+                because a second call would take it from the next holder.
+
+        Example:
+            >>> await client.break_lock("invoices")
+            False
+        """
+        return await evict_holders(self._service, name, optional_seconds(timeout))
 
     def join_group(
         self, group: str, info: Any, *, ttl: Duration = 10.0

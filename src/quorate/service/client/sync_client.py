@@ -750,6 +750,31 @@ class Client:
         """
         return self._loop.call(self._client.locks(timeout=timeout))
 
+    def break_lock(self, name: str, *, timeout: Duration | None = None) -> bool:
+        """Take a lock away from its holder, or a semaphore from all its holders.
+
+        The next waiter gets the lock at once, with a higher token. The former holder learns of the
+        loss within a second, unless it is paused or cut off. Until it has stopped, both are at
+        work: only a `fence` makes this safe.
+
+        Args:
+            name: The name of the lock, as `locks` lists it.
+            timeout: Seconds to wait for each answer. None uses the client's timeout.
+
+        Returns:
+            False if nobody held the lock.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+            OutcomeUnknown: If the lock may have been broken. Look at `locks` before you try again,
+                because a second call would take it from the next holder.
+
+        Example:
+            >>> client.break_lock("invoices")
+            False
+        """
+        return self._loop.call(self._client.break_lock(name, timeout=timeout))
+
     def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
 

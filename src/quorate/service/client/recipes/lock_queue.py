@@ -282,3 +282,36 @@ async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
         entries.append(QueueEntry(name, token, holder, holds=ahead[name] < holder.permits))
         ahead[name] += 1
     return sorted(entries, key=lambda entry: entry.lock)
+
+
+async def is_locked(spec: LockSpec) -> bool:
+    """Whether all permits of a lock are taken."""
+    return len(await _head_of_queue(spec.store, spec.prefix, spec.permits, None)) == spec.permits
+
+
+async def evict_holders(store: Store, name: str, timeout: float | None) -> bool:
+    """End the leases of all holders of a lock. Returns False if there was none."""
+    prefix = key_prefix(NAMESPACE, name)
+    holders = await _head_of_queue(store, prefix, 1, timeout)
+    if not holders:
+        return False
+    permits = msgspec.json.decode(holders[0].value, type=Holder).permits
+    if permits > 1:
+        holders = await _head_of_queue(store, prefix, permits, timeout)
+    for holder in holders:  # by lease, so that a request that comes late cannot hit a successor
+        await store.revoke(holder.lease, store.timeout if timeout is None else timeout)
+    return bool(holders)
+
+
+async def _head_of_queue(
+    store: Store, prefix: bytes, count: int, timeout: float | None
+) -> list[Item]:
+    """The first `count` keys of a queue, or all if it is shorter."""
+    items: list[Item] = []
+    while len(items) < count:
+        start = items[-1].key + b"\0" if items else prefix
+        page = await store.page(Range(start, prefix_end(prefix), limit=count - len(items)), timeout)
+        items += page.items
+        if not page.more:
+            break
+    return items
