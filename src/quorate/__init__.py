@@ -53,11 +53,13 @@ if TYPE_CHECKING:
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
     from quorate.service.client.recipes.mirror import Mirror as Mirror
     from quorate.service.client.recipes.scheduled_job import JobRun as JobRun
-    from quorate.service.client.recipes.transaction import Transaction as Transaction
-    from quorate.service.client.rpc.watch import ChangeStream as ChangeStream
+    from quorate.service.client.recipes.transaction import AsyncTransaction as AsyncTransaction
+    from quorate.service.client.rpc.watch import AsyncChangeStream as AsyncChangeStream
     from quorate.service.client.sync_client import Client as Client
     from quorate.service.client.sync_lease import Lease as Lease
     from quorate.service.client.sync_lock import Lock as Lock
+    from quorate.service.client.sync_transaction import Transaction as Transaction
+    from quorate.service.client.sync_watch import ChangeStream as ChangeStream
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
@@ -65,16 +67,18 @@ _EXPORTS = {
     "quorate.service.client.fencing.files": ("fence_file",),
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("fence_headers",),
-    "quorate.service.client.recipes.transaction": ("Transaction",),
+    "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
     "quorate.service.client.recipes.scheduled_job": ("JobRun",),
     "quorate.service.client.recipes.lock": ("AsyncLock",),
     "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
     "quorate.service.client.recipes.mirror": ("Mirror",),
-    "quorate.service.client.rpc.watch": ("ChangeStream",),
+    "quorate.service.client.rpc.watch": ("AsyncChangeStream",),
     "quorate.service.client.sync_client": ("Client",),
     "quorate.service.client.sync_lock": ("Lock",),
     "quorate.service.client.async_lease": ("AsyncLease",),
     "quorate.service.client.sync_lease": ("Lease",),
+    "quorate.service.client.sync_transaction": ("Transaction",),
+    "quorate.service.client.sync_watch": ("ChangeStream",),
     "quorate.service.client.operations": ("Key", "KeyRange", "branch"),
     "quorate.service.api.errors": (
         "Code",

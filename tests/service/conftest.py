@@ -8,9 +8,18 @@ from pathlib import Path
 
 import pytest
 
+import quorate
+
 
 @pytest.fixture
 def folder(tmp_path: Path) -> Iterator[Path]:
     """A folder that no process serves after the test."""
     yield tmp_path / "folder"
     shutil.rmtree(tmp_path, ignore_errors=True)
+
+
+@pytest.fixture(scope="module")
+def endpoints(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """The address of a replica in a process of its own, which the tests of a module share."""
+    with quorate.LocalCluster(tmp_path_factory.mktemp("replica"), nodes=1, port=0) as cluster:
+        yield ",".join(cluster.endpoints)

@@ -14,7 +14,7 @@ from quorate.service.api.messages import (
     MemberAction,
 )
 from quorate.service.client.async_client import AsyncClient, channel_of
-from quorate.service.client.recipes.transaction import Transaction
+from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.admin import status
 from quorate.service.replication import compaction
 from quorate.testing import World, simulate
@@ -194,7 +194,7 @@ def test_clients_notice_that_their_store_was_replaced() -> None:
             assert await other > token, "a later holder must have a greater token"
 
     def pay(client: AsyncClient) -> Coroutine[Any, Any, str]:
-        async def read_and_wait(t: Transaction) -> str:
+        async def read_and_wait(t: AsyncTransaction) -> str:
             held = await t.get("first", "")
             await asyncio.sleep(8)
             return held

@@ -1,20 +1,85 @@
-"""An executor for calls that must not queue behind the work of the program."""
+"""Threads that do not queue behind the work of the program, and a way to wait for them.
+
+Both also work in a program that gevent has patched.
+"""
 
 from __future__ import annotations
 
+import _thread
+import contextlib
+import queue
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, TypeVar
 
+from quorate._util import greenlets
+
 T = TypeVar("T")
 
 
+def native_mutex() -> threading.RLock:
+    """A reentrant lock that gevent leaves as it is. Its holder must not wait for anything."""
+    return _thread.RLock()  # type: ignore[attr-defined, no-any-return, unused-ignore]
+
+
+def start_thread(function: Callable[[], object], name: str | None = None) -> None:
+    """Call a function in a new daemon thread; under gevent, in a greenlet of the main thread."""
+    if greenlets.is_patched():
+        greenlets.spawn(function)
+    else:
+        threading.Thread(target=function, name=name, daemon=True).start()
+
+
+class Event:
+    """Like `threading.Event`, but a thread may also set it for the greenlets of another."""
+
+    def __init__(self) -> None:
+        self._is_set = False
+        self._waiters: list[_Waiter | greenlets.Waiter] = []
+
+    def is_set(self) -> bool:
+        """Whether `set` has been called."""
+        return self._is_set
+
+    def set(self) -> None:
+        """End all present and future waits."""
+        self._is_set = True
+        for waiter in self._waiters.copy():
+            waiter.wake()
+
+    def wait(self, timeout: float | None = None) -> bool:
+        """Wait for `set`, but at most `timeout` seconds. Returns whether the event is set."""
+        waiter = greenlets.Waiter() if greenlets.is_patched() else _Waiter()
+        self._waiters.append(waiter)
+        try:
+            if not self._is_set:
+                waiter.wait(None if timeout is None else max(timeout, 0))
+        finally:
+            self._waiters.remove(waiter)
+        return self._is_set
+
+
+class _Waiter:
+    """Suspends a thread until another wakes it."""
+
+    def __init__(self) -> None:
+        self._wakeups = queue.SimpleQueue[None]()
+
+    def wake(self) -> None:
+        self._wakeups.put(None)
+
+    def wait(self, timeout: float | None) -> None:
+        with contextlib.suppress(queue.Empty):
+            self._wakeups.get(timeout=timeout and min(timeout, threading.TIMEOUT_MAX))
+
+
 class Threads(ThreadPoolExecutor):
-    """Runs each call in a new daemon thread. Unlike its base, it works after the main one exits."""
+    """Runs each call by `start_thread`. Unlike its base, it works after the main thread exits."""
 
     def submit(self, work: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
         future = Future[T]()
+        future._condition = threading.Condition(native_mutex())  # two real threads share it
 
         def run() -> None:
             if future.set_running_or_notify_cancel():  # from now on it cannot be cancelled
@@ -23,7 +88,7 @@ class Threads(ThreadPoolExecutor):
                 except BaseException as error:
                     future.set_exception(error)
 
-        threading.Thread(target=run, daemon=True).start()
+        start_thread(run)
         return future
 
 

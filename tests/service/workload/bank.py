@@ -10,7 +10,7 @@ import random
 from collections import deque
 from collections.abc import Iterable, Mapping
 
-from quorate import AsyncClient, Compacted, Item, Key, Transaction
+from quorate import AsyncClient, AsyncTransaction, Compacted, Item, Key
 from service.workload.journal import Journal
 from service.workload.setting import Setting, Violated
 
@@ -81,7 +81,7 @@ class Bank:
         self._setting.counts["ranges" if past is None else "past reads"] += 1
 
 
-async def _add(transaction: Transaction, changes: Mapping[bytes, int]) -> None:
+async def _add(transaction: AsyncTransaction, changes: Mapping[bytes, int]) -> None:
     for key, change in changes.items():
         transaction.put(key, await transaction.get(key, 0) + change)
 

@@ -27,7 +27,7 @@ from quorate.service.api.results import WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client import operations
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.watch import ChangeStream
+from quorate.service.client.rpc.watch import AsyncChangeStream
 from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
@@ -250,7 +250,7 @@ class UpdateFilter:
                 yield update
 
 
-async def _print_changes(client: AsyncClient, changes: ChangeStream, json: bool) -> None:
+async def _print_changes(client: AsyncClient, changes: AsyncChangeStream, json: bool) -> None:
     seen = UpdateFilter()
     is_first = True
     async with client:

@@ -42,13 +42,13 @@ from quorate.service.client.recipes.lock_queue import (
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.recipes.task_runner import TaskRunner, require_async
 from quorate.service.client.recipes.transaction import (
-    Transaction,
+    AsyncTransaction,
     Updater,
     run_atomically,
     writable_key,
 )
 from quorate.service.client.rpc.service_handle import ServiceHandle
-from quorate.service.client.rpc.watch import ChangeStream, Watch, WatchSpec
+from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
 from quorate.service.config import Members, Where
 
 log = logging.getLogger("quorate")
@@ -640,7 +640,7 @@ class AsyncClient:
         return await self._updater.update(key, function, default, optional_seconds(timeout))
 
     def atomic(
-        self, function: Callable[Concatenate[Transaction, P], Awaitable[T]]
+        self, function: Callable[Concatenate[AsyncTransaction, P], Awaitable[T]]
     ) -> Callable[P, Coroutine[Any, Any, T]]:
         """Decorate a coroutine function so that it reads and writes keys in one transaction.
 
@@ -649,7 +649,7 @@ class AsyncClient:
         effects. Atomic functions that it calls become part of its transaction.
 
         Args:
-            function: An `async def` whose first parameter is a `Transaction`.
+            function: An `async def` whose first parameter is a `AsyncTransaction`.
 
         Returns:
             A coroutine function that takes the remaining parameters. Like `put`, it raises
@@ -686,7 +686,7 @@ class AsyncClient:
         store_id: int | None = None,
         previous: bool = False,
         resync: bool = False,
-    ) -> ChangeStream:
+    ) -> AsyncChangeStream:
         """Follow the changes to all keys with a prefix, or in a range, one revision at a time.
 
         The first `Change` is a snapshot of the current items, unless `since` is given. Each later
@@ -746,7 +746,7 @@ class AsyncClient:
             watch.deadline = asyncio.get_running_loop().time() + service.timeout
             return watch
 
-        return ChangeStream(begin, service.end_watch)
+        return AsyncChangeStream(begin, service.end_watch)
 
     async def mirror(
         self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None

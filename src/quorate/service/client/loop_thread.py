@@ -1,22 +1,73 @@
-"""The thread whose event loop runs the asyncio client for a blocking client."""
+"""The thread whose event loop runs the asyncio client for a blocking client.
+
+It is a thread of the operating system even under gevent. A greenlet would stop renewing leases
+while another one computes, and its event loop would make all others look asynchronous.
+"""
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import functools
 import sys
 import threading
-from collections.abc import Coroutine
-from concurrent.futures import CancelledError
-from typing import Any, TypeVar
+from collections.abc import Callable, Coroutine, Iterator
+from typing import Any, Generic, TypeVar
 
+from quorate._util import greenlets
 from quorate._util.clock import use_boot_clock
 from quorate._util.fork import current_pid
-from quorate._util.threads import Threads
+from quorate._util.threads import Event, Threads, native_mutex
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
 
 T = TypeVar("T")
+
+
+class Call(Generic[T]):
+    """A coroutine that runs on the event loop of another thread."""
+
+    _task: asyncio.Task[T]
+
+    def __init__(self, loop: asyncio.AbstractEventLoop, work: Coroutine[Any, Any, T]) -> None:
+        self._loop = loop
+        self._ended = Event()
+        loop.call_soon_threadsafe(self._begin, work)
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the coroutine has returned or raised."""
+        return self._ended.is_set()
+
+    def wait(self) -> None:
+        """Wait for the end of the coroutine."""
+        self._ended.wait()
+
+    def result(self) -> T:
+        """Wait for the coroutine, and return or raise what it does."""
+        self.wait()
+        if self._task.cancelled():
+            raise Unavailable("the client was closed", retryable=False)
+        return self._task.result()
+
+    def cancel(self) -> None:
+        """Cancel the coroutine, and do not wait for its end."""
+        self.call_soon(lambda: self._task.cancel())
+
+    def call_soon(self, callback: Callable[[], object]) -> None:
+        """Call a function on the same event loop. A signal handler may do this."""
+        with contextlib.suppress(RuntimeError):  # the event loop has ended
+            self._loop.call_soon_threadsafe(callback)
+
+    def _begin(self, work: Coroutine[Any, Any, T]) -> None:
+        self._task = self._loop.create_task(work)
+        self._task.add_done_callback(self._end)
+
+    def _end(self, task: asyncio.Task[T]) -> None:
+        if not task.cancelled():
+            task.exception()  # otherwise asyncio would log it if the caller was interrupted
+        self._ended.set()
 
 
 class LoopThread:
@@ -26,29 +77,45 @@ class LoopThread:
     """
 
     _loop: asyncio.AbstractEventLoop
-    _thread: threading.Thread
+    _join: Callable[[], object]
 
     def __init__(self, client: AsyncClient) -> None:
         self._client = client
-        self._pid = 0  # of the process that has started `_thread`
+        self._pid = 0  # of the process that has started the thread
         self._closed = False
         self._mutexes: dict[int, threading.RLock] = {}  # by process
         self._inherited: list[object] = []
 
     def __del__(self) -> None:
         if self._is_running_here() and not self._closed:
-            asyncio.run_coroutine_threadsafe(_shut_down(self._client), self._loop)
+            Call(self._loop, _shut_down(self._client))
 
     @property
     def mutex(self) -> threading.RLock:
         """A mutex for the threads of this process; after a fork, nobody releases the parent's.
 
-        It is reentrant, because a signal handler may use the client, too.
+        It is reentrant, because a signal handler may use the client, too. Do not wait for anything
+        while holding it: it does not exclude the greenlets of one thread from each other.
         """
-        return self._mutexes.setdefault(current_pid(), threading.RLock())
+        return self._mutexes.setdefault(current_pid(), native_mutex())
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the caller runs in this very thread."""
+        return self._is_running_here() and asyncio._get_running_loop() is self._loop
 
     def call(self, work: Coroutine[Any, Any, T]) -> T:
         """Run a coroutine on the event loop, and wait for its result."""
+        call = self.submit(work)
+        try:
+            call.wait()
+        except BaseException:  # this thread was interrupted
+            call.cancel()
+            raise
+        return call.result()
+
+    def submit(self, work: Coroutine[Any, Any, T]) -> Call[T]:
+        """Start a coroutine on the event loop."""
         try:
             if sys.is_finalizing():
                 raise Unavailable(
@@ -56,36 +123,41 @@ class LoopThread:
                 )
             with self.mutex:
                 self.start()
-                if threading.current_thread() is self._thread:
-                    raise UsageError("a function that a client calls must use another client")
-                future = asyncio.run_coroutine_threadsafe(work, self._loop)
+                if asyncio._get_running_loop() is self._loop:
+                    raise UsageError(
+                        "this code runs on the client's event loop, and cannot wait for it: "
+                        "make the job a plain `def`, or use another client"
+                    )
+                return Call(self._loop, work)
         except BaseException:
             work.close()  # otherwise Python would warn that it was never awaited
             raise
+
+    @contextlib.contextmanager
+    def within(self, block: contextlib.AbstractAsyncContextManager[T]) -> Iterator[T]:
+        """Enter an `async with` block for the duration of a `with` block."""
+        pid = current_pid()
+        value = self.call(block.__aenter__())
         try:
-            return future.result()
-        except CancelledError:
-            raise Unavailable("the client was closed", retryable=False) from None
-        except BaseException:
-            future.cancel()  # in case this thread was interrupted
-            raise
+            yield value
+        finally:
+            if pid == current_pid():  # a forked child leaves the block to its parent
+                with contextlib.suppress(Unavailable):  # the client was closed
+                    self.call(block.__aexit__(None, None, None))
 
     def start(self) -> None:
         """Start the thread, unless this process has one. Raises Unavailable after `close`."""
+        if greenlets.is_patched():
+            greenlets.note_main_hub()
         with self.mutex:
             if self._closed:
                 raise Unavailable("the client is closed: make a new one", retryable=False)
             if self._pid == current_pid():
                 return
             if self._pid:  # collecting the parent's loop would close what the parent still uses
-                self._inherited += [self._loop, self._thread]
-            self._loop = asyncio.new_event_loop()
-            use_boot_clock(self._loop)
-            self._loop.set_default_executor(Threads())
-            self._thread = threading.Thread(
-                target=_run, args=(self._loop, self._client), name="quorate client", daemon=True
-            )
-            self._thread.start()
+                self._inherited += [self._loop, self._join]
+            self._loop = _new_loop()
+            self._join = _start_thread(self._loop, self._client)
             self._pid = current_pid()
 
     def close(self) -> None:
@@ -97,23 +169,50 @@ class LoopThread:
             if self._closed:
                 return
             self._closed = True
-            shutdown = asyncio.run_coroutine_threadsafe(_shut_down(self._client), self._loop)
-        if threading.current_thread() is not self._thread:
-            self._thread.join()
+            shutdown = Call(self._loop, _shut_down(self._client))
+        if not self.is_current:
+            shutdown.wait()
+            self._join()
             shutdown.result()
 
     def _is_running_here(self) -> bool:
         return self._pid == current_pid() and not sys.is_finalizing()
 
 
-def _run(loop: asyncio.AbstractEventLoop, _client: AsyncClient) -> None:
+def _new_loop() -> asyncio.AbstractEventLoop:
+    loop: asyncio.AbstractEventLoop
+    if greenlets.is_patched():  # gevent's selector belongs to the thread that creates it
+        loop = asyncio.SelectorEventLoop(greenlets.original("selectors", "DefaultSelector")())
+    else:
+        loop = asyncio.new_event_loop()
+    use_boot_clock(loop)
+    loop.set_default_executor(Threads())
+    return loop
+
+
+def _start_thread(loop: asyncio.AbstractEventLoop, client: AsyncClient) -> Callable[[], object]:
+    """Run an event loop in a new thread. Returns a function that waits for the end of that."""
+    ended = Event()
+    run = functools.partial(_run, loop, ended, client)
+    if greenlets.is_patched():
+        greenlets.start_native_thread(run)
+        return ended.wait
+    thread = threading.Thread(target=run, name="quorate client", daemon=True)
+    thread.start()
+    return thread.join
+
+
+def _run(loop: asyncio.AbstractEventLoop, ended: Event, _client: AsyncClient) -> None:
     """Run a client's event loop.
 
-    The argument keeps the client alive until the loop stops; otherwise there would be warnings when
-    the program ends.
+    The last argument keeps the client alive until the loop stops; otherwise there would be warnings
+    when the program ends.
     """
-    loop.run_forever()
-    loop.close()
+    try:
+        loop.run_forever()
+        loop.close()
+    finally:
+        ended.set()
 
 
 async def _shut_down(client: AsyncClient) -> None:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
+import functools
+import inspect
 from collections.abc import Callable, Iterable
-from typing import Any, Self, TypeVar
+from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.items import Item, Items
@@ -17,8 +20,11 @@ from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import Lock
+from quorate.service.client.sync_transaction import Transaction, call_atomically
+from quorate.service.client.sync_watch import ChangeStream
 from quorate.service.config import Members, Where
 
+P = ParamSpec("P")
 T = TypeVar("T")
 
 
@@ -33,7 +39,7 @@ class Client:
 
     The client connects when it is first used, and again whenever the leader changes. Threads may
     share it. It can be pickled; in another process, forked or not, it connects anew. Leaving a
-    `with` block closes it. Watches, `atomic`, joining a group and jobs need an `AsyncClient`.
+    `with` block closes it. Under gevent, a call suspends only the greenlet that makes it.
 
     Args:
         endpoints: Where the service is. One of:
@@ -555,7 +561,7 @@ class Client:
             )
         )
 
-    # Updates, outcomes and mirrors.
+    # Changes that depend on what the store holds.
 
     def update(
         self,
@@ -598,6 +604,42 @@ class Client:
             if self.compare_and_set(key, old, new, timeout=timeout):
                 return value
 
+    def atomic(self, function: Callable[Concatenate[Transaction, P], T]) -> Callable[P, T]:
+        """Decorate a function so that it reads and writes keys in one transaction.
+
+        Its writes take effect together when it returns, and not at all if it raises. If another
+        client has changed a key that it read, it is called again, so it should have no other
+        effects. Atomic functions that it calls become part of its transaction.
+
+        Args:
+            function: A plain `def` whose first parameter is a `Transaction`.
+
+        Returns:
+            A function that takes the remaining parameters. Like `put`, it raises
+            `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
+
+        Raises:
+            TypeError: If `function` is an `async def`.
+
+        Example:
+            >>> @client.atomic
+            ... def transfer(t, payer, payee, amount):
+            ...     t.put(payer, t.get(payer, 0) - amount)
+            ...     t.put(payee, t.get(payee, 0) + amount)
+            >>> transfer("alice", "bob", 5)
+            >>> [(item.key, item.value) for item in client.range()]
+            [(b'alice', b'-5'), (b'bob', b'5')]
+        """
+        if inspect.iscoroutinefunction(function):
+            raise TypeError("an atomic function of Client is a plain `def`: or use AsyncClient")
+
+        @functools.wraps(function)
+        def call(*args: P.args, **kwargs: P.kwargs) -> T:
+            store = channel_of(self._client)
+            return call_atomically(self._loop, store, lambda t: function(t, *args, **kwargs))
+
+        return call
+
     def resolve(
         self, error: OutcomeUnknown, *, timeout: Duration | None = 5.0
     ) -> WriteResult | None:
@@ -628,6 +670,64 @@ class Client:
             return self._loop.call(error.resolve(timeout))
         except RequestFailed as closed:  # passing this on would say that the write did not happen
             raise OutcomeUnknown(str(closed), error.resolve) from None
+
+    # Following changes.
+
+    def watch(
+        self,
+        prefix: str | bytes = b"",
+        *,
+        end: str | bytes | None = None,
+        since: int | None = None,
+        store_id: int | None = None,
+        previous: bool = False,
+        resync: bool = False,
+    ) -> ChangeStream:
+        """Follow the changes to all keys with a prefix, or in a range, one revision at a time.
+
+        The first `Change` is a snapshot of the current items, unless `since` is given. Each later
+        one has all events of one revision, so a transaction arrives whole, however large it is. No
+        change is skipped or repeated when connections break or replicas fail.
+
+        To resume after a restart, keep the stream's `revision` and `store_id`.
+
+        Args:
+            prefix: The start of the keys. Empty means all keys.
+            end: If given, watch the keys from `prefix` up to, but not including, this one. Empty
+                means to the last key. For a single key, pass that key followed by a zero byte.
+            since: Begin with the changes after this revision, in place of a snapshot.
+            store_id: The store to which `since` refers. A store that was created anew or restored
+                from a backup numbers its revisions anew; without this, its changes up to `since`
+                would be skipped.
+            previous: Whether each event includes the item that it replaced.
+            resync: If changes are gone, go on with a new snapshot instead of raising `Compacted`.
+                The program must then check `Change.is_snapshot`, and forget what it knew.
+
+        Returns:
+            An iterator of `Change`, which is also a context manager.
+
+        Raises:
+            Compacted: From the iterator, if the next changes are gone: the watch has fallen behind
+                the store's history, or the store was replaced.
+            Unavailable: From the iterator, if no leader answers at first within the client's
+                timeout. Later it waits for as long as an outage lasts.
+            Unsupported: From the iterator, on a PBFT cluster.
+            ValueError: If `since` is negative.
+
+        Example:
+            >>> changes = client.watch("config/")
+            >>> next(changes).is_snapshot
+            True
+            >>> revision = client.put("config/colour", "green")
+            >>> for change in changes:
+            ...     print([(event.key, event.item.value) for event in change.events])
+            ...     break
+            [(b'config/colour', b'green')]
+        """
+        stream = self._client.watch(
+            prefix, end=end, since=since, store_id=store_id, previous=previous, resync=resync
+        )
+        return ChangeStream(self._loop, stream)
 
     def mirror(
         self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
@@ -775,11 +875,36 @@ class Client:
         """
         return self._loop.call(self._client.break_lock(name, timeout=timeout))
 
+    def join_group(
+        self, group: str, info: Any, *, ttl: Duration = 10.0
+    ) -> contextlib.AbstractContextManager[None]:
+        """Be a member of a group for the duration of a `with` block.
+
+        If the membership runs out in an outage, the client joins again as soon as it can.
+
+        Args:
+            group: The name of the group.
+            info: What `members` returns for this member. It must be encodable as JSON.
+            ttl: Seconds for which the process remains a member after it has died or been cut off.
+
+        Returns:
+            The context manager for the block.
+
+        Raises:
+            Unavailable: On entering, if no leader can be reached.
+
+        Example:
+            >>> with client.join_group("web", {"url": "http://host1:8000"}):
+            ...     print(client.members("web"))
+            [{'url': 'http://host1:8000'}]
+        """
+        return self._loop.within(self._client.join_group(group, info, ttl=ttl))
+
     def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
 
         Args:
-            group: The name that the members have passed to `AsyncClient.join_group`.
+            group: The name that the members have passed to `join_group`.
             timeout: Seconds to wait for the answer. None uses the client's timeout.
 
         Returns:

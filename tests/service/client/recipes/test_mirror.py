@@ -20,7 +20,7 @@ from quorate.service.api.values import decode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
 from quorate.service.client.recipes.mirror import Decoder, open_mirror
-from quorate.service.client.recipes.transaction import Transaction
+from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.watch import LinkProgress, Watch, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
@@ -167,7 +167,7 @@ async def test_a_mirror_never_shows_a_part_of_a_transaction(world: World) -> Non
         async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
 
             @client.atomic
-            async def pay(transaction: Transaction, amount: int) -> None:
+            async def pay(transaction: AsyncTransaction, amount: int) -> None:
                 transaction.put("bank/payer", -20 * amount)
                 for payee in range(20):
                     transaction.put(f"bank/{payee}", amount)

@@ -14,7 +14,7 @@ from quorate.properties.history.models import UNKNOWN, Model
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.messages import TRANSACTION_BYTES_MAX, Answer, Written
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.transaction import Transaction
+from quorate.service.client.recipes.transaction import AsyncTransaction
 from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
@@ -54,14 +54,14 @@ async def test_transactions_are_linearizable(world: World) -> None:
         async with AsyncClient(ENDPOINTS, timeout=1) as client:
 
             @client.atomic
-            async def transfer(t: Transaction, giver: int, taker: int, amount: int) -> Any:
+            async def transfer(t: AsyncTransaction, giver: int, taker: int, amount: int) -> Any:
                 held, has = [await t.get(ACCOUNTS[each], 100) for each in (giver, taker)]
                 t.put(ACCOUNTS[giver], held - amount)
                 t.put(ACCOUNTS[taker], has + amount)
                 return held - amount, has + amount
 
             @client.atomic
-            async def balances(t: Transaction) -> Any:
+            async def balances(t: AsyncTransaction) -> Any:
                 return tuple([await t.get(account, 100) for account in ACCOUNTS])
 
             for number in range(40):
@@ -91,7 +91,7 @@ async def test_a_function_that_fails_writes_nothing(world: World) -> None:
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def withdraw(t: Transaction, amount: int) -> int:
+        async def withdraw(t: AsyncTransaction, amount: int) -> int:
             left = await t.get("a", 100) - amount
             t.put("a", left)
             t.delete("b")
@@ -113,7 +113,7 @@ async def test_a_transaction_may_check_whether_a_key_exists(world: World) -> Non
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def claim(t: Transaction, key: str | bytes) -> bytes | None:
+        async def claim(t: AsyncTransaction, key: str | bytes) -> bytes | None:
             if (owner := await t.get(key, None)) is None:
                 t.put(key, "me")
             return owner
@@ -130,7 +130,7 @@ async def test_a_transaction_that_is_too_large_is_refused(world: World) -> None:
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def fill(t: Transaction) -> None:
+        async def fill(t: AsyncTransaction) -> None:
             for number in range(11):
                 t.put(f"k{number}", "x" * (TRANSACTION_BYTES_MAX // 10))
 
@@ -146,7 +146,7 @@ async def test_a_default_that_is_changed_in_place_is_new_for_each_key(world: Wor
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def count(t: Transaction) -> None:
+        async def count(t: AsyncTransaction) -> None:
             (await t.get("a", counts))["n"] = 1
 
         await count()
@@ -161,7 +161,7 @@ def test_tasks_of_one_transaction_read_the_same_value() -> None:
             first_was_sent = asyncio.Event()
 
             @client.atomic
-            async def read_twice(t: Transaction) -> list[int]:
+            async def read_twice(t: AsyncTransaction) -> list[int]:
                 first = tasks.create_task(t.get("key", 0))
                 await first_was_sent.wait()
                 second = await t.get("key", 0)
@@ -196,7 +196,7 @@ async def test_a_transaction_without_writes_certainly_did_not_happen(
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def change(t: Transaction) -> None:
+        async def change(t: AsyncTransaction) -> None:
             for key in "ab":
                 await t.get(key, 0)
             for name in NAMES:
@@ -215,7 +215,7 @@ def test_a_function_that_refuses_its_arguments_needs_no_service() -> None:
         async with ScriptedClient(timeout=0.02) as client:  # its replica never answers
 
             @client.atomic
-            async def pay(_: Transaction, amount: int) -> None:
+            async def pay(_: AsyncTransaction, amount: int) -> None:
                 raise ValueError(f"{amount} is no amount")
 
             with pytest.raises(ValueError, match="-5 is no amount"):
@@ -233,7 +233,7 @@ async def test_a_function_that_bypasses_its_transaction_to_change_what_it_read_i
     async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
 
         @client.atomic
-        async def sell(t: Transaction) -> None:
+        async def sell(t: AsyncTransaction) -> None:
             left = await t.get("left", 0) - 1
             await client.put("sales", "1")
             await client.put("left", str(left))
@@ -257,13 +257,13 @@ async def test_a_task_left_behind_by_a_cancelled_function_has_its_own_transactio
             await asyncio.sleep(2)
 
             @client.atomic
-            async def add(t: Transaction) -> None:
+            async def add(t: AsyncTransaction) -> None:
                 t.put("count", await t.get("count", 0) + 1)
 
             await add()
 
         @client.atomic
-        async def hang(t: Transaction) -> None:
+        async def hang(t: AsyncTransaction) -> None:
             tasks.append(asyncio.create_task(count()))
             await asyncio.sleep(60)
 
@@ -283,7 +283,7 @@ async def test_a_transaction_that_has_ended_accepts_no_writes(world: World) -> N
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def begin(t: Transaction) -> Transaction:
+        async def begin(t: AsyncTransaction) -> AsyncTransaction:
             return t
 
         ended = await begin()
@@ -299,13 +299,13 @@ async def test_an_atomic_function_called_by_another_is_part_of_it(world: World) 
     async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
 
         @client.atomic
-        async def add(t: Transaction, account: str, amount: int) -> None:
+        async def add(t: AsyncTransaction, account: str, amount: int) -> None:
             t.put(account, await t.get(account, 0) + amount)
             if await t.get(account, 0) < 0:
                 raise ValueError("no credit")
 
         @client.atomic
-        async def pay(t: Transaction, amount: int) -> None:
+        async def pay(t: AsyncTransaction, amount: int) -> None:
             if await t.get("a", 0) < amount:
                 await add("savings", -amount)
                 await add("a", amount)
@@ -330,14 +330,14 @@ async def test_atomic_functions_that_another_runs_concurrently_see_each_others_c
     async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
 
         @client.atomic
-        async def transfer(t: Transaction, giver: str, taker: str) -> None:
+        async def transfer(t: AsyncTransaction, giver: str, taker: str) -> None:
             left = await t.get(giver, 3)
             got = await t.get(taker, 0)
             t.put(giver, left - 1)
             t.put(taker, got + 1)
 
         @client.atomic
-        async def pay(_: Transaction) -> None:
+        async def pay(_: AsyncTransaction) -> None:
             await asyncio.gather(*(transfer("a", taker) for taker in "bcd"))
 
         await pay()
@@ -352,12 +352,12 @@ async def test_an_atomic_function_that_starts_after_the_outer_one_ended_is_indep
     async with AsyncClient(ENDPOINTS) as client:
 
         @client.atomic
-        async def add(t: Transaction) -> None:
+        async def add(t: AsyncTransaction) -> None:
             await asyncio.sleep(1)
             t.put("a", await t.get("a", 0) + 1)
 
         @client.atomic
-        async def begin(t: Transaction) -> list[asyncio.Task[None]]:
+        async def begin(t: AsyncTransaction) -> list[asyncio.Task[None]]:
             both = [asyncio.create_task(add()) for _ in range(2)]
             await asyncio.sleep(0.5)
             return both

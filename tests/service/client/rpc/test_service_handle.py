@@ -17,7 +17,7 @@ from quorate.service.api.messages import (
     Written,
 )
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.transaction import Transaction
+from quorate.service.client.recipes.transaction import AsyncTransaction
 from service.client.scripted import ScriptedClient, ScriptedReplica
 from service.results import applied
 
@@ -136,7 +136,7 @@ def test_a_client_first_used_by_an_atomic_function_can_be_garbage_collected() ->
         client = ScriptedClient()
 
         @client.atomic
-        async def look(_: Transaction) -> None:
+        async def look(_: AsyncTransaction) -> None:
             await client.__aenter__()  # noqa: F821
             raise Unavailable
 

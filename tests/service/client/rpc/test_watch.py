@@ -18,7 +18,7 @@ from quorate.service.api.messages import (
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.dispatcher import Dispatcher
-from quorate.service.client.rpc.watch import ChangeStream, Watch, WatchSpec
+from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
 from service.client.helpers import spy
@@ -139,7 +139,7 @@ def test_the_store_id_of_a_stream_is_that_of_the_latest_change_read() -> None:
     watch = Watch(1, WatchSpec(b"", b"", since=0))
 
     async def follow() -> None:
-        changes = ChangeStream(lambda: watch, lambda _: None)
+        changes = AsyncChangeStream(lambda: watch, lambda _: None)
         events = [(b"a", None, 1, None), (b"b", None, 2, None)]
         watch.take(messages.Changes(1, 2, False, events, False, 7))
         assert (await anext(changes)).revision == 1

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextvars import ContextVar
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
@@ -18,6 +18,8 @@ from quorate.service.api.values import apply_update, as_bytes, decode_or, encode
 from quorate.service.client.recipes.store import Store
 
 T = TypeVar("T")
+Sender = Callable[[Coroutine[Any, Any, Any]], Awaitable[Any]]
+"""Runs a request to the store. A blocking client passes it on to the thread of its event loop."""
 
 _enclosing: ContextVar[tuple[tuple[_Attempt, asyncio.Lock], ...]] = ContextVar(
     "enclosing transactions", default=()
@@ -26,7 +28,7 @@ _enclosing: ContextVar[tuple[tuple[_Attempt, asyncio.Lock], ...]] = ContextVar(
 that it calls concurrently run one after the other, so that they see each other's changes."""
 
 
-class Transaction:
+class AsyncTransaction:
     """The reads and writes of one call of an atomic function.
 
     Created by `AsyncClient.atomic`, which passes it as the function's first argument.
@@ -102,32 +104,33 @@ class Transaction:
 class _Attempt:
     """The read set and the write set of one try at a transaction."""
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: Store, send: Sender) -> None:
         self.store = store
         self.has_ended = False
         self.revisions: dict[bytes, int] = {}  # of the keys that were read; 0 if absent
         self.writes: dict[bytes, bytes | None] = {}  # None deletes
         self._values: dict[bytes, bytes | None] = {}
         self._store_id = 0
+        self._send = send
 
     def is_open_on(self, store: Store) -> bool:
         return self.store is store and not self.has_ended
 
     async def read(self, key: bytes) -> bytes | None:
         if key not in self.writes and key not in self._values:
-            item = await self.store.get(key)
+            item = await self._send(self.store.get(key))
             self._store_id = self._store_id or self.store.store_id
             if key not in self._values:  # another task may have read it meanwhile
                 self._values[key] = None if item is None else item.value
                 self.revisions[key] = 0 if item is None else item.mod_revision
         return self.writes[key] if key in self.writes else self._values[key]
 
-    async def call(self, function: Callable[[Transaction], Awaitable[T]]) -> T:
+    async def call(self, function: Callable[[AsyncTransaction], Awaitable[T]]) -> T:
         """Call a function as part of this transaction. Its writes are dropped if it raises."""
         earlier_writes = self.writes.copy()
         token = _enclosing.set(((self, asyncio.Lock()), *_enclosing.get()))
         try:
-            return await function(Transaction(self))
+            return await function(AsyncTransaction(self))
         except BaseException:
             self.writes = earlier_writes
             raise
@@ -146,14 +149,18 @@ class _Attempt:
     async def _end_with(self, writes: dict[bytes, bytes | None]) -> bool:
         self.has_ended = True
         try:
-            return await self.store.commit(self.revisions, writes, self._store_id)
+            return bool(await self._send(self.store.commit(self.revisions, writes, self._store_id)))
         except OutcomeUnknown as error:
             if writes:
                 raise
             raise Unavailable(str(error)) from None  # as with a read: there was nothing to write
 
 
-async def run_atomically(store: Store, function: Callable[[Transaction], Awaitable[T]]) -> T:
+async def run_atomically(
+    store: Store,
+    function: Callable[[AsyncTransaction], Awaitable[T]],
+    send: Sender = lambda request: request,
+) -> T:
     """Call a function until no key that it reads changes while it runs. Returns its result."""
     for outer, turn in _enclosing.get():
         if outer.is_open_on(store):
@@ -161,7 +168,7 @@ async def run_atomically(store: Store, function: Callable[[Transaction], Awaitab
                 if not outer.has_ended:  # it may have ended meanwhile
                     return await outer.call(function)
     while True:
-        attempt = _Attempt(store)
+        attempt = _Attempt(store, send)
         try:
             result = await attempt.call(function)
         except ServiceError:

@@ -257,7 +257,7 @@ class WatchTable:
             watch.fail(Unavailable(why))
 
 
-class ChangeStream(AsyncGenerator[Change, None]):
+class AsyncChangeStream(AsyncGenerator[Change, None]):
     """The changes of a watch, for `async for` or `anext`.
 
     Created by `AsyncClient.watch`.

@@ -1,0 +1,106 @@
+"""Threads and waits in a program that gevent has monkey-patched.
+
+There, `threading` starts greenlets, and its locks are meant for the greenlets of one thread. A
+program may patch at any time, so ask `is_patched` each time. The other functions need gevent.
+"""
+
+from __future__ import annotations
+
+import functools
+import os
+import sys
+from collections.abc import Callable
+from typing import Any
+
+_main_hub: Any = None
+
+
+def is_patched() -> bool:
+    """Whether gevent has patched the standard library."""
+    ask = getattr(sys.modules.get("gevent.monkey"), "is_anything_patched", None)
+    return ask is not None and bool(ask())
+
+
+def original(module: str, name: str) -> Any:
+    """An attribute of a module as it was before gevent replaced it."""
+    from gevent import monkey
+
+    return monkey.get_original(module, name)
+
+
+def note_main_hub() -> None:
+    """Remember this thread's hub if it is the main one. gevent shows it to no other thread."""
+    global _main_hub
+    import gevent
+
+    if (hub := gevent.get_hub()).main_hub:
+        _main_hub = hub
+
+
+def start_native_thread(function: Callable[[], object]) -> None:
+    """Call a function in a new daemon thread of the operating system."""
+    original("_thread", "start_new_thread")(function, ())
+
+
+def spawn(function: Callable[[], object]) -> None:
+    """Call a function in a greenlet of the main thread, if its hub is known, from any thread.
+
+    Only there can it use the program's sockets, such as pooled connections, and start processes.
+    """
+    note_main_hub()
+    if _main_hub is None:
+        start_native_thread(function)
+    else:
+        _main_hub.loop.run_callback_threadsafe(_thread_like().spawn, function, os.getpid())
+
+
+@functools.cache
+def _thread_like() -> Any:
+    """A class of greenlets that, like threads, do not go on in a forked child.
+
+    The copy is never resumed. If it were killed, it would clean up what the parent still uses.
+    """
+    import gevent
+
+    class ThreadLike(gevent.Greenlet):  # type: ignore[misc]
+        def __init__(self, function: Callable[[], object], pid: int) -> None:
+            super().__init__(function)
+            self.pid = pid
+
+        def switch(self, *args: Any) -> Any:
+            return super().switch(*args) if self.pid == os.getpid() else None
+
+        def throw(self, *args: Any) -> Any:
+            return super().throw(*args) if self.pid == os.getpid() else None
+
+    def keep_the_forking_one() -> None:
+        if isinstance(current := gevent.getcurrent(), ThreadLike):
+            current.pid = os.getpid()
+
+    if hasattr(os, "register_at_fork"):  # Windows has no forks
+        os.register_at_fork(after_in_child=keep_the_forking_one)
+    return ThreadLike
+
+
+class Waiter:
+    """Suspends the greenlet that creates it, and no other, until any thread wakes it."""
+
+    def __init__(self) -> None:
+        import gevent.event
+
+        self._loop = gevent.get_hub().loop
+        self._woken = gevent.event.Event()
+
+    def wake(self) -> None:
+        """End the wait."""
+        self._loop.run_callback_threadsafe(self._woken.set)
+
+    def wait(self, timeout: float | None) -> None:
+        """Wait for `wake`, but at most `timeout` seconds."""
+        # A hub without an active watcher concludes that it would wait forever, and raises.
+        with self._loop.async_() as watcher:
+            watcher.start(lambda: None)
+            try:
+                self._woken.wait(timeout)
+            finally:
+                watcher.stop()

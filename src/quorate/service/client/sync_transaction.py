@@ -1,0 +1,100 @@
+"""The atomic functions of the blocking client."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Coroutine
+from typing import Any, TypeVar
+
+from quorate.errors import UsageError
+from quorate.service.client.loop_thread import LoopThread
+from quorate.service.client.recipes.store import Store
+from quorate.service.client.recipes.transaction import AsyncTransaction, run_atomically
+
+T = TypeVar("T")
+
+
+class Transaction:
+    """The reads and writes of one call of an atomic function.
+
+    Created by `Client.atomic`, which passes it as the function's first argument.
+
+    Writes are collected, and take effect together when the function returns. Text and bytes are
+    stored as they are, other values as JSON.
+
+    Example:
+        >>> @client.atomic
+        ... def rename(t, old, new):
+        ...     t.put(new, t.get(old, ""))
+        ...     t.delete(old)
+        >>> revision = client.put("color", "green")
+        >>> rename("color", "colour")
+        >>> [(item.key, item.value) for item in client.range()]
+        [(b'colour', b'green')]
+    """
+
+    def __init__(self, transaction: AsyncTransaction) -> None:
+        self._transaction = transaction
+
+    def get(self, key: str | bytes, default: T) -> T:
+        """Read a key, including what this transaction has written to it.
+
+        Args:
+            key: The key.
+            default: The result if the key does not exist. Its type is the type of the result; with
+                None, an existing value is returned as bytes.
+
+        Returns:
+            The decoded value, or a copy of `default`.
+
+        Raises:
+            msgspec.ValidationError: If the value does not have the type of `default`.
+            Unavailable: If no leader can be reached.
+            UsageError: If the atomic function has already returned.
+        """
+        return _run_here(self._transaction.get(key, default))
+
+    def put(self, key: str | bytes, value: Any) -> None:
+        """Set a key when the transaction commits.
+
+        Args:
+            key: The key.
+            value: Text, bytes, or anything that can be encoded as JSON.
+
+        Raises:
+            TypeError: If the value cannot be encoded.
+            UsageError: If the atomic function has already returned.
+        """
+        self._transaction.put(key, value)
+
+    def delete(self, key: str | bytes) -> None:
+        """Delete a key, if it exists, when the transaction commits.
+
+        Args:
+            key: The key.
+
+        Raises:
+            UsageError: If the atomic function has already returned.
+        """
+        self._transaction.delete(key)
+
+
+def call_atomically(loop: LoopThread, store: Store, function: Callable[[Transaction], T]) -> T:
+    """Like `run_atomically`. The function runs in this thread, and only its requests in `loop`."""
+
+    async def send(request: Coroutine[Any, Any, Any]) -> Any:
+        return loop.call(request)
+
+    async def call(transaction: AsyncTransaction) -> T:
+        return function(Transaction(transaction))
+
+    return _run_here(run_atomically(store, call, send))
+
+
+def _run_here(work: Coroutine[Any, Any, T]) -> T:
+    """Run a coroutine that blocks where others would be suspended, and so needs no event loop."""
+    try:
+        work.send(None)
+    except StopIteration as end:
+        return end.value  # type: ignore[no-any-return]
+    work.close()
+    raise UsageError("threads cannot share a transaction: call its atomic functions in turn")
