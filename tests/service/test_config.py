@@ -124,6 +124,16 @@ def test_a_path_may_begin_with_a_tilde_and_have_quotes(
     assert locate(None) == "/somewhere/store"
 
 
+@pytest.mark.parametrize("typed", ["", " ", '""', ",,"])
+def test_an_empty_variable_is_not_taken_for_the_default_folder(
+    monkeypatch: pytest.MonkeyPatch, typed: str
+) -> None:
+    monkeypatch.setenv("QUORATE", typed)
+    with pytest.raises(UsageError, match="QUORATE is set but empty"):
+        locate(None)
+    assert locate("/elsewhere") == "/elsewhere"
+
+
 def test_data_may_be_in_the_home_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOME", "/somewhere")
     save_config(msgspec.structs.replace(GOOD, directory="~/data"), tmp_path / "n1.toml")

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from quorate import Unavailable, UsageError
 from quorate._util import net
 from quorate.service.client.async_client import AsyncClient
 
@@ -45,3 +46,14 @@ def test_a_program_whose_threads_are_all_busy_reaches_the_service(tmp_path: Path
             done.set()
 
     asyncio.run(work())
+
+
+def test_a_frozen_program_is_told_at_once_that_it_cannot_use_a_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sys, "frozen", True, raising=False)
+    with pytest.raises(UsageError, match=r"frozen program.*quorate up"):
+        asyncio.run(AsyncClient(tmp_path / "folder", timeout=3600).put("key", "value"))
+    assert not (tmp_path / "folder").exists()
+    with pytest.raises(Unavailable):  # it does try addresses
+        asyncio.run(AsyncClient("127.0.0.1:1", timeout=0.01).get("key"))

@@ -18,6 +18,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from quorate._util.threads import THREADS
+from quorate.errors import UsageError
 from quorate.service.api.folder_layout import SOCKET, lock_directory
 
 NAME_BYTES_MAX = 96
@@ -30,6 +31,16 @@ ATTEMPTS = 3
 RETRY_S = 0.02
 POLL_S = 3.0
 """The interval at which a client that has started a process checks whether it serves the folder."""
+
+
+def check_can_launch(folder: str) -> None:
+    """Raise UsageError if this program has no Python interpreter that could serve a folder."""
+    if getattr(sys, "frozen", False) or "__compiled__" in globals():  # the latter is Nuitka's mark
+        raise UsageError(
+            "a frozen program, such as one built with PyInstaller, cannot start the Python "
+            f"process that serves the folder {folder}: run `quorate up` beside the program, and "
+            "give its addresses to the client or set QUORATE to them"
+        )
 
 
 async def ensure_server(folder: str, was_silent: bool = False) -> None:

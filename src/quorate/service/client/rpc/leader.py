@@ -21,6 +21,7 @@ from quorate.service.client.rpc.connection import (
     describe_failure,
     version_mismatch,
 )
+from quorate.service.client.rpc.folder_launcher import check_can_launch
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.config import Address, client_address
 
@@ -80,6 +81,9 @@ class LeaderSearch(Connector):
     """Asks the replicas of a folder or a Paxos cluster in turn, and follows their hints."""
 
     def __init__(self, addresses: Sequence[Address], pin: ClusterPin) -> None:
+        for host, port in addresses:
+            if not port:  # at once, because no later attempt would fare better
+                check_can_launch(host)
         self._addresses = addresses
         self._pin = pin
         self._current = addresses[0]
