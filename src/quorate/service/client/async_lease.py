@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 from operator import index
 from types import TracebackType
 from typing import Self
 
+from quorate._util import clock
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
 from quorate.service.api.values import Duration
 from quorate.service.client.operations import milliseconds_to_live
+from quorate.service.client.recipes.lease import Renewal
 from quorate.service.client.rpc.service_handle import ServiceHandle
-
-RENEWALS_PER_TTL = 3
 
 
 class AsyncLease:
@@ -46,7 +45,8 @@ class AsyncLease:
         self._ttl_ms = milliseconds_to_live(ttl)
         self._id = index(id or 0)
         self._is_revoked = False
-        self._renewal: asyncio.Task[None] | None = None
+        self._has_expired = False
+        self._renewal: Renewal | None = None
         self._pid = 0  # of the process that has entered the block
 
     @property
@@ -113,12 +113,20 @@ class AsyncLease:
     async def __aenter__(self) -> Self:
         if self._renewal is not None:
             raise UsageError("a lease serves one `with` block: make a new one")
+        asked_at = clock.now()
         if self._id:
             await self.keep_alive()
         else:
             await self.grant()
         self._pid = current_pid()
-        self._renewal = asyncio.create_task(self._renew())
+        self._renewal = Renewal(
+            self._service,
+            self._id,
+            self._ttl_ms / 1000,
+            asked_at,
+            self._note_expiry,
+            outlasts_outages=True,
+        )
         return self
 
     async def __aexit__(
@@ -129,29 +137,16 @@ class AsyncLease:
     ) -> None:
         if self._renewal is None or self._pid != current_pid():  # a forked child does not own it
             return
-        has_expired = self._renewal.done()
-        self._renewal.cancel()
+        self._renewal.stop()
         if self._is_revoked:
             return
         with contextlib.suppress(ServiceError):  # the lease then runs out
-            has_expired = not await self.revoke()
-        if has_expired and kind is None:
+            self._has_expired = not await self.revoke()
+        if self._has_expired and kind is None:
             raise LeaseExpired("the lease ended before its block did, and its keys were deleted")
 
-    async def _renew(self) -> None:
-        """Renew the lease until the store reports its end."""
-        loop = asyncio.get_running_loop()
-        interval_s = self._ttl_ms / 1000 / RENEWALS_PER_TTL
-        asked_at = loop.time()
-        while True:
-            await asyncio.sleep(asked_at + interval_s - loop.time())
-            asked_at = loop.time()
-            try:
-                await self.keep_alive(timeout=max(interval_s, self._service.timeout))
-            except LeaseExpired:
-                return
-            except ServiceError:
-                pass  # the lease may outlast the outage
+    def _note_expiry(self) -> None:
+        self._has_expired = True
 
     def _granted_id(self) -> int:
         if not self._id:

@@ -14,10 +14,10 @@ from quorate._util import clock
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.messages import KEY_BYTES_MAX
+from quorate.service.api.messages import KEY_BYTES_MAX, sequential_key
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.recipes.store import Store, watching
 
 SAFE_SHARE = 0.9
 """The share of a lease that its holder relies on: clocks differ, and event loops run late."""
@@ -26,6 +26,8 @@ RENEW_SHARE = SAFE_SHARE - 1 / 3
 PAUSE_SHARE = 0.01
 """The shortest pause before a renewal, as a share of the lease: with a closed client, each attempt
 fails at once."""
+WATCH_AFTER_S = 0.5
+"""The age at which a hold gets a watch on its key. Shorter ones are spared the cost."""
 NAME_BYTES_MAX = KEY_BYTES_MAX - 100
 """The longest name of a lock or group once it is quoted. Its keys have other parts, too."""
 
@@ -44,33 +46,111 @@ def key_prefix(namespace: str, name: str) -> bytes:
     return f"{namespace}{quoted}/".encode()
 
 
+class Renewal:
+    """Renews a lease in the background, from now until `stop`.
+
+    Args:
+        store: The store that has granted the lease.
+        lease_id: The store's number for it.
+        ttl_s: Its time to live.
+        asked_at: When it was asked for or last renewed, on the boot clock.
+        on_expiry: Called when the renewal ends by itself.
+        outlasts_outages: Whether to go on until the store reports the end of the lease. Otherwise,
+            the renewal also ends as soon as the lease can no longer be relied on.
+
+    Attributes:
+        noticed_late: Whether the lease ran out while the event loop or the process was blocked.
+    """
+
+    def __init__(
+        self,
+        store: Store,
+        lease_id: int,
+        ttl_s: float,
+        asked_at: float,
+        on_expiry: Callable[[], None],
+        *,
+        outlasts_outages: bool = False,
+    ) -> None:
+        self.noticed_late = False
+        self._store = store
+        self._lease_id = lease_id
+        self._ttl_s = ttl_s
+        self._on_expiry = on_expiry
+        self._outlasts_outages = outlasts_outages
+        self._deadline = asked_at + SAFE_SHARE * ttl_s
+        # Most locks are released before their first renewal, and need no task.
+        self._pending: asyncio.TimerHandle | asyncio.Task[None]
+        self._pending = asyncio.get_running_loop().call_later(self._pause_s(), self._start)
+
+    @property
+    def remaining_s(self) -> float:
+        """How long the lease can be relied on unless it is renewed; negative after its end."""
+        return self._deadline - clock.now()
+
+    def stop(self) -> None:
+        """Renew the lease no more, and no longer rely on it."""
+        self._deadline = 0.0
+        self._pending.cancel()
+
+    def _pause_s(self) -> float:
+        """The time until the next renewal."""
+        remaining_s = self.remaining_s
+        pause_s = max(remaining_s - RENEW_SHARE * self._ttl_s, PAUSE_SHARE * self._ttl_s)
+        return pause_s if self._outlasts_outages else min(pause_s, remaining_s)
+
+    def _start(self) -> None:
+        self._pending = asyncio.create_task(self._run())
+
+    async def _run(self) -> None:
+        await self._renew()
+        self._on_expiry()
+
+    async def _renew(self) -> None:
+        """Renew the lease until it has run out."""
+        while self._outlasts_outages or self.remaining_s > 0:
+            asked_at = clock.now()
+            with contextlib.suppress(ServiceError, TimeoutError):
+                async with asyncio.timeout(None if self._outlasts_outages else self.remaining_s):
+                    if not await self._store.keep_alive(self._lease_id):
+                        self._deadline = asked_at
+                        return
+                    self._deadline = asked_at + SAFE_SHARE * self._ttl_s
+            await asyncio.sleep(self._pause_s())
+        # A running loop gets here at the deadline, before the safety margin has passed, too.
+        self.noticed_late = self.remaining_s < (SAFE_SHARE - 1) * self._ttl_s
+
+
 class LeasedKey:
     """A key and its lease, which is renewed in the background from `begin` until `end`.
 
     Attributes:
         id: The store's number for the lease; 0 until it has been granted.
+        key: The key; empty until it has been created.
+        value: The value of the key.
         expired: Set when the lease has run out, or the store has reported its end.
         on_end: Called when it expires or is ended.
     """
 
     def __init__(self, store: Store, ttl_s: float) -> None:
         self.id = 0
+        self.key = b""
+        self.value = b""
         self.expired = asyncio.Event()
         self.on_end: Callable[[], None] | None = None
         self._store = store
         self._ttl_s = seconds(ttl_s)
         self._pid = current_pid()
-        self._deadline = 0.0  # on the boot clock
-        self._wait_until = 0.0  # likewise: until when `end` waits for the revocation
-        self._noticed_late = False
+        self._wait_until = 0.0  # on the boot clock: until when `end` waits for the revocation
         self._creation: asyncio.Future[WriteResult] | None = None
-        self._renewal: asyncio.TimerHandle | asyncio.Task[None] | None = None
+        self._renewal: Renewal | None = None
+        self._watcher: asyncio.TimerHandle | asyncio.Task[None] | None = None
         self._revocation: asyncio.Task[None] | None = None
 
     @property
     def remaining_s(self) -> float:
-        """How long the lease lasts unless it is renewed; negative after its end."""
-        return self._deadline - clock.now()
+        """How long the lease lasts unless it is renewed; not positive after its end."""
+        return 0.0 if self._renewal is None else self._renewal.remaining_s
 
     @property
     def is_inherited(self) -> bool:
@@ -80,8 +160,10 @@ class LeasedKey:
     @property
     def was_starved(self) -> bool:
         """Whether the lease ran out while this event loop or process was blocked."""
+        if self._renewal is None:
+            return False
         unnoticed = self._revocation is None and not self.expired.is_set()
-        return self._noticed_late or (unnoticed and self.remaining_s < 0)
+        return self._renewal.noticed_late or (unnoticed and self.remaining_s < 0)
 
     async def begin(self, prefix: bytes, value: bytes) -> WriteResult:
         """Create the key after all others with this prefix. Call `end` even if this raises."""
@@ -92,40 +174,39 @@ class LeasedKey:
         except OutcomeUnknown as error:
             raise Unavailable(str(error)) from None  # `end` undoes whatever has happened
         self.id = result.lease
-        self._deadline = asked_at + SAFE_SHARE * self._ttl_s
-        # Most locks are released before their first renewal, and need no task.
-        loop = asyncio.get_running_loop()
-        self._renewal = loop.call_later(self._pause_s(), self._start_renewing)
+        self.key = sequential_key(prefix, result.revision)
+        self.value = value
+        self._renewal = Renewal(self._store, self.id, self._ttl_s, asked_at, self._expire)
         return result
 
-    def _pause_s(self) -> float:
-        """The time until the next renewal."""
-        remaining_s = self.remaining_s
-        pause_s = max(remaining_s - RENEW_SHARE * self._ttl_s, PAUSE_SHARE * self._ttl_s)
-        return min(pause_s, remaining_s)
+    def watch_key(self) -> None:
+        """Notice soon if another client ends the lease, and not only at the next renewal."""
+        self._watcher = asyncio.get_running_loop().call_later(WATCH_AFTER_S, self._start_watching)
 
-    def _start_renewing(self) -> None:
-        self._renewal = asyncio.create_task(self._keep_until_expired())
+    def _start_watching(self) -> None:
+        if self.remaining_s > 0:
+            self._watcher = asyncio.create_task(self._expire_with_key())
 
-    async def _keep_until_expired(self) -> None:
-        await self._renew()
+    async def _expire_with_key(self) -> None:
+        with contextlib.suppress(ServiceError):  # the next renewal finds out, too
+            with watching(self._store, self.key, self.key + b"\0") as watch:
+                while any(event.item for event in (await watch.next()).events):
+                    pass
+            # Only the leader knows for certain; the snapshot of a watch may be out of date.
+            if not await self._store.keep_alive(self.id):
+                self._expire()
+
+    def _expire(self) -> None:
+        self._stop()
         self.expired.set()
         if self.on_end is not None:
             self.on_end()
 
-    async def _renew(self) -> None:
-        """Renew the lease until it has run out."""
-        while self.remaining_s > 0:
-            asked_at = clock.now()
-            with contextlib.suppress(ServiceError, TimeoutError):
-                async with asyncio.timeout(max(self._deadline - asked_at, 0)):
-                    if not await self._store.keep_alive(self.id):
-                        self._deadline = asked_at
-                        return
-                    self._deadline = asked_at + SAFE_SHARE * self._ttl_s
-            await asyncio.sleep(self._pause_s())
-        # A running loop gets here at the deadline, before the safety margin has passed, too.
-        self._noticed_late = self.remaining_s < (SAFE_SHARE - 1) * self._ttl_s
+    def _stop(self) -> None:
+        if self._renewal is not None:
+            self._renewal.stop()
+        if self._watcher is not None:
+            self._watcher.cancel()
 
     async def end(self) -> None:
         """End the lease; if no replica can be reached, it runs out.
@@ -137,9 +218,7 @@ class LeasedKey:
         if self._revocation is None:
             if self._is_worth_waiting_for(self._creation):
                 self._wait_until = clock.now() + self._store.timeout
-            if self._renewal is not None:
-                self._renewal.cancel()
-            self._deadline = 0.0
+            self._stop()
             self._revocation = asyncio.create_task(self._revoke(self._creation))
             if self.on_end is not None:
                 self.on_end()
