@@ -122,7 +122,7 @@ def leads_nowhere(_: Any) -> Any:
 
 
 def never_renews(_: Any) -> Any:
-    async def mutant(self: lease.LeasedKey) -> None:
+    async def mutant(self: lease.Renewal) -> None:
         await asyncio.sleep(self.remaining_s)
 
     return mutant
@@ -133,8 +133,8 @@ def with_two_permits(begin: Any) -> Any:
 
 
 def numbered_by_lease(queue: Any) -> Any:
-    async def mutant(self: lock_queue.Contender) -> bool:
-        held = await queue(self)
+    async def mutant(self: lock_queue.Contender, *args: Any) -> bool:
+        held = await queue(self, *args)
         self.token = self.lease.id if held and self.lease else 0
         return bool(held)
 
@@ -269,7 +269,7 @@ GUARDS = {
         {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
     ),
     "a holder renews its lease": Guard(
-        (lease.LeasedKey, "_renew", never_renews), {"kinds": ()}
+        (lease.Renewal, "_renew", never_renews), {"kinds": ()}
     ),
     "the oldest place in the queue has the lock": Guard(
         (lock_queue.LockSpec, "__init__", with_two_permits), {"kinds": ()}

@@ -21,8 +21,8 @@ PINNED = {
     ("write", 64): 108,
     ("read", 1): 604,
     ("read", 64): 35,
-    ("lock", 1): 2_539,
-    ("lock", 64): 446,
+    ("lock", 1): 2_587,
+    ("lock", 64): 494,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05

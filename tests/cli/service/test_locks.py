@@ -46,6 +46,24 @@ def test_a_missing_command_is_reported_and_the_lock_is_released(client: Client) 
     assert client.locks() == []
 
 
+def test_a_lock_can_be_broken(client: Client, capsys: pytest.CaptureFixture[str]) -> None:
+    assert client.lock("stuck", ttl=600).acquire()
+    assert run(["locks", "--break", "stuck", "--json"]) == 0
+    assert json.loads(capsys.readouterr().out) == {"lock": "stuck", "broken": True}
+    assert run(["locks", "--break", "stuck"]) == 1
+    assert "nobody holds lock 'stuck'" in capsys.readouterr().err
+
+
+def test_no_command_runs_if_the_variable_is_empty(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("QUORATE", "")
+    assert run(["lock", "backup", "--", "touch", "ran"]) != 0
+    assert "QUORATE is set but empty" in capsys.readouterr().err
+    assert list(tmp_path.iterdir()) == []
+
+
 def test_the_list_shows_the_holder_of_a_lock_and_the_waiters(
     client: Client, spawn: Spawn, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -801,7 +801,8 @@ class AsyncClient:
             TimeoutError: On entering, if another client still holds the lock after `wait`.
             Unavailable: On entering, if no leader can be reached.
             LockLost: From the block, which is cancelled if the lease runs out.
-            UsageError: If the name is too long, or `ttl` is more than a day.
+            UsageError: If the name is too long, or `ttl` is more than a day. On entering, if this
+                task holds the lock already and would wait forever.
 
         Example:
             >>> async with client.lock("invoices", ttl=10) as lock:

@@ -787,7 +787,8 @@ class Client:
             TimeoutError: On entering, if another client still holds the lock after `wait`.
             Unavailable: On entering, if no leader can be reached.
             LockLost: On leaving, if the lease ran out while the block ran.
-            UsageError: If the name is too long, or `ttl` is more than a day.
+            UsageError: If the name is too long, or `ttl` is more than a day. On entering, if this
+                thread holds the lock already and would wait forever.
 
         Example:
             >>> with client.lock("invoices", ttl=10) as lock:

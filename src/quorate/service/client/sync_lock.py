@@ -2,43 +2,27 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
+import functools
+import inspect
 import threading
-from typing import Self
-from weakref import WeakKeyDictionary
+from collections.abc import Callable
+from typing import ParamSpec, Self, TypeVar
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, RequestFailed
+from quorate.service.api.values import Duration
 from quorate.service.client.loop_thread import LoopThread
-from quorate.service.client.recipes.lease import LeasedKey
-from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+from quorate.service.client.recipes.lock_base import BaseLock, wait_seconds
+from quorate.service.client.recipes.lock_ownership import Hold, Owner, own_leases
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec, is_locked
+
+P = ParamSpec("P")
+T = TypeVar("T")
 
 
-class _ThreadHolds(threading.local):
-    """The locks that the current thread has acquired."""
-
-    def __init__(self) -> None:
-        # The references are weak, so an entry lasts only while its lease is in use.
-        self._identities = WeakKeyDictionary[LeasedKey, tuple[str, str]]()
-
-    def add(self, contender: Contender) -> None:
-        assert contender.lease is not None
-        self._identities[contender.lease] = contender.spec.identity
-
-    def count(self, spec: LockSpec) -> int:
-        """How many permits of a lock this thread holds."""
-        return sum(
-            identity == spec.identity and lease.remaining_s > 0 and not lease.is_inherited
-            for lease, identity in self._identities.items()
-        )
-
-
-_thread_holds = _ThreadHolds()
-
-
-class Lock:
-    """A cluster-wide lock or semaphore for blocking code, for use in a `with` block.
+class Lock(BaseLock):
+    """A cluster-wide lock or semaphore for blocking code, for a `with` block or as a decorator.
 
     Created by `Client.lock` and `Client.semaphore`.
 
@@ -47,7 +31,9 @@ class Lock:
     only at its end. So call `check` before anything that matters, and pass the lock to `fence` to
     have late writes refused.
 
-    Threads may share one object, like a `threading.Lock`. Each sees its own `token` and `held`.
+    Threads may share one object. Each queues on its own, sees its own `token` and `held`, and can
+    release only its own hold. The object that `as` gives you stands for that one hold, in any
+    thread. The lock is not reentrant: a thread that would wait for itself gets an error at once.
 
     Example:
         >>> with client.lock("invoices") as lock:
@@ -58,123 +44,101 @@ class Lock:
     """
 
     def __init__(self, loop: LoopThread, spec: LockSpec) -> None:
+        super().__init__(spec)
         self._loop = loop
-        self._spec = spec
-        self._contender = Contender(spec)  # replaced by each acquisition
-        self._is_in_use = False
-        self._owner = 0  # the thread that has acquired this very object last
-        # The locks of the threads that acquired this object while it was in use.
-        self._siblings: list[tuple[int, Lock]] = []
 
-    @property
-    def name(self) -> str:
-        """The name of the lock."""
-        return self._spec.name
-
-    @property
-    def token(self) -> int:
-        """The fencing token, which rises from holder to holder; 0 before and after a hold."""
-        return self._for_this_thread()._contender.token
-
-    @property
-    def held(self) -> bool:
-        """Whether the lock can be relied on now. This does no I/O. A forked child holds no lock."""
-        return self._for_this_thread()._contender.held
-
-    def check(self) -> None:
-        """Make sure that the lock is still held. This does no I/O.
-
-        Raises:
-            LockLost: If it is not.
-        """
-        self._for_this_thread()._contender.check()
-
-    def acquire(self) -> bool:
+    def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Wait for the lock without a `with` block.
 
+        Args:
+            blocking: With False, take the lock only if it is free.
+            timeout: Seconds to wait for other holders; -1 for no limit. None uses the `wait` with
+                which the lock was created.
+
         Returns:
-            True, like `threading.Lock.acquire`.
+            True if the lock was acquired, False if it was not free in time.
 
         Raises:
-            TimeoutError: If others still hold the lock after `wait` seconds.
             Unavailable: If no leader can be reached.
-            UsageError: If a coroutine would wait forever for a lock that its own thread holds.
+            UsageError: If the thread would wait forever for a lock that it holds itself.
+            ValueError: If there is a `timeout` although `blocking` is False.
 
         Example:
             >>> lock = client.lock("invoices")
-            >>> lock.acquire()
+            >>> lock.acquire(timeout=5)
             True
+            >>> client.lock("invoices").acquire(blocking=False)
+            False
             >>> lock.release()
         """
-        self.__enter__()
+        try:
+            self._acquire(wait_seconds(blocking, timeout), in_block=False)
+        except TimeoutError:
+            return False
         return True
 
     def release(self) -> None:
-        """Pass the lock on to the next waiter; do nothing if it is not held.
+        """Pass the lock on to the next waiter.
 
         Unlike the end of a `with` block, this does not raise `LockLost` if the lock was lost
         earlier: call `check` for that.
+
+        Raises:
+            UsageError: If this thread has not acquired the lock.
         """
-        self._release(self._detach(any_thread=False))
+        self._release(self._holds.take_for_release(self._caller()).contender)
+
+    def locked(self) -> bool:
+        """Ask the service whether the lock is taken, by any process. See `held` for this one.
+
+        Returns:
+            True if `acquire` would have to wait. For a semaphore, all permits are then taken.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+        """
+        return self._loop.call(is_locked(self._spec))
+
+    def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
+        """Decorate a function so that each call runs in a `with` block."""
+        # The body of these would run only after the lock has been released.
+        if inspect.iscoroutinefunction(function):
+            raise UsageError("to decorate an `async def`, use a lock of AsyncClient")
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            raise UsageError("a lock cannot decorate a generator: use a `with` block inside it")
+
+        @functools.wraps(function)
+        def guarded(*args: P.args, **kwargs: P.kwargs) -> T:
+            with self:
+                return function(*args, **kwargs)
+
+        return guarded
 
     def __enter__(self) -> Self:
-        contender = self._wait_for_lock()
-        thread = threading.get_ident()
-        with self._loop.mutex:
-            if self._is_in_use:
-                lock = type(self)(self._loop, self._spec)
-                self._siblings.append((thread, lock))
-            else:
-                lock = self
-                self._is_in_use = True
-                self._owner = thread
-            lock._contender = contender
-        return lock
+        return self._view_of(self._acquire(None, in_block=True))
 
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        # Web frameworks may enter and leave a block in different threads.
-        contender = self._detach(any_thread=threading.get_ident() != self._owner)
+        contender = self._holds.take_for_exit(self._caller()).contender
         was_held = contender.held
         self._release(contender)
         if not was_held and kind is None:
             raise LockLost(f"lock {self.name!r} was lost while it was used")
 
-    def _wait_for_lock(self) -> Contender:
-        spec = self._spec
-        self._loop.start()
-        in_coroutine = asyncio._get_running_loop() is not None
-        if in_coroutine and spec.wait_s is None and _thread_holds.count(spec) >= spec.permits:
-            raise UsageError(
-                f"this thread already has lock {spec.name!r}, and cannot release it while it "
-                "waits: use AsyncClient in coroutines"
-            )
-        contender = Contender(spec)
+    def _caller(self) -> Owner:
+        return threading.current_thread()
+
+    def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
+        contender = Contender(self._spec)
+        owner = self._caller()
+        self._holds.note_attempt(owner)
         try:
-            self._loop.call(contender.acquire())
+            self._loop.call(contender.acquire(wait_s, own_leases(self.name, blocks_thread=True)))
         except BaseException:  # such as Ctrl-C: otherwise the lock would stay taken forever
             self._release(contender)
             raise
-        _thread_holds.add(contender)
-        return contender
+        return self._record(Hold(contender, owner, in_block))
 
     def _release(self, contender: Contender) -> None:
         with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
             self._loop.call(contender.release())
-
-    def _detach(self, any_thread: bool) -> Contender:
-        """Forget this thread's hold, or with `any_thread` another's if it has none. Returns it."""
-        with self._loop.mutex:
-            lock = self._for_this_thread()
-            if any_thread and lock is self and not self._is_in_use and self._siblings:
-                _, lock = self._siblings[-1]
-            self._siblings = [entry for entry in self._siblings if entry[1] is not lock]
-            lock._is_in_use = False
-            return lock._contender
-
-    def _for_this_thread(self) -> Lock:
-        """The object that this thread has entered last."""
-        thread = threading.get_ident()
-        for owner, sibling in self._siblings[::-1]:  # a copy: other threads may change the list
-            if owner == thread:
-                return sibling
-        return self
+        contender.token = 0  # even then

@@ -13,7 +13,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.service_handle import ServiceHandle
-from quorate.testing import World, simulate
+from quorate.testing import World, simulate, start_service
 from quorate.testing.host import Host
 from service.client.helpers import spy
 from service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -75,8 +75,7 @@ async def test_a_client_without_a_connection_is_not_told_that_the_lock_is_held(
     async with AsyncClient(ENDPOINTS) as client:
         lock = client.lock("a", wait=1)
         async with client.lock("a"):
-            with pytest.raises(TimeoutError):
-                await lock.acquire()
+            assert not await asyncio.create_task(lock.acquire())
         world.host("scenario").isolate()
         with pytest.raises(Unavailable):
             await lock.acquire()
@@ -131,8 +130,9 @@ def test_tasks_share_a_lock_as_in_asyncio(permits: int) -> None:
             assert (most, len(tokens)) == (permits, 6)
             assert await client.locks() == []
             await gate.acquire()
-            with pytest.raises(UsageError, match="in use"):
-                await gate.acquire()
+            with pytest.raises(UsageError, match="this task has not acquired"):
+                await asyncio.create_task(gate.release())
+            assert gate.held
             await gate.release()
 
     simulate(scenario, seeds=1)
@@ -179,25 +179,109 @@ async def test_waiting_for_a_lock_fails_when_all_replicas_are_gone(world: World)
             await asyncio.wait_for(waiting, 3 * TTL_S)
 
 
-@simulate(seeds=1)
-async def test_a_task_does_not_wait_for_a_lock_that_it_holds(world: World) -> None:
-    start_replicas(world)
-    async with AsyncClient(ENDPOINTS) as client, asyncio.timeout(60):
+@pytest.mark.parametrize("permits", [1, 2])
+def test_a_task_does_not_wait_for_a_lock_that_it_holds(permits: int) -> None:
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        async with (
+            AsyncClient(ENDPOINTS) as client,
+            AsyncClient(ENDPOINTS[::-1]) as other,
+            asyncio.timeout(60),
+        ):
+            gate = client.semaphore("order", permits)
+            for _ in range(permits):
+                await gate.acquire()
+            began = world.now
+            for inner in (gate, other.semaphore("order", permits)):
+                with pytest.raises(UsageError, match="holds it already"):
+                    await inner.acquire()
+                assert not await inner.acquire(timeout=30)
+            assert world.now - began < 10
+            assert len(await client.locks()) == permits
 
-        async def refund() -> None:
-            async with client.lock("order"):
-                await asyncio.sleep(1)
-
-        async with client.lock("order"):
-            with pytest.raises(TimeoutError):  # as in a test that shows what a lock is for
-                async with asyncio.timeout(1):
-                    await refund()
-            with pytest.raises(UsageError, match="this task has lock"):
-                await refund()
-            other = asyncio.create_task(refund())
+            child = asyncio.create_task(gate.acquire())  # another task may wait
             await asyncio.sleep(1)
-        await other
-        await refund()
+            await gate.release()
+            assert await child
+
+    simulate(scenario, seeds=1)
+
+
+@simulate(seeds=1)
+async def test_a_task_waits_for_a_lock_whose_name_it_holds_in_another_cluster(world: World) -> None:
+    async with (
+        AsyncClient(start_service(world, ["a"])) as one,
+        AsyncClient(start_service(world, ["b"])) as two,
+    ):
+        holding = asyncio.create_task(two.lock("order")(asyncio.sleep)(5))
+        await asyncio.sleep(2)
+        async with one.lock("order"), two.lock("order"):
+            await asyncio.wait_for(holding, 1)
+
+
+@simulate(seeds=1)
+async def test_acquire_gives_up_as_in_threading(world: World) -> None:
+    async with AsyncClient(start_service(world, ["n1"])) as client:
+        lock = client.lock("a")
+        assert not await lock.locked()
+        assert await asyncio.create_task(lock.acquire(timeout=1e-9)), "it is free"
+        assert await lock.locked()
+        for options, wait_s in [({"blocking": False}, 0), ({"timeout": 2}, 2), ({"timeout": 9}, 9)]:
+            began = world.now
+            assert await lock.acquire(**options) is False  # type: ignore[arg-type]
+            assert wait_s <= world.now - began < wait_s + 0.5
+            assert (lock.held, lock.token) == (False, 0), "it must not see the other hold"
+        with pytest.raises(ValueError, match="blocking=False"):
+            await lock.acquire(False, 1)
+        await lock.release()  # for the task that has ended
+        assert await client.locks() == []
+
+
+@simulate(seeds=1)
+async def test_a_decorated_function_runs_once_at_a_time(world: World) -> None:
+    async with AsyncClient(start_service(world, ["n1"])) as client:
+        lock = client.lock("a")
+        steps = []
+
+        @lock
+        async def work(number: int) -> int:
+            steps.append(number)
+            await asyncio.sleep(1)
+            steps.append(number)
+            return lock.token
+
+        first, second = await asyncio.gather(work(1), work(number=2))
+        assert steps == [1, 1, 2, 2]
+        assert 0 < first < second
+        with pytest.raises(UsageError, match="use a lock of Client"):
+            lock(print)  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize("permits", [1, 2])
+def test_a_broken_lock_passes_on_and_its_holders_are_cancelled_soon(permits: int) -> None:
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        tokens = []
+        async with AsyncClient(ENDPOINTS) as client, AsyncClient(ENDPOINTS) as operator:
+
+            async def work() -> None:
+                async with client.semaphore("a", permits, ttl=600) as lock:
+                    tokens.append(lock.token)
+                    await asyncio.Event().wait()
+
+            assert not await operator.break_lock("a")
+            *holders, waiter = [asyncio.create_task(work()) for _ in range(permits + 1)]
+            await asyncio.sleep(2)
+            world.host(random.choice(NAMES)).restart()
+            await asyncio.sleep(5)
+            assert await operator.break_lock("a")
+            await asyncio.sleep(1)
+            assert [type(holder.exception()) for holder in holders] == [LockLost] * permits
+            assert tokens[permits] > max(tokens[:permits])
+            assert not waiter.done()
+            waiter.cancel()
+
+    simulate(scenario, seeds=2)
 
 
 @simulate(seeds=1)

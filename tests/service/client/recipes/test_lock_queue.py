@@ -107,11 +107,13 @@ async def test_a_semaphore_may_have_more_permits_than_a_page_has_items(world: Wo
     async with AsyncClient(start_service(world, ["n1"])) as client:
         holders = [client.semaphore("a", 5) for _ in range(5)]
         for holder in holders:
+            assert not await holder.locked()
             await holder.acquire()
         with mock.patch.object(keyspace, "PAGE_MAX", 2):
             waiting = asyncio.create_task(client.semaphore("a", 5).acquire())
             await asyncio.sleep(1)
             assert not waiting.done()
+            assert await holders[0].locked()
             await holders[0].release()
             await asyncio.wait_for(waiting, 1)
 

@@ -4,36 +4,31 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
+import inspect
+from collections.abc import Callable, Coroutine
 from types import TracebackType
-from typing import Any, Self
+from typing import Any, ParamSpec, Self, TypeVar
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost
-from quorate.service.client.recipes.lease import LeasedKey
-from quorate.service.client.recipes.lock_queue import Contender
+from quorate.service.api.values import Duration
+from quorate.service.client.recipes.lock_base import BaseLock, wait_seconds
+from quorate.service.client.recipes.lock_ownership import (
+    Hold,
+    Owner,
+    Watchdog,
+    current_task,
+    own_leases,
+)
+from quorate.service.client.recipes.lock_queue import Contender, is_locked
+
+P = ParamSpec("P")
+T = TypeVar("T")
 
 
-class _Watchdog:
-    """Cancels the task in an `async with` block when a lease expires."""
-
-    def __init__(self, lease: LeasedKey, task: asyncio.Task[Any]) -> None:
-        self.lease = lease
-        self.has_fired = False
-        self.earlier_cancellations = task.cancelling()
-        self._task = task
-        lease.on_end = self._on_lease_end
-
-    def _on_lease_end(self) -> None:
-        if self.lease.expired.is_set() and not self.has_fired:  # not if the task has released it
-            self.has_fired = True
-            self._task.cancel()
-
-    def stop(self) -> None:
-        self.lease.on_end = None
-
-
-class AsyncLock:
-    """A cluster-wide lock or semaphore, for use in an `async with` block.
+class AsyncLock(BaseLock):
+    """A cluster-wide lock or semaphore, for use in an `async with` block or as a decorator.
 
     Created by `AsyncClient.lock` and `AsyncClient.semaphore`.
 
@@ -41,8 +36,9 @@ class AsyncLock:
     between, the block is cancelled and raises `LockLost`. A process that was paused may still
     write before it notices the loss; pass the lock to `fence` to have such writes refused.
 
-    Tasks may share one object. Each `async with` then queues on its own, so read `token` and `held`
-    from the object that `as` gives you.
+    Tasks may share one object. Each queues on its own, and sees its own `token` and `held`. The
+    object that `as` gives you stands for that one hold, in any task or thread. The lock is not
+    reentrant: a task that would wait for itself gets an error at once.
 
     Example:
         >>> async with client.lock("invoices") as lock:
@@ -53,87 +49,87 @@ class AsyncLock:
     """
 
     def __init__(self, contender: Contender) -> None:
-        self._contender = contender
-        self._watchdog: _Watchdog | None = None
-        # The locks of other tasks that entered this object while it was in use.
-        self._siblings: dict[asyncio.Task[Any] | None, list[AsyncLock]] = {}
+        super().__init__(contender.spec)
+        self._unused: Contender | None = contender
 
-    @property
-    def name(self) -> str:
-        """The name of the lock."""
-        return self._contender.spec.name
-
-    @property
-    def token(self) -> int:
-        """The fencing token, which rises from holder to holder; 0 before and after a hold."""
-        return self._contender.token
-
-    @property
-    def held(self) -> bool:
-        """Whether the lock can be relied on now. This does no I/O. A forked child holds no lock."""
-        return self._contender.held
-
-    @property
-    def expires_in(self) -> float:
-        """Seconds for which the lock stays held if its lease is not renewed; 0 if it is not."""
-        return self._contender.remaining_s
-
-    def check(self) -> None:
-        """Make sure that the lock is still held. This does no I/O.
-
-        Raises:
-            LockLost: If it is not.
-        """
-        self._contender.check()
-
-    async def acquire(self) -> bool:
+    async def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Wait for the lock without an `async with` block.
 
         Nothing is cancelled if the lock is lost afterwards: use `held` or `check` to find out.
 
+        Args:
+            blocking: With False, take the lock only if it is free.
+            timeout: Seconds to wait for other holders; -1 for no limit. None uses the `wait` with
+                which the lock was created.
+
         Returns:
-            True, like `asyncio.Lock.acquire`.
+            True if the lock was acquired, False if it was not free in time.
 
         Raises:
-            TimeoutError: If others still hold the lock after `wait` seconds.
             Unavailable: If no leader can be reached.
-            UsageError: If this object is already held or waited for, or if the task would wait
-                forever for a lock that it holds itself.
+            UsageError: If the task would wait forever for a lock that it holds itself.
+            ValueError: If there is a `timeout` although `blocking` is False.
 
         Example:
             >>> lock = client.lock("invoices")
-            >>> await lock.acquire()
+            >>> await lock.acquire(timeout=5)
             True
+            >>> await client.lock("invoices").acquire(blocking=False)
+            False
             >>> await lock.release()
         """
-        if self._is_in_use:
-            raise UsageError(f"lock {self.name!r} is in use: create one for each task")
-        await self._contender.acquire()
+        try:
+            await self._acquire(wait_seconds(blocking, timeout), in_block=False)
+        except TimeoutError:
+            return False
         return True
 
     async def release(self) -> None:
-        """Pass the lock on to the next waiter; do nothing if it is not held.
+        """Pass the lock on to the next waiter.
 
-        If the service cannot be reached, the lock passes on when its lease runs out.
+        If the service cannot be reached, the lock passes on when its lease runs out. This does not
+        raise `LockLost` if the lock was lost earlier: call `check` for that.
+
+        Raises:
+            UsageError: If the lock was not acquired by this task, or by one that has ended.
         """
-        await self._contender.release()
+        await self._holds.take_for_release(self._caller()).contender.release()
 
-    @property
-    def _is_in_use(self) -> bool:
-        return self._contender.is_waiting or self.held or self._watchdog is not None
+    async def locked(self) -> bool:
+        """Ask the service whether the lock is taken, by any process. See `held` for this one.
+
+        Returns:
+            True if `acquire` would have to wait. For a semaphore, all permits are then taken.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+        """
+        return await is_locked(self._spec)
+
+    def __call__(
+        self, function: Callable[P, Coroutine[Any, Any, T]]
+    ) -> Callable[P, Coroutine[Any, Any, T]]:
+        """Decorate a coroutine function so that each call runs in an `async with` block."""
+        if not inspect.iscoroutinefunction(function):
+            raise UsageError(
+                "a lock of AsyncClient decorates an `async def` that does not yield; for a plain "
+                "`def`, use a lock of Client"
+            )
+
+        @functools.wraps(function)
+        async def guarded(*args: P.args, **kwargs: P.kwargs) -> T:
+            async with self:
+                result: T = await function(*args, **kwargs)
+                return result
+
+        return guarded
 
     async def __aenter__(self) -> Self:
-        task = asyncio.current_task()
-        assert task is not None
-        if self._is_in_use:
-            sibling = await type(self)(Contender(self._contender.spec)).__aenter__()
-            self._siblings.setdefault(task, []).append(sibling)
-            return sibling
-        await self.acquire()
-        assert self._contender.lease is not None
-        self._contender.enter_block()
-        self._watchdog = _Watchdog(self._contender.lease, task)
-        return self
+        hold = await self._acquire(None, in_block=True)
+        assert hold.contender.lease is not None
+        assert isinstance(hold.owner, asyncio.Task)
+        hold.watchdog = Watchdog(hold.contender.lease, hold.owner)
+        return self._view_of(hold)
 
     async def __aexit__(
         self,
@@ -141,34 +137,36 @@ class AsyncLock:
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        task = asyncio.current_task()
-        if siblings := self._siblings.get(task):
-            sibling = siblings.pop()
-            if not siblings:
-                del self._siblings[task]
-            await sibling.__aexit__(kind, error, traceback)
-            return
-
-        watchdog = self._watchdog
+        hold = self._holds.take_for_exit(self._caller())
+        watchdog = hold.watchdog
         assert watchdog is not None
-        self._watchdog = None
         watchdog.stop()
-        self._contender.exit_block()
 
         # Look at the lease before the release ends it.
-        was_held = self.held
+        was_held = hold.contender.held
         message = f"lock {self.name!r} was lost while it was used"
         if watchdog.lease.was_starved:
             message += ": its event loop was blocked, or its process paused"
 
         if not watchdog.has_fired:
-            await self.release()
+            await hold.contender.release()
             if not was_held and kind is None:
                 raise LockLost(message)
             return
         with contextlib.suppress(asyncio.CancelledError):  # ours may not have been delivered yet
-            await self.release()
+            await hold.contender.release()
         # As in asyncio.timeout, a cancellation from elsewhere wins over our own.
-        only_ours = task is not None and task.uncancel() <= watchdog.earlier_cancellations
+        only_ours = watchdog.uncancel()
         if kind is None or (only_ours and issubclass(kind, asyncio.CancelledError)):
             raise LockLost(message) from error
+
+    def _caller(self) -> Owner:
+        return current_task()
+
+    async def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
+        contender = self._unused or Contender(self._spec)
+        self._unused = None
+        owner = self._caller()
+        self._holds.note_attempt(owner)
+        await contender.acquire(wait_s, own_leases(self._spec.name, blocks_thread=False))
+        return self._record(Hold(contender, owner, in_block))

@@ -12,23 +12,24 @@ such writes. Source: Burrows, The Chubby Lock Service, OSDI 2006, section 2.4.
 from __future__ import annotations
 
 import asyncio
+import math
 import os
 import socket
 import time
 from collections import Counter
+from collections.abc import Sequence
 from operator import index
 from urllib.parse import unquote
-from weakref import WeakValueDictionary
 
 import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.messages import Range, sequential_key
+from quorate.service.api.messages import Range
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.values import prefix_end, seconds
+from quorate.service.api.values import FOREVER_S, prefix_end, seconds
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.store import Store, unavailable_after, watching
 
@@ -75,7 +76,7 @@ class LockSpec:
     def __init__(
         self, store: Store, name: str, ttl: float, wait: float | None = None, permits: int = 1
     ) -> None:
-        self.wait_s = None if wait is None else max(seconds(wait), 0)
+        self.wait_s = math.inf if wait is None else max(seconds(wait), 0)
         if seconds(ttl) < TTL_MIN_S:
             raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
         if ttl > TTL_MAX_S:  # otherwise a singleton would never run
@@ -88,16 +89,6 @@ class LockSpec:
         self.permits = permits
         self.prefix = key_prefix(NAMESPACE, name)
 
-    @property
-    def identity(self) -> tuple[str, str]:
-        """The same for all objects in this process that stand for one lock."""
-        return self.store.name, self.name
-
-
-_held_in_block: WeakValueDictionary[tuple[tuple[str, str], int], Contender] = WeakValueDictionary()
-"""The locks that tasks hold in `async with` blocks, by lock and task. The references are weak, so
-that killed programs on simulated hosts do not stay in memory."""
-
 
 class Contender:
     """One party that queues for a lock, holds it and releases it, perhaps several times.
@@ -105,7 +96,6 @@ class Contender:
     Attributes:
         token: The fencing token; 0 unless the lock has been acquired and not released.
         lease: The lease of the latest attempt.
-        is_waiting: Whether `acquire` is running.
         lost_place: Whether its lease has ever run out while it waited, as in an outage.
     """
 
@@ -113,10 +103,8 @@ class Contender:
         self.spec = spec
         self.token = 0
         self.lease: LeasedKey | None = None
-        self.is_waiting = False
         self.lost_place = False
         self._saw_holder = False
-        self._block: tuple[tuple[str, str], int] | None = None
 
     @property
     def remaining_s(self) -> float:
@@ -135,16 +123,24 @@ class Contender:
         if not self.held:
             raise LockLost(f"lock {self.spec.name!r} is not held any more")
 
-    async def acquire(self) -> None:
-        """Wait for the lock. Raises TimeoutError if others hold it for too long."""
-        spec = self.spec
-        self.is_waiting = True
+    async def acquire(self, wait_s: float | None = None, own: Sequence[LeasedKey] = ()) -> None:
+        """Wait for the lock. Raises TimeoutError if others hold it for too long.
+
+        Args:
+            wait_s: Seconds to wait for other holders. None uses those of the spec.
+            own: The caller's holds of locks with this name. If they take all permits, this raises
+                at once: TimeoutError if the wait has a limit, and otherwise UsageError.
+        """
+        store = self.spec.store
+        wait_s = self.spec.wait_s if wait_s is None else wait_s
+        is_limited = wait_s < FOREVER_S
+        deadline = asyncio.get_running_loop().time() + wait_s if is_limited else None
         self._saw_holder = False
-        # Even a single attempt needs the time for its requests.
-        limit = asyncio.timeout(spec.store.timeout if spec.wait_s == 0 else spec.wait_s)
+        # However short the wait is, finding out whether the lock is free takes a request.
+        limit = asyncio.timeout(max(wait_s, store.timeout) if is_limited else None)
         try:
             async with limit:
-                while not await self._queue():
+                while not await self._queue(deadline, own):
                     self.lost_place = True
                     await self.release()
         except BaseException as error:
@@ -153,9 +149,7 @@ class Contender:
                 raise
             if self._saw_holder:
                 raise self._not_free() from None
-            raise Unavailable(spec.store.timeout_message) from None
-        finally:
-            self.is_waiting = False
+            raise Unavailable(store.timeout_message) from None
 
     async def release(self) -> None:
         """Leave the queue, which passes the lock on."""
@@ -163,20 +157,7 @@ class Contender:
         if self.lease is not None:
             await self.lease.end()
 
-    def enter_block(self) -> None:
-        """Note that the current task holds the lock until `exit_block`, and so must not wait."""
-        self._block = self._current_block()
-        _held_in_block[self._block] = self
-
-    def exit_block(self) -> None:
-        """Undo `enter_block`."""
-        if self._block is not None:
-            _held_in_block.pop(self._block, None)
-
-    def _current_block(self) -> tuple[tuple[str, str], int]:
-        return self.spec.identity, id(asyncio.current_task())
-
-    async def _queue(self) -> bool:
+    async def _queue(self, deadline: float | None, own: Sequence[LeasedKey]) -> bool:
         """Join the end of the queue and wait for the lock. Returns False if the lease ran out."""
         spec = self.spec
         lease = LeasedKey(spec.store, spec.ttl_s)
@@ -186,20 +167,42 @@ class Contender:
         store_id = queued.store_id
         if queued.position >= spec.permits:
             self._saw_holder = True
-            if spec.wait_s == 0:
+            if deadline is not None and deadline <= asyncio.get_running_loop().time():
                 raise self._not_free()
-            key = sequential_key(spec.prefix, queued.revision)
+            if await self._take_all_permits(own):
+                error = UsageError if deadline is None else TimeoutError
+                raise error(
+                    f"lock {spec.name!r} is not free: this thread or task holds it already, and "
+                    "cannot release it while it waits"
+                )
             try:
-                store_id = await self._wait_for_turn(lease, key)
+                async with asyncio.timeout_at(deadline):
+                    store_id = await self._wait_for_turn(lease, lease.key)
             except LockLost:
                 return False
+            except TimeoutError:
+                raise self._not_free() from None
         self.token = fencing_token(store_id, queued.revision)
+        lease.watch_key()
         return self.held
+
+    async def _take_all_permits(self, leases: Sequence[LeasedKey]) -> bool:
+        """Whether these holds leave no permit.
+
+        The store is asked, because a lock of the same name may belong to another cluster, and two
+        clients may spell the addresses of one cluster differently.
+        """
+        if len(leases) < self.spec.permits:
+            return False
+        taken = 0
+        for lease in leases:
+            item = await self.spec.store.get(lease.key)
+            taken += item is not None and item.value == lease.value
+        return taken >= self.spec.permits
 
     async def _wait_for_turn(self, lease: LeasedKey, key: bytes) -> int:
         """Wait until fewer keys than permits are ahead, and return the id of the store in which
         that is so. Raises LockLost if the lease ends."""
-        await self._refuse_self_deadlock()
         while True:
             ahead, store_id = await self._nearest_ahead(lease, key)
             if len(ahead) < self.spec.permits:
@@ -254,16 +257,8 @@ class Contender:
             finally:
                 lease.on_end = None
 
-    async def _refuse_self_deadlock(self) -> None:
-        spec = self.spec
-        outer = _held_in_block.get(self._current_block())
-        if outer is not None and outer.held and spec.wait_s is None and spec.permits == 1:
-            await asyncio.sleep(spec.store.timeout)  # a timeout of the caller may end the wait
-            if outer.held:
-                raise UsageError(f"this task has lock {spec.name!r}, and waits for itself")
-
     def _not_free(self) -> TimeoutError:
-        return TimeoutError(f"lock {self.spec.name!r} is not free after {self.spec.wait_s} s")
+        return TimeoutError(f"lock {self.spec.name!r} is not free, and the time to wait is over")
 
 
 async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:

@@ -1,0 +1,178 @@
+"""The threads and tasks that hold locks, for the asyncio and the blocking lock alike.
+
+The service knows only contenders. This module knows their owners, so that none of them releases
+the hold of another or waits for its own. Under gevent, `threading` reports each greenlet as a
+thread.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import threading
+from contextvars import ContextVar
+from dataclasses import dataclass
+from typing import Any, NamedTuple, TypeAlias
+from weakref import WeakKeyDictionary, WeakSet, ref
+
+from quorate.errors import UsageError
+from quorate.service.client.recipes.lease import LeasedKey
+from quorate.service.client.recipes.lock_queue import Contender, LockSpec
+
+Owner: TypeAlias = "threading.Thread | asyncio.Task[Any] | None"
+
+
+def current_task() -> asyncio.Task[Any] | None:
+    """The running task; None if this thread runs no event loop."""
+    loop = asyncio._get_running_loop()
+    return None if loop is None else asyncio.current_task(loop)
+
+
+@dataclass(eq=False, slots=True)
+class Hold:
+    """One acquisition of a lock. It is kept until its owner gives it up, even if it was lost.
+
+    Attributes:
+        in_block: Whether the end of a `with` block gives it up, and not a call of `release`.
+        watchdog: Cancels the block when the lock is lost, if that is an `async with` block.
+    """
+
+    contender: Contender
+    owner: Owner
+    in_block: bool
+    watchdog: Watchdog | None = None
+
+
+class Watchdog:
+    """Cancels the task in an `async with` block when a lease expires."""
+
+    def __init__(self, lease: LeasedKey, task: asyncio.Task[Any]) -> None:
+        self.lease = lease
+        self.has_fired = False
+        self._earlier_cancellations = task.cancelling()
+        self._task = task
+        lease.on_end = self._on_lease_end
+
+    def _on_lease_end(self) -> None:
+        if self.lease.expired.is_set() and not self.has_fired:  # not if the task has released it
+            self.has_fired = True
+            self._task.cancel()
+
+    def stop(self) -> None:
+        """Cancel nothing from now on."""
+        self.lease.on_end = None
+
+    def uncancel(self) -> bool:
+        """Take the cancellation back. Returns False if there is another one from elsewhere."""
+        return self._task.uncancel() <= self._earlier_cancellations
+
+
+class Holds:
+    """The holds of one lock object, which threads or tasks may share.
+
+    It needs no mutex, which a fork or a signal handler could find taken: each change is one
+    operation on a list, and each search goes through a copy.
+    """
+
+    def __init__(self, spec: LockSpec) -> None:
+        self.spec = spec
+        self._holds: list[Hold] = []  # oldest first
+        self._askers: WeakSet[Any] = WeakSet()
+
+    def note_attempt(self, owner: Owner) -> None:
+        """Note that `owner` asks for the lock, and so must never be shown the hold of another."""
+        self._askers.add(owner)
+
+    def add(self, hold: Hold) -> None:
+        """Record an acquisition."""
+        self._holds.append(hold)
+
+    def seen_by(self, caller: Owner) -> Hold | None:
+        """The caller's latest hold. A helper that never asks for the lock sees the oldest one."""
+        holds = self._holds.copy()
+        for hold in reversed(holds):
+            if hold.owner is caller:
+                return hold
+        return holds[0] if holds and caller not in self._askers else None
+
+    def take_for_release(self, caller: Owner) -> Hold:
+        """The hold that a call of `release` ends. Raises UsageError if the caller has none."""
+        holds = [hold for hold in self._holds.copy() if hold.contender.token]
+        own = [hold for hold in holds if hold.owner is caller]
+        # Up to Python 3.11, `wait_for(lock.acquire(), …)` acquires in a task of its own.
+        orphans = [h for h in holds if isinstance(h.owner, asyncio.Task) and h.owner.done()]
+        if not own and not orphans:
+            kind = "thread" if isinstance(caller, threading.Thread) else "task"
+            raise UsageError(
+                f"cannot release lock {self.spec.name!r}: this {kind} has not acquired it"
+            )
+        hold = own[-1] if own else orphans[0]
+        if not hold.in_block:  # otherwise the end of the block must still find it
+            self._holds.remove(hold)
+        return hold
+
+    def take_for_exit(self, caller: Owner) -> Hold:
+        """The hold of the `with` block that ends now.
+
+        A block ends only once, so a caller without a block of its own ends one that began
+        elsewhere. FastAPI does so with a dependency that yields.
+        """
+        blocks = [hold for hold in self._holds.copy() if hold.in_block]
+        own = [hold for hold in reversed(blocks) if hold.owner is caller]
+        for hold in own + blocks:
+            with contextlib.suppress(ValueError):  # another thread has just taken it
+                self._holds.remove(hold)
+                return hold
+        raise UsageError(f"no `with` block of lock {self.spec.name!r} has been entered")
+
+
+class _Claim(NamedTuple):
+    """A hold, as seen by other lock objects. It does not keep its client alive."""
+
+    name: str
+    thread: threading.Thread
+    task: asyncio.Task[Any] | None
+    lease: ref[LeasedKey]
+
+
+class _ClaimsOfTasks(threading.local):
+    """The name of the lock for each lease that any task of this thread holds."""
+
+    def __init__(self) -> None:
+        self.names = WeakKeyDictionary[LeasedKey, str]()
+
+
+_of_tasks = _ClaimsOfTasks()
+_in_context: ContextVar[tuple[_Claim, ...]] = ContextVar("quorate locks", default=())
+"""By context, because the thread of a pool may serve the next request while a block that it has
+entered for the previous one is still open. That request can well wait for the lock."""
+
+
+def claim(contender: Contender) -> None:
+    """Note that the calling thread or task holds a lock, until its lease ends."""
+    assert contender.lease is not None
+    name = contender.spec.name
+    task = current_task()
+    live = [each for each in _in_context.get() if _is_live(each.lease())]
+    _in_context.set((*live, _Claim(name, threading.current_thread(), task, ref(contender.lease))))
+    if task is not None:
+        _of_tasks.names[contender.lease] = name
+
+
+def own_leases(name: str, *, blocks_thread: bool) -> list[LeasedKey]:
+    """The holds of locks with this name that cannot be released while the caller waits."""
+    task = current_task()
+    leases = {
+        each.lease(): None
+        for each in _in_context.get()
+        if each.name == name
+        and each.thread is threading.current_thread()
+        and each.task in (None, task)
+    }
+    if blocks_thread and task is not None:
+        leases |= {lease: None for lease, each in _of_tasks.names.items() if each == name}
+    return [lease for lease in leases if lease is not None and _is_live(lease)]
+
+
+def _is_live(lease: LeasedKey | None) -> bool:
+    return lease is not None and lease.remaining_s > 0 and not lease.is_inherited
