@@ -48,11 +48,16 @@ if TYPE_CHECKING:
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
     from quorate.service.client.operations import branch as branch
+    from quorate.service.client.recipes.jobs.runs import JobRun as JobRun
+    from quorate.service.client.recipes.jobs.runs import SingletonRun as SingletonRun
+    from quorate.service.client.recipes.jobs.status import JobKind as JobKind
+    from quorate.service.client.recipes.jobs.status import JobStatus as JobStatus
+    from quorate.service.client.recipes.jobs.status import RunOutcome as RunOutcome
+    from quorate.service.client.recipes.jobs.status import RunRecord as RunRecord
     from quorate.service.client.recipes.lock import AsyncLock as AsyncLock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
     from quorate.service.client.recipes.mirror import Mirror as Mirror
-    from quorate.service.client.recipes.scheduled_job import JobRun as JobRun
     from quorate.service.client.recipes.transaction import AsyncTransaction as AsyncTransaction
     from quorate.service.client.rpc.watch import AsyncChangeStream as AsyncChangeStream
     from quorate.service.client.sync_client import Client as Client
@@ -68,7 +73,13 @@ _EXPORTS = {
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("fence_headers",),
     "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
-    "quorate.service.client.recipes.scheduled_job": ("JobRun",),
+    "quorate.service.client.recipes.jobs.runs": ("JobRun", "SingletonRun"),
+    "quorate.service.client.recipes.jobs.status": (
+        "JobKind",
+        "JobStatus",
+        "RunOutcome",
+        "RunRecord",
+    ),
     "quorate.service.client.recipes.lock": ("AsyncLock",),
     "quorate.service.client.recipes.lock_queue": ("Holder", "QueueEntry"),
     "quorate.service.client.recipes.mirror": ("Mirror",),

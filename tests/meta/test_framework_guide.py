@@ -17,8 +17,8 @@ import pytest
 
 from meta.source import ROOT
 from meta.test_guides import BLOCK
-from quorate import Client
-from quorate.service.client.recipes.scheduled_job import NAMESPACE, Progress
+from quorate import Client, JobKind
+from quorate.service.client.recipes.jobs.state import Definition, JobState
 
 GUIDE = ROOT / "docs/guides/celery-apscheduler-django.md"
 DAY_S = 24 * 3600
@@ -101,8 +101,10 @@ def test_one_of_the_celery_workers_sends_the_task(monkeypatch: pytest.MonkeyPatc
     Path("data_in").mkdir()
     Path("data_out").symlink_to("data_in")
     with Client() as client:  # so that tonight's report is due
-        yesterday = Progress(time.time() - DAY_S, 1, True)
-        client.put(f"{NAMESPACE}nightly", msgspec.json.encode(yesterday))
+        yesterday = time.time() - DAY_S
+        nightly = Definition(JobKind.SCHEDULE, "0 3 * * *", "Europe/Berlin")
+        state = JobState("nightly", nightly, 1, cursor=yesterday, streak_start=yesterday)
+        client.put("quorate/jobs/nightly/state", msgspec.json.encode(state))
     words = "celery", "-A", "shop", "worker", "--pool", "solo", "--loglevel", "info"
     with running(2, *words) as workers:
 

@@ -18,7 +18,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from quorate import AsyncClient, AsyncLock, LocalCluster, create_fence, fence
+from quorate import AsyncClient, LocalCluster, SingletonRun, create_fence, fence
 
 TTL_S = 1.0
 PAUSE_S = 3 * TTL_S
@@ -57,7 +57,7 @@ async def work(me: str, endpoints: list[str], ledger: sqlite3.Connection, fenced
     async with AsyncClient(endpoints) as client:
 
         @client.singleton("ledger", ttl=TTL_S)
-        async def post(lock: AsyncLock) -> None:
+        async def post(lock: SingletonRun) -> None:
             while True:
                 with ledger:
                     if fenced:

@@ -30,7 +30,7 @@ from starlette.requests import Request
 from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
-from quorate import AsyncClient, AsyncLock, Client
+from quorate import AsyncClient, Client, SingletonRun
 
 TTL_S = 1.0
 PAUSE_S = 3 * TTL_S
@@ -55,7 +55,7 @@ class Beat(NamedTuple):
 
 
 @q.singleton("mailer", ttl=TTL_S)
-async def mailer(lock: AsyncLock) -> None:
+async def mailer(lock: SingletonRun) -> None:
     """Record that this process is running the singleton."""
     log = os.open(LOG, os.O_WRONLY | os.O_CREAT | os.O_APPEND)
     try:

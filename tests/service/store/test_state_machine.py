@@ -72,7 +72,7 @@ def test_locks_work_while_the_store_is_full(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(state_machine, "STORE_BYTES_MAX", 10)
     store = opened()
     lease = write(store, 2, Put(b"a", bytes(10)), Grant(1000))[1].lease
-    lock, job = Put(b"quorate/locks/a/1", b"", lease), b"quorate/cron/clear"
+    lock, job = Put(b"quorate/locks/a/1", b"", lease), b"quorate/jobs/clear/state"
     *own, other = write(store, 4, lock, compare_and_set(job, None, b"{}"), Put(b"b", b""))
     assert [result.revision for result in own] == [2, 3]
     assert other is Code.STORE_FULL

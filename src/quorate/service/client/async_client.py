@@ -9,7 +9,7 @@ import json
 import logging
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from operator import index
-from typing import Any, Concatenate, ParamSpec, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 
 import msgspec
 
@@ -31,6 +31,8 @@ from quorate.service.client.operations import (
 )
 from quorate.service.client.paging import read_range
 from quorate.service.client.recipes.group import group_prefix, membership
+from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunRecord
+from quorate.service.client.recipes.jobs.task_runner import TaskRunner
 from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import (
     Contender,
@@ -40,10 +42,10 @@ from quorate.service.client.recipes.lock_queue import (
     list_queues,
 )
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
-from quorate.service.client.recipes.task_runner import TaskRunner, require_async
 from quorate.service.client.recipes.transaction import (
     AsyncTransaction,
     Updater,
+    require_async,
     run_atomically,
     writable_key,
 )
@@ -51,12 +53,15 @@ from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
 from quorate.service.config import Members, Where
 
+if TYPE_CHECKING:
+    from quorate.service.client.recipes.jobs.control import JobControl
+
 log = logging.getLogger("quorate")
 
 P = ParamSpec("P")
 T = TypeVar("T")
-SingletonFunction = TypeVar("SingletonFunction", bound=Callable[[AsyncLock], Awaitable[None]])
-JobFunction = TypeVar("JobFunction", bound=Callable[..., Awaitable[None]])
+JobFunction = TypeVar("JobFunction", bound=Callable[..., object])
+FailureHook = Callable[[Any, BaseException], object]
 
 _NUMBER_MAX = 1 << 60
 """Revisions are capped at this, so that they fit the integers of the wire protocol."""
@@ -938,28 +943,31 @@ class AsyncClient:
     # Functions that run in one of many processes.
 
     def singleton(
-        self, name: str, *, ttl: Duration = 10.0
-    ) -> Callable[[SingletonFunction], SingletonFunction]:
-        """Decorate a coroutine function so that it runs in only one of many processes.
+        self, name: str, *, ttl: Duration = 10.0, on_failure: FailureHook | None = None
+    ) -> Callable[[JobFunction], JobFunction]:
+        """Decorate a function so that it runs in only one of many processes.
 
-        Each process calls `run` or uses `lifespan`. The function gets its `AsyncLock` as
-        its argument. If its process ends, pauses or is cut off, another one starts it within `ttl`
-        seconds, and it is cancelled in the first. Both may run for a while; `fence` makes that
+        Each process calls `run` or uses `lifespan`. The function takes a `SingletonRun`, or no
+        argument. A plain `def` runs in a thread. If its process ends, pauses or is cut off, another
+        one starts it within `ttl` seconds, and it is told to stop in the first: a coroutine is
+        cancelled, and a thread sees `should_stop`. Both may run for a while; `fence` makes that
         harmless.
 
         If the function raises, it starts again after a pause, here or elsewhere. If it returns, it
-        does not run again until its process ends, or is cut off for longer than `ttl`.
+        does not run again until its process ends or is cut off for longer than `ttl`, or until
+        `trigger_job` is called.
 
         Args:
-            name: The name of the lock, unique in the cluster.
+            name: The name of the job and of its lock, unique in the cluster.
             ttl: Seconds after which another process takes over if this one stops responding.
+            on_failure: A function or coroutine function, called as `on_failure(run, error)` each
+                time that the function has raised.
 
         Returns:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the name is missing, or the function is not an `async def` with one
-                parameter.
+            TypeError: If the name is missing, or the function needs more than one argument.
             ValueError: If this client already has a function with that name.
             UsageError: If `run` has already begun.
 
@@ -967,20 +975,18 @@ class AsyncClient:
             >>> import asyncio
             >>> started = asyncio.Event()
             >>> @client.singleton("mailer")
-            ... async def mailer(lock):
+            ... async def mailer(run):
             ...     started.set()
             >>> async with client.lifespan():
             ...     print(await started.wait())
             True
         """
+        # Imported here and below, so that programs without jobs start faster.
+        from quorate.service.client.recipes.jobs.state import Definition
+
         if callable(name):
             raise TypeError('a singleton needs a name: @client.singleton("mailer")')
-
-        def decorate(function: SingletonFunction) -> SingletonFunction:
-            self._runner.add_singleton(name, function, seconds(ttl))
-            return function
-
-        return decorate
+        return self._runner.decorator(name, Definition(JobKind.SINGLETON), seconds(ttl), on_failure)
 
     def cron(
         self,
@@ -990,54 +996,247 @@ class AsyncClient:
         name: str = "",
         ttl: Duration = 10.0,
         attempts: int = 3,
+        backoff: Duration = 1.0,
         catch_up: int = 1,
+        time_limit: Duration | None = None,
+        max_delay: Duration | None = None,
+        on_failure: FailureHook | None = None,
     ) -> Callable[[JobFunction], JobFunction]:
-        """Decorate a coroutine function so that one of many processes runs it on a schedule.
+        """Decorate a function so that one of many processes runs it at the times of a schedule.
 
-        Each process calls `run` or uses `lifespan`. The function gets a `JobRun` as its argument.
-        If it raises or its process ends, it is started again; `JobRun.id` is the same for each
-        attempt, so it can serve as an idempotency key.
+        Each process calls `run` or uses `lifespan`. The function takes a `JobRun`, or no argument.
+        A plain `def` runs in a thread. If it raises or its process ends, it is started again;
+        `JobRun.id` is the same for each attempt, so it can serve as an idempotency key.
 
         Args:
-            expression: The five fields of cron: minute, hour, day, month and day of the week.
+            expression: The five fields of cron: minute, hour, day, month and day of the week. `L`
+                is the last day of the month, and `mon#2` its second Monday. Or a nickname, such as
+                `@daily`.
             tz: The time zone of the expression, such as "Europe/Berlin".
             name: The name of the job, unique in the cluster. The default is the function's name.
             ttl: Seconds after which another process takes a run over if this one stops responding.
-            attempts: The most times that the function is started for one scheduled time.
+            attempts: The most attempts at one run. An orderly stop does not use one up.
+            backoff: Seconds before the second attempt. The pause doubles, up to a minute.
             catch_up: How many of the latest scheduled times are made up for if they were missed,
-                because no process was there or an earlier run took too long.
+                because no process was there or an earlier run took too long. With 0, a time is
+                skipped unless it can start within `max_delay`, which then defaults to `ttl`.
+            time_limit: Seconds after which an attempt is told to stop, and fails.
+            max_delay: Seconds after its scheduled time at which a run that has not started is
+                skipped.
+            on_failure: A function or coroutine function, called as `on_failure(run, error)` when
+                the last attempt at a run has failed.
 
         Returns:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the expression is missing, or the function has no name or is not an
-                `async def` with one parameter.
-            ValueError: If the expression is invalid, or this client already has such a job.
+            TypeError: If the schedule is missing, or the function has no name or needs more than
+                one argument.
+            ValueError: If the schedule or an option is invalid, or this client has such a job.
             UsageError: If `run` has already begun.
 
         Example:
             >>> @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
-            ... async def nightly(run):
+            ... def nightly(run):
             ...     print("the report for", run.scheduled)
         """
-        # Imported here, so that programs without jobs start faster.
-        from quorate.service.client.recipes.cron import parse_schedule
+        from quorate.service.client.recipes.jobs.state import Definition
 
         if callable(expression):
             raise TypeError('a job needs a schedule: @client.cron("0 3 * * *")')
-        schedule = parse_schedule(expression, str(tz))  # the text of a ZoneInfo is its name
+        definition = Definition(
+            JobKind.SCHEDULE,
+            cron=expression,
+            tz=str(tz),  # the text of a ZoneInfo is its name
+            attempts=index(attempts),
+            backoff_s=seconds(backoff),
+            catch_up=index(catch_up),
+            time_limit_s=optional_seconds(time_limit),
+            max_delay_s=optional_seconds(ttl if max_delay is None and not catch_up else max_delay),
+        )
+        definition.validate()
+        return self._runner.decorator(name, definition, seconds(ttl), on_failure)
 
-        def decorate(function: JobFunction) -> JobFunction:
-            job = name or getattr(function, "__name__", "")
-            if not job:  # such as functools.partial
-                raise TypeError(f"{function!r} has no name: give it one with cron(…, name=…)")
-            self._runner.add_job(
-                job, schedule, function, ttl=seconds(ttl), attempts=attempts, catch_up=catch_up
-            )
-            return function
+    def every(
+        self,
+        interval: Duration,
+        *,
+        name: str = "",
+        ttl: Duration = 10.0,
+        attempts: int = 3,
+        backoff: Duration = 1.0,
+        catch_up: int = 1,
+        time_limit: Duration | None = None,
+        max_delay: Duration | None = None,
+        on_failure: FailureHook | None = None,
+    ) -> Callable[[JobFunction], JobFunction]:
+        """Decorate a function so that one of many processes runs it at regular intervals.
 
-        return decorate
+        The times are the multiples of the interval since 1970 in UTC, so a job for every five
+        minutes runs at 12:00, 12:05 and so on, whenever its processes start. In all else, this is
+        like `cron`.
+
+        Args:
+            interval: Seconds from one scheduled time to the next.
+            name: The name of the job, unique in the cluster. The default is the function's name.
+            ttl: Seconds after which another process takes a run over if this one stops responding.
+            attempts: The most attempts at one run. An orderly stop does not use one up.
+            backoff: Seconds before the second attempt. The pause doubles, up to a minute.
+            catch_up: How many of the latest scheduled times are made up for if they were missed,
+                because no process was there or an earlier run took too long. With 0, a time is
+                skipped unless it can start within `max_delay`, which then defaults to `ttl`.
+            time_limit: Seconds after which an attempt is told to stop, and fails.
+            max_delay: Seconds after its scheduled time at which a run that has not started is
+                skipped.
+            on_failure: A function or coroutine function, called as `on_failure(run, error)` when
+                the last attempt at a run has failed.
+
+        Returns:
+            A decorator that registers the function and returns it unchanged.
+
+        Raises:
+            TypeError: If the schedule is missing, or the function has no name or needs more than
+                one argument.
+            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            UsageError: If `run` has already begun.
+
+        Example:
+            >>> from datetime import timedelta
+            >>> @client.every(timedelta(minutes=5), time_limit=60)
+            ... def exchange_rates():
+            ...     print("fetching")
+        """
+        from quorate.service.client.recipes.jobs.state import Definition
+
+        if callable(interval):
+            raise TypeError("a job needs a schedule: @client.every(60)")
+        definition = Definition(
+            JobKind.SCHEDULE,
+            interval_s=seconds(interval),
+            attempts=index(attempts),
+            backoff_s=seconds(backoff),
+            catch_up=index(catch_up),
+            time_limit_s=optional_seconds(time_limit),
+            max_delay_s=optional_seconds(ttl if max_delay is None and not catch_up else max_delay),
+        )
+        definition.validate()
+        return self._runner.decorator(name, definition, seconds(ttl), on_failure)
+
+    def wrap_jobs(self, factory: Callable[[], contextlib.AbstractContextManager[object]]) -> None:
+        """Enter a context manager around each call of a plain `def` job or hook, in its thread.
+
+        Each call has a new thread, so this is the place to close connections that belong to one.
+
+        Args:
+            factory: Returns the context manager. One that is added earlier is entered earlier.
+
+        Example:
+            >>> import decimal
+            >>> client.wrap_jobs(lambda: decimal.localcontext(prec=50))
+        """
+        self._runner.add_wrapper(factory)
+
+    async def jobs(self, *, timeout: Duration | None = None) -> list[JobStatus]:
+        """List the singletons and scheduled jobs of all clients, with or without a worker.
+
+        Args:
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The status of each job, sorted by name.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> [job.name for job in await client.jobs() if job.failures or not job.workers]
+            []
+        """
+        return await self._job_control(timeout).statuses()
+
+    async def job_runs(self, name: str, *, timeout: Duration | None = None) -> list[RunRecord]:
+        """List the latest outcomes of a job.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            Up to 100 records, newest first.
+
+        Raises:
+            UsageError: If there is no such job.
+            Unavailable: If no leader answered in time.
+        """
+        return await self._job_control(timeout).records(name)
+
+    async def trigger_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Ask for a run of a job now. This does not wait for the run.
+
+        A scheduled job gets an extra run with an id of its own, even while it is paused. If a run
+        is in progress, the extra one follows it. A singleton starts again if it has returned or is
+        waiting after a failure; one that is running is left alone.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job, or it is a paused singleton.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        await self._job_control(timeout).trigger(name)
+
+    async def pause_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Pause a job in all processes until `resume_job`, even across deployments.
+
+        A scheduled job finishes the attempt that is in progress, and its times are then recorded
+        as skipped. A singleton is told to stop.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        await self._job_control(timeout).set_paused(name, True)
+
+    async def resume_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Let a paused job run again. The times that passed meanwhile are not made up for.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        await self._job_control(timeout).set_paused(name, False)
+
+    async def forget_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Delete the state and the records of a job that has been removed from the program.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job, or it still has a worker.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        await self._job_control(timeout).forget(name)
+
+    def _job_control(self, timeout: Duration | None) -> JobControl:
+        from quorate.service.client.recipes.jobs.control import JobControl
+
+        return JobControl(self._service, optional_seconds(timeout))
 
     async def run(self) -> None:
         """Run this client's singletons and cron jobs whenever it is their turn, until cancelled.

@@ -22,11 +22,18 @@ def group_prefix(group: str) -> bytes:
     return key_prefix(NAMESPACE, group)
 
 
-@contextlib.asynccontextmanager
-async def membership(store: Store, group: str, info: Any, ttl_s: float) -> AsyncIterator[None]:
+def membership(
+    store: Store, group: str, info: Any, ttl_s: float
+) -> contextlib.AbstractAsyncContextManager[None]:
     """Be a member of a group, and join it again whenever the lease runs out."""
+    return presence(store, group_prefix(group), info, ttl_s)
+
+
+@contextlib.asynccontextmanager
+async def presence(store: Store, prefix: bytes, info: Any, ttl_s: float) -> AsyncIterator[None]:
+    """Keep a key with this prefix, and create another whenever its lease runs out."""
     value = msgspec.json.encode(info)
-    lease = await _join(store, group, value, ttl_s)
+    lease = await _join(store, prefix, value, ttl_s)
 
     async def keep_rejoining() -> None:
         nonlocal lease
@@ -34,7 +41,7 @@ async def membership(store: Store, group: str, info: Any, ttl_s: float) -> Async
             await lease.expired.wait()
             await lease.end()  # otherwise this member might appear twice for a while
             try:
-                lease = await _join(store, group, value, ttl_s)
+                lease = await _join(store, prefix, value, ttl_s)
             except ServiceError:
                 await asyncio.sleep(RETRY_S)
 
@@ -49,10 +56,10 @@ async def membership(store: Store, group: str, info: Any, ttl_s: float) -> Async
             await lease.end()
 
 
-async def _join(store: Store, group: str, value: bytes, ttl_s: float) -> LeasedKey:
+async def _join(store: Store, prefix: bytes, value: bytes, ttl_s: float) -> LeasedKey:
     lease = LeasedKey(store, ttl_s)
     try:
-        await lease.begin(group_prefix(group), value)
+        await lease.begin(prefix, value)
     except BaseException:
         await lease.end()
         raise

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextvars import ContextVar
 from typing import Any, TypeVar
@@ -237,3 +238,10 @@ class Updater:
                 async with asyncio.timeout(seconds(timeout)):
                     await stack.enter_async_context(lock)
             yield
+
+
+def require_async(description: str, function: object) -> None:
+    """Raise TypeError for a blocking function, which would hold up the whole event loop."""
+    if inspect.isfunction(function) and not inspect.iscoroutinefunction(inspect.unwrap(function)):
+        advice = "with `await asyncio.to_thread(…)` for blocking calls"
+        raise TypeError(f"{description} must be `async def`, {advice}")

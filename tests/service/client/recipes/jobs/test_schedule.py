@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from itertools import islice
 from unittest import mock
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
@@ -10,21 +11,22 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes import scheduled_job
-from quorate.service.client.recipes.cron import FIELDS, Field, Schedule
+from quorate.service.client.recipes.jobs.schedule import (
+    CronSchedule,
+    IntervalSchedule,
+    latest_times,
+    times_between,
+)
 
 
 def times(text: str, start: str, count: int, tz: str = "UTC") -> list[str]:
     """The first times of a schedule after `start`, in local time."""
-    schedule = Schedule(text, tz)
+    schedule = CronSchedule(text, tz)
     zone = ZoneInfo(tz)
     at = datetime.fromisoformat(start).replace(tzinfo=zone).timestamp()
-    found = []
-    for _ in range(count):
-        at = schedule.after(at)
-        found.append(f"{datetime.fromtimestamp(at, zone):%a %d %b %H:%M}")
-    return found
+    found = list(islice(schedule.times_after(at), count))
+    assert [next(schedule.times_after(each)) for each in found[:-1]] == found[1:]
+    return [f"{datetime.fromtimestamp(each, zone):%a %d %b %H:%M}" for each in found]
 
 
 @pytest.mark.parametrize(
@@ -36,6 +38,11 @@ def times(text: str, start: str, count: int, tz: str = "UTC") -> list[str]:
         ("0 0 * * mon-fri", ["Fri 02 Jan 00:00", "Mon 05 Jan 00:00"]),
         ("0 0 * * sat-sun", ["Sat 03 Jan 00:00", "Sun 04 Jan 00:00"]),
         ("0 0 * * sun-mon", ["Sun 04 Jan 00:00", "Mon 05 Jan 00:00"]),
+        ("0 18 L * *", ["Sat 31 Jan 18:00", "Sat 28 Feb 18:00"]),
+        ("0 9 * * mon#2", ["Mon 12 Jan 09:00", "Mon 09 Feb 09:00"]),
+        ("0 9 * * 5L", ["Fri 30 Jan 09:00", "Fri 27 Feb 09:00"]),
+        ("@daily", ["Fri 02 Jan 00:00", "Sat 03 Jan 00:00"]),
+        ("@weekly", ["Sun 04 Jan 00:00", "Sun 11 Jan 00:00"]),
         ("0 0 * * 7", ["Sun 04 Jan 00:00", "Sun 11 Jan 00:00"]),
         ("0 0 29 Feb *", ["Tue 29 Feb 00:00", "Sun 29 Feb 00:00"]),
         ("0 0 13 * fri", ["Fri 02 Jan 00:00", "Fri 09 Jan 00:00"]),  # either day is enough
@@ -53,17 +60,18 @@ def test_an_expression_names_times(text: str, expected: list[str]) -> None:
     ("text", "part"),
     [
         ("0 3 * *", "5 fields"),
-        ("60 3 * * *", "'60' is not a valid minute"),
-        ("0 9-7 * * *", "'9-7' is not a valid hour"),
-        ("0 0 0 * *", "'0' is not a valid day of the month"),
-        ("0 0 * * mon-", "'mon-' is not a valid day of the week"),
-        ("*/0 * * * *", "'\\*/0' is not a valid minute"),
-        ("0 0 31 2,4,6 *", "no such day"),
+        ("@reboot", "or is one of @hourly"),
+        ("* * * * * *", "for seconds, use `every`"),
+        ("60 3 * * *", "bad minute"),
+        ("0 9-7 * * *", "bad hour"),
+        ("0 0 * * mon-", "bad day-of-week"),
+        ("0 0 31 2,4,6 *", "bad day-of-month"),
+        ("0 0 */20 * mon#2", "no such day"),
     ],
 )
 def test_an_invalid_expression_is_refused(text: str, part: str) -> None:
     with pytest.raises(ValueError, match=part):
-        Schedule(text)
+        CronSchedule(text)
 
 
 def test_a_time_that_the_clock_skips_comes_an_hour_later() -> None:
@@ -76,6 +84,13 @@ def test_a_time_that_the_clock_skips_comes_an_hour_later() -> None:
         "Sun 29 Mar 03:00",
         "Mon 30 Mar 02:00",
     ]
+
+
+def test_skipped_times_stay_apart_and_in_order() -> None:
+    nuuk = times("0,2 23 * * *", "2024-03-30 12:00", 3, "America/Nuuk")  # 23:00 becomes 00:00
+    assert nuuk == ["Sun 31 Mar 00:00", "Sun 31 Mar 00:02", "Sun 31 Mar 23:00"]
+    island = times("20,40 2 * * *", "2026-10-03 12:00", 2, "Australia/Lord_Howe")  # half an hour
+    assert island == ["Sun 04 Oct 02:40", "Sun 04 Oct 02:50"]
 
 
 def test_a_time_that_occurs_twice_counts_once_unless_every_hour_does() -> None:
@@ -92,8 +107,8 @@ def test_a_time_that_occurs_twice_counts_once_unless_every_hour_does() -> None:
     ]
 
 
-def part_of(field: Field) -> st.SearchStrategy[str]:
-    numbers = st.integers(field.low, field.high)
+def part_of(low: int, high: int) -> st.SearchStrategy[str]:
+    numbers = st.integers(low, high)
     spans = st.tuples(numbers, numbers).map(lambda pair: f"{min(pair)}-{max(pair)}")
     steps = st.integers(1, 9).map(lambda step: f"*/{step}")
     return st.one_of(st.just("*"), steps, spans, numbers.map(str))
@@ -107,9 +122,9 @@ def field_allows(text: str, number: int, low: int) -> bool:
     return int(first) <= number <= int(last or first)
 
 
-@settings(max_examples=30)
+@settings(max_examples=30, deadline=None)
 @given(
-    st.tuples(part_of(FIELDS[0]), st.just("*"), part_of(FIELDS[2])),
+    st.tuples(part_of(0, 59), st.just("*"), part_of(1, 31)),
     st.sampled_from(["UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe"]),
     st.sampled_from(["2026-03-08", "2026-03-29", "2026-04-05", "2026-10-04", "2026-10-25"]),
 )
@@ -129,39 +144,22 @@ def test_what_is_due_every_hour_is_due_whenever_the_clock_says_so(
     text = " ".join([*parts, "*", "*"])
     if of_month in ("30-31", "31"):
         return
-    schedule = Schedule(text, tz)
+    schedule = CronSchedule(text, tz)
     first = start.timestamp() - 1
     last = minutes[-1].timestamp()
-    assert schedule.latest(10_000, first, last) == expected
-    if expected:
-        assert schedule.after(first) == expected[0]
+    assert list(times_between(schedule, first, last)) == expected
+    assert latest_times(schedule, 3, first, last) == expected[-3:]
 
 
 def test_a_schedule_in_utc_needs_no_time_zone_database() -> None:
     """Windows has none, and neither do small containers."""
     missing = ZoneInfoNotFoundError("No time zone found")
-    with mock.patch("quorate.service.client.recipes.cron.ZoneInfo", side_effect=missing):
-        assert Schedule("0 3 * * *").after(0) == 3 * 3600
+    with mock.patch("quorate.service.client.recipes.jobs.schedule.ZoneInfo", side_effect=missing):
+        assert next(CronSchedule("0 3 * * *").times_after(0)) == 3 * 3600
+        with pytest.raises(ValueError, match="pip install tzdata"):
+            CronSchedule("0 3 * * *", "Europe/Berlin")
 
 
-async def idle(_: object) -> None:
-    """A job that does nothing."""
-
-
-def test_hundreds_of_jobs_can_start_a_new_day_at_once() -> None:
-    """Computing all times of a day takes 5 ms for a job that is due each minute. The program would
-    hang at midnight."""
-    client = AsyncClient("host1")
-    midnight = datetime(2026, 5, 1, tzinfo=ZoneInfo("UTC"))
-    slots_of = Schedule._slots_of
-    with (
-        mock.patch.object(Schedule, "_slots_of", autospec=True, side_effect=slots_of) as days,
-        mock.patch.object(scheduled_job, "Job", side_effect=scheduled_job.Job) as made,
-    ):
-        for number in range(30):
-            client.cron("* * * * *", name=f"job {number}")(idle)
-        for _, schedule, *_ in (call.args for call in made.call_args_list):
-            minute = schedule.after(midnight.timestamp() - 60)
-            assert schedule.latest(1, minute - 60, minute) == [minute]
-            assert schedule.after(minute) == minute + 60
-    assert days.call_count < 5
+def test_an_interval_is_aligned_to_the_epoch() -> None:
+    assert list(times_between(IntervalSchedule(300), 1000, 1800)) == [1200, 1500, 1800]
+    assert list(times_between(IntervalSchedule(0.1), 0.3, 0.5)) == [0.4, 0.5]

@@ -9,7 +9,7 @@ from unittest import mock
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, channel_of
-from quorate.service.client.recipes.wall_clock import WallClock
+from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.rpc.service_handle import ServiceHandle
 
 
@@ -45,10 +45,10 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
     async def body() -> None:
         for number in range(400):
             client.cron("0 3 * * *", name=f"job {number}")(idle)
-        read = mock.AsyncMock(side_effect=Unavailable("enough"))
-        with mock.patch.object(ServiceHandle, "get", read):
+        watch = mock.Mock(side_effect=Unavailable("enough"))
+        with mock.patch.object(ServiceHandle, "begin_watch", watch):
             async with client.lifespan():
-                while read.await_count < 400:
+                while watch.call_count < 400 or not most or open_ones:
                     await asyncio.sleep(0)
 
     with mock.patch("quorate.service.client.rpc.admin.status", status):

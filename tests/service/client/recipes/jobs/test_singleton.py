@@ -9,10 +9,10 @@ from unittest import mock
 
 import pytest
 
+from quorate import SingletonRun
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes import restart_policy
-from quorate.service.client.recipes.lock import AsyncLock
+from quorate.service.client.recipes.jobs import restart_policy
 from quorate.testing import Host, World, simulate
 from service.client.helpers import times_out
 from service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -22,7 +22,7 @@ BEAT_S = 0.05
 NOTICE_S = 0.3
 """How soon a resumed worker is cancelled."""
 
-Work = Callable[[AsyncLock], Awaitable[None]]
+Work = Callable[[SingletonRun], Awaitable[None]]
 
 
 async def worker(work: Work, ttl: float = TTL_S) -> None:
@@ -45,7 +45,7 @@ class Workers:
             world.host(name).run(worker, self.work_on(name))
 
     def work_on(self, name: str) -> Work:
-        async def mailer(lock: AsyncLock) -> None:
+        async def mailer(lock: SingletonRun) -> None:
             try:
                 while True:
                     self.beats.append((self._world.now, name))
@@ -101,7 +101,7 @@ async def test_a_function_that_raises_is_restarted_after_growing_pauses(world: W
     start_replicas(world)
     starts: list[float] = []
 
-    async def fails(lock: AsyncLock) -> None:
+    async def fails(lock: SingletonRun) -> None:
         starts.append(world.now)
         raise OSError("no mail server")
 
@@ -120,7 +120,7 @@ async def test_a_function_that_can_never_write_its_result_is_not_restarted_at_on
     start_replicas(world)
     starts: list[float] = []
 
-    async def sends(lock: AsyncLock) -> None:
+    async def sends(lock: SingletonRun) -> None:
         starts.append(world.now)
         raise Unavailable("the store is full: delete something first")
 
@@ -136,10 +136,10 @@ async def test_a_function_that_finds_its_lock_lost_queues_again_without_a_backof
     start_replicas(world)
     starts: list[float] = []
 
-    async def checks(lock: AsyncLock) -> None:
+    async def checks(lock: SingletonRun) -> None:
         starts.append(world.now)
         if len(starts) == 1:
-            await lock.release()
+            await lock._contender.release()
         lock.check()
 
     with mock.patch.object(restart_policy, "log") as log:
@@ -155,7 +155,7 @@ async def test_a_function_that_awaits_a_cancelled_future_is_restarted(world: Wor
     start_replicas(world)
     starts: list[float] = []
 
-    async def waits(lock: AsyncLock) -> None:
+    async def waits(lock: SingletonRun) -> None:
         starts.append(world.now)
         news = asyncio.get_running_loop().create_future()
         news.cancel()
@@ -171,7 +171,7 @@ async def test_a_function_is_restarted_after_a_timeout_in_a_library(world: World
     start_replicas(world)
     starts: list[float] = []
 
-    async def asks(lock: AsyncLock) -> None:
+    async def asks(lock: SingletonRun) -> None:
         starts.append(world.now)
         await times_out()
 
@@ -190,7 +190,7 @@ async def test_a_function_that_returned_runs_in_no_other_worker(
     starts: list[str] = []
 
     def once(name: str) -> Work:
-        async def migrate(lock: AsyncLock) -> None:
+        async def migrate(lock: SingletonRun) -> None:
             starts.append(name)
 
         return migrate

@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import math
-import time
 from functools import partial
 
 import pytest
 
+from quorate import JobRun, SingletonRun
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.recipes.lock import AsyncLock
-from quorate.service.client.recipes.scheduled_job import JobRun
 from quorate.testing import World, simulate
 from service.simulated import ENDPOINTS, start_replicas
 
@@ -27,7 +25,7 @@ async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: Wo
     starts = list[int]()
 
     @client.singleton("mailer", ttl=TTL_S)
-    async def mailer(lock: AsyncLock) -> None:
+    async def mailer(lock: SingletonRun) -> None:
         starts.append(lock.token)
 
     async def app() -> None:
@@ -40,7 +38,7 @@ async def test_a_lifespan_runs_decorated_functions_and_can_start_again(world: Wo
     assert starts[0] < starts[1]
 
 
-async def work(lock: AsyncLock) -> None:
+async def work(lock: SingletonRun) -> None:
     """Do nothing."""
 
 
@@ -81,8 +79,8 @@ def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFi
 
 def test_invalid_functions_are_refused_when_decorated() -> None:
     client = AsyncClient(ENDPOINTS)
-    with pytest.raises(TypeError, match="'mailer' must be `async def`"):
-        client.singleton("mailer")(lambda lock: time.sleep(1))  # type: ignore[arg-type]
+    with pytest.raises(TypeError, match="on_failure of 'mailer' must take two arguments"):
+        client.singleton("mailer", on_failure=work)(work)  # type: ignore[arg-type]
     with pytest.raises(TypeError, match="an atomic function must be `async def`"):
         client.atomic(lambda t: t.put("a", 1))  # type: ignore[arg-type]
     with pytest.raises(TypeError, match="needs a name"):
@@ -90,16 +88,16 @@ def test_invalid_functions_are_refused_when_decorated() -> None:
     with pytest.raises(TypeError, match="a job needs a schedule"):
         client.cron(work)  # type: ignore[arg-type]
 
-    async def nightly() -> None: ...
+    async def nightly(run: JobRun, where: str) -> None: ...
 
     for decorate in (client.singleton("a"), client.cron("0 3 * * *")):
         with pytest.raises(TypeError, match="must take one argument"):
-            decorate(nightly)  # type: ignore[arg-type]
+            decorate(nightly)
     for decorate in (client.singleton("a", ttl=0), client.cron("* * * * *", ttl=0)):
         with pytest.raises(ValueError, match="a lease of 0 s is too short"):
-            decorate(work)  # type: ignore[arg-type]
+            decorate(work)
     with pytest.raises(UsageError, match="a ttl is at most 86400 s"):
-        client.singleton("a", ttl=math.inf)(work)  # type: ignore[arg-type]
+        client.singleton("a", ttl=math.inf)(work)
 
 
 def test_a_job_without_a_name_is_refused() -> None:

@@ -1,4 +1,4 @@
-"""Restarts singletons and scheduled jobs when they fail."""
+"""Restarts the tasks behind a job when they fail, as they do in an outage."""
 
 from __future__ import annotations
 
@@ -34,15 +34,6 @@ async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
             if loop.time() - began > RETRY_MAX_S:
                 backoff.reset()
             await backoff.wait()
-
-
-async def run_isolated(work: Awaitable[None]) -> None:
-    """Run a user's function in a task of its own, which is cancelled with the current one.
-
-    Some libraries leave a task marked as cancelled after a timeout. That must not be our task, or
-    `raise_if_cancelled` would end it.
-    """
-    await asyncio.ensure_future(work)
 
 
 def raise_if_cancelled() -> None:

@@ -1,0 +1,1 @@
+"""Singletons and scheduled jobs: functions that run in only one of many processes."""

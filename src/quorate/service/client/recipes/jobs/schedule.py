@@ -1,0 +1,147 @@
+"""Schedules: the times at which a job is due, in seconds since 1970."""
+
+from __future__ import annotations
+
+import heapq
+import re
+from collections import deque
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta, tzinfo
+from functools import lru_cache
+from itertools import count, takewhile
+from typing import Protocol
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+from cronsim import CronSim, CronSimError
+
+DAY_S = 86_400
+NICKNAMES = {
+    "@hourly": "0 * * * *",
+    "@daily": "0 0 * * *",
+    "@midnight": "0 0 * * *",
+    "@weekly": "0 0 * * sun",
+    "@monthly": "0 0 1 * *",
+    "@yearly": "0 0 1 1 *",
+    "@annually": "0 0 1 1 *",
+}
+_EPOCH = datetime.fromtimestamp(0, UTC).replace(tzinfo=None)
+
+
+class Schedule(Protocol):
+    """A rising sequence of times."""
+
+    @property
+    def zone(self) -> tzinfo:
+        """The time zone in which its times are shown."""
+
+    def times_after(self, moment: float) -> Iterator[float]:
+        """All times after `moment`, in order."""
+
+
+class IntervalSchedule:
+    """The multiples of an interval, which is rounded to milliseconds."""
+
+    zone = UTC
+
+    def __init__(self, interval_s: float) -> None:
+        self._interval_ms = round(interval_s * 1000)
+        if self._interval_ms < 1:
+            raise ValueError(f"an interval is at least 0.001 s, not {interval_s}")
+
+    def times_after(self, moment: float) -> Iterator[float]:
+        """All times after `moment`, in order."""
+        for number in count(int(moment * 1000 // self._interval_ms)):
+            time = number * self._interval_ms / 1000
+            if time > moment:
+                yield time
+
+
+class CronSchedule:
+    """The times of an expression such as "0 3 * * mon-fri".
+
+    A job for every hour is due whenever the clock shows one of its minutes. A job for certain hours
+    is due once for each time of day, even if clocks change. If the clock skips a time such as
+    02:30, the job is due at 03:30; if a time comes twice, only the first counts.
+
+    cronsim is given no time zone, because it would move all skipped times to the end of the gap,
+    where they would become one run.
+    """
+
+    def __init__(self, text: str, tz: str = "UTC") -> None:
+        self.zone = _time_zone(tz)
+        fields = NICKNAMES.get(text.strip().lower(), text)
+        if len(fields.split()) != 5:
+            raise ValueError(
+                f"{text!r}: a cron expression has 5 fields, as in '0 3 * * mon-fri', or is one of "
+                f"{', '.join(NICKNAMES)}; for seconds, use `every`"
+            )
+        self._fields = re.sub("(?i)-sun", "-7", fields)  # to cronsim, "sat-sun" is 6-0
+        try:
+            local_times = CronSim(self._fields, _EPOCH)
+        except CronSimError as error:
+            raise ValueError(f"{text!r}: {str(error).lower()}") from None
+        if next(local_times, None) is None:
+            raise ValueError(f"{text!r}: there is no such day")
+        self._is_hourly = len(local_times.hours) == 24
+
+    def times_after(self, moment: float) -> Iterator[float]:
+        """All times after `moment`, in order."""
+        # Where clocks change, a later time of day may be an earlier moment. So a time is held back
+        # until no later time of day can come before it.
+        held_back: list[float] = []
+        for local in CronSim(self._fields, self._earliest_local_time(moment)):
+            readings = [local.replace(tzinfo=self.zone, fold=fold).timestamp() for fold in (0, 1)]
+            while held_back and held_back[0] < min(readings):
+                time = heapq.heappop(held_back)
+                if time > moment:
+                    moment = time
+                    yield time
+            for time in self._due_readings(*readings):
+                heapq.heappush(held_back, time)
+
+    def _earliest_local_time(self, moment: float) -> datetime:
+        """A time of day such that neither it nor an earlier one is due after `moment`."""
+        offsets = [
+            datetime.fromtimestamp(moment + shift_s, self.zone).utcoffset() or timedelta()
+            for shift_s in (-DAY_S, 0, DAY_S)
+        ]
+        return _EPOCH + timedelta(seconds=moment - 1) + min(offsets)
+
+    def _due_readings(self, before: float, after: float) -> set[float]:
+        """When a time of day is due, given its moments before and after a change of clocks."""
+        if not self._is_hourly:
+            return {before}
+        is_skipped = before > after
+        return set() if is_skipped else {before, after}
+
+
+parse_cron = lru_cache(CronSchedule)
+"""The schedule of an expression and a time zone, which is parsed only once."""
+
+
+def times_between(schedule: Schedule, after: float, until: float) -> Iterator[float]:
+    """The times after `after` and up to `until`, in order."""
+    return takewhile(lambda time: time <= until, schedule.times_after(after))
+
+
+def latest_times(schedule: Schedule, limit: int, after: float, until: float) -> list[float]:
+    """The last `limit` of `times_between`, without going through years of earlier ones."""
+    window_s = 1.0
+    while True:
+        start = max(until - window_s, after)
+        found = deque(times_between(schedule, start, until), limit)
+        if len(found) == limit or start == after:
+            return list(found)
+        window_s *= 4
+
+
+def _time_zone(name: str) -> tzinfo:
+    if name == "UTC":  # it needs no time zone database
+        return UTC
+    try:
+        return ZoneInfo(name)
+    except ZoneInfoNotFoundError:
+        raise ValueError(
+            f"unknown time zone {name!r}: use a name such as 'Europe/Berlin'; if this system has "
+            "no time zones, run `pip install tzdata`"
+        ) from None
