@@ -24,10 +24,12 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import LockLost as LockLost
     from quorate.service.api.errors import OutcomeUnknown as OutcomeUnknown
     from quorate.service.api.errors import Overloaded as Overloaded
+    from quorate.service.api.errors import PermissionDenied as PermissionDenied
     from quorate.service.api.errors import RequestFailed as RequestFailed
     from quorate.service.api.errors import ResultTruncated as ResultTruncated
     from quorate.service.api.errors import ServiceError as ServiceError
     from quorate.service.api.errors import StoreFull as StoreFull
+    from quorate.service.api.errors import Unauthenticated as Unauthenticated
     from quorate.service.api.errors import Unavailable as Unavailable
     from quorate.service.api.errors import Unsupported as Unsupported
     from quorate.service.api.errors import WrongStore as WrongStore
@@ -38,8 +40,14 @@ if TYPE_CHECKING:
     from quorate.service.api.results import RangeResult as RangeResult
     from quorate.service.api.results import StoreInfo as StoreInfo
     from quorate.service.api.results import WriteResult as WriteResult
+    from quorate.service.api.users import Identity as Identity
+    from quorate.service.api.users import Role as Role
+    from quorate.service.api.users import Token as Token
+    from quorate.service.api.users import User as User
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
+    from quorate.service.client.async_users import AsyncUsers as AsyncUsers
+    from quorate.service.client.async_users import NewToken as NewToken
     from quorate.service.client.fencing.database import create_fence as create_fence
     from quorate.service.client.fencing.database import fence as fence
     from quorate.service.client.fencing.files import fence_file as fence_file
@@ -64,6 +72,7 @@ if TYPE_CHECKING:
     from quorate.service.client.sync_lease import Lease as Lease
     from quorate.service.client.sync_lock import Lock as Lock
     from quorate.service.client.sync_transaction import Transaction as Transaction
+    from quorate.service.client.sync_users import Users as Users
     from quorate.service.client.sync_watch import ChangeStream as ChangeStream
 
 _EXPORTS = {
@@ -101,16 +110,21 @@ _EXPORTS = {
         "LockLost",
         "OutcomeUnknown",
         "Overloaded",
+        "PermissionDenied",
         "RequestFailed",
         "ResultTruncated",
         "ServiceError",
         "StoreFull",
+        "Unauthenticated",
         "Unavailable",
         "Unsupported",
         "WrongStore",
     ),
     "quorate.service.api.results": ("RangeResult", "StoreInfo", "WriteResult"),
     "quorate.service.api.items": ("Change", "Event", "Item", "Items"),
+    "quorate.service.api.users": ("Identity", "Role", "Token", "User"),
+    "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
+    "quorate.service.client.sync_users": ("Users",),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

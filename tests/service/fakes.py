@@ -57,9 +57,13 @@ class FakeClient:
 
     def __init__(self) -> None:
         self.received: list[Any] = []
+        self.closed = False
 
     def send(self, message: Any) -> None:
         self.received.append(message)
+
+    def close(self) -> None:
+        self.closed = True
 
 
 def config_of(*names: str, directory: Path = Path()) -> Config:

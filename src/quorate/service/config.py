@@ -203,6 +203,8 @@ def load_config(path: Path) -> Config:
     config = _read(path, Config)
     if config.node not in config.replicas:
         raise UsageError(f"{path}: node {config.node!r} is not among the replicas")
+    if config.protocol == "pbft" and config.auth is not None:  # its clients bypass the handler
+        raise UsageError(f"{path}: pbft has no users yet: remove the table [auth]")
     if config.protocol == "pbft":
         _check_key(path, "the secret", config.secret)
     elif len(config.secret) < SECRET_MIN:

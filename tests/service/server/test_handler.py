@@ -1,4 +1,4 @@
-"""The handler, without sockets: each request is authorized, admitted and submitted."""
+"""The handler, without sockets: each request is admitted and submitted."""
 
 from __future__ import annotations
 
@@ -9,12 +9,13 @@ from unittest import mock
 
 import pytest
 
-from quorate import Code, Unsupported
+from quorate import Code
 from quorate.properties.log import Decided
 from quorate.service.api import messages
 from quorate.service.api.messages import MemberAction, RequestKind
 from quorate.service.api.results import WriteResult
-from quorate.service.server.handler import ANONYMOUS, Handler, Principal
+from quorate.service.server.auth import ANONYMOUS, Principal
+from quorate.service.server.handler import Handler
 from service.fakes import (
     FakeClient,
     config_of,
@@ -85,20 +86,3 @@ def test_an_address_that_cannot_be_parsed_is_an_invalid_argument(tmp_path: Path)
     backend, _ = paxos_leader(tmp_path)
     request = messages.Reconfigure(MemberAction.ADD, "n2", "n2:no", "n2:port")
     assert answer(Handler(backend, mock.Mock()), request).code is Code.INVALID_ARGUMENT
-
-
-@pytest.mark.parametrize(
-    "asked",
-    [*REQUESTS, messages.Status(), messages.Unwatch(1)],
-    ids=lambda request: type(request).__name__,
-)
-def test_no_request_gets_past_the_policy(asked: messages.Request) -> None:
-    def authorize(principal: Principal, _: messages.Request) -> None:
-        raise Unsupported(f"not for {principal.name}")
-
-    backend = mock.Mock()
-    report = mock.Mock()
-    refusal = answer(Handler(backend, report, authorize), asked, Principal("mallory"))
-    assert refusal.message == "not for mallory"
-    assert backend.method_calls == [mock.call.leader_address()]
-    assert not report.called

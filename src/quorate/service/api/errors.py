@@ -11,6 +11,8 @@ ServiceError
         Compacted
         LeaseExpired
         WrongStore
+        Unauthenticated
+        PermissionDenied
     ResultTruncated         the write has happened
     OutcomeUnknown          the write may have happened
     LockLost
@@ -53,6 +55,11 @@ class Code(enum.IntEnum):
         WRONG_STORE: The request was meant for another store.
         TOO_MANY_KEYS: The command would touch too many keys, or bind too many to one lease.
         RESULT_TRUNCATED: The write was applied, but items are missing from its result.
+        UNAUTHENTICATED: The client's token or certificate is missing, or names no user.
+        PERMISSION_DENIED: The user lacks a right that the request needs.
+        UNKNOWN_USER: The command names a user that does not exist.
+        UNKNOWN_ROLE: The command names a role that does not exist.
+        AUTHENTICATION_OFF: The command is about users, but this store does not authenticate.
     """
 
     NOT_LEADER = 1
@@ -74,6 +81,11 @@ class Code(enum.IntEnum):
     WRONG_STORE = 17
     TOO_MANY_KEYS = 18
     RESULT_TRUNCATED = 19
+    UNAUTHENTICATED = 20
+    PERMISSION_DENIED = 21
+    UNKNOWN_USER = 22
+    UNKNOWN_ROLE = 23
+    AUTHENTICATION_OFF = 24
 
 
 class ServiceError(QuorateError):
@@ -181,6 +193,18 @@ class WrongStore(RequestFailed):
     code = Code.WRONG_STORE
 
 
+class Unauthenticated(RequestFailed):
+    """The client has no valid credential: it is missing, wrong, expired or revoked."""
+
+    code = Code.UNAUTHENTICATED
+
+
+class PermissionDenied(RequestFailed):
+    """The client's user lacks a right that the call needs, or the lease is another user's."""
+
+    code = Code.PERMISSION_DENIED
+
+
 class ResultTruncated(ServiceError):
     """The write was applied, but items that it was to return are missing. Do not repeat it.
 
@@ -277,6 +301,8 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         Compacted,
         LeaseExpired,
         WrongStore,
+        Unauthenticated,
+        PermissionDenied,
     )
 }
 _MESSAGES = {
@@ -286,6 +312,13 @@ _MESSAGES = {
     Code.FUTURE_REVISION: "the store has not reached that revision",
     Code.LEASE_EXPIRED: "the lease has ended",
     Code.WRONG_STORE: "this is another store: the expected one was replaced or restored",
+    Code.PERMISSION_DENIED: "the lease belongs to another user",
+    Code.UNKNOWN_USER: "there is no such user: create it first, with `quorate user set`",
+    Code.UNKNOWN_ROLE: "there is no such role: create it first, with `quorate role set`",
+    Code.AUTHENTICATION_OFF: (
+        "authentication is off here, so there are no users: it needs a cluster whose "
+        "configuration has the table [auth], as `quorate init` writes it"
+    ),
     Code.TOO_MANY_KEYS: (
         "one command may touch, and one lease may have, at most 10,000 keys: work in parts, for "
         "example by deleting with a limit"
@@ -297,8 +330,10 @@ _MESSAGES = {
 def error_for(code: Code, message: str = "") -> ServiceError:
     """The exception for a code. Causes that pass by themselves are all `Unavailable`."""
     message = message or _MESSAGES.get(code, "")
-    if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS):
+    if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS, Code.UNKNOWN_USER, Code.UNKNOWN_ROLE):
         return InvalidArgument(message, code=code)
+    if code is Code.AUTHENTICATION_OFF:
+        return Unsupported(message, code=code)
     if code in _CLASSES:
         return _CLASSES[code](message)
     return Unavailable(message, code=code)

@@ -7,15 +7,18 @@ that the client sent, and is decoded only when it is applied. Version 3.
 from __future__ import annotations
 
 import enum
+import re
 from collections.abc import Iterator
 from typing import Any
 
 import msgspec
 
 from quorate.errors import BadMessage
+from quorate.service.api import users
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_ids import RAISED_TOKEN_MAX
+from quorate.service.api.tokens import HASH_PATTERN
 
 VERSION = 3
 FRAME_BYTES_MAX = 4 << 20
@@ -30,6 +33,7 @@ while they apply a command."""
 OPERATIONS_MAX = 2 * KEYS_MAX
 """The most commands, comparisons and operations in a Write, and the most reads in a Query."""
 LEASE_MS_MAX = 3650 * 86_400_000
+EXPIRES_MAX = 1 << 36
 QUOTA_BYTES_MAX = 1 << 50
 HISTORY_CHANGES_MAX = 250_000
 """The longest history that can be set. A read of the past scans all changes since."""
@@ -50,6 +54,10 @@ RESERVED_PREFIX = b"quorate/"
 that deletes keys to make room may need a lock for that."""
 LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
 """The prefixes of keys that must be bound to a lease; otherwise a lock might never become free."""
+NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/"
+"""The prefixes that are followed by the quoted name of a lock, group or job."""
+NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
+"""The names of users and roles."""
 
 
 class StrictStruct(
@@ -252,9 +260,56 @@ class RaiseTokens(StrictStruct, frozen=True, array_like=True, tag=20, gc=False):
     above: int
 
 
+class SetUser(StrictStruct, frozen=True, array_like=True, tag=30):
+    """Create a user, or replace its roles."""
+
+    user: users.User
+
+
+class RemoveUser(StrictStruct, frozen=True, array_like=True, tag=31, gc=False):
+    """Remove a user and its tokens. Succeeds if there was one."""
+
+    name: str
+
+
+class SetRole(StrictStruct, frozen=True, array_like=True, tag=32):
+    """Create a role, or replace its rights."""
+
+    role: users.Role
+
+
+class RemoveRole(StrictStruct, frozen=True, array_like=True, tag=33, gc=False):
+    """Remove a role, also from its users. Succeeds if there was one."""
+
+    name: str
+
+
+class AddToken(StrictStruct, frozen=True, array_like=True, tag=34, gc=False):
+    """Let the token with this hash name a user, until `expires` (seconds since 1970)."""
+
+    hash: str
+    user: str
+    expires: float | None = None
+
+
+class RevokeToken(StrictStruct, frozen=True, array_like=True, tag=35, gc=False):
+    """Remove a token. Succeeds if there was one."""
+
+    id: str
+
+
+class AdoptRootToken(StrictStruct, frozen=True, array_like=True, tag=36, gc=False):
+    """Make root an administrator with this token, unless the hash was adopted before. Only a
+    replica writes this, with the hash in its configuration."""
+
+    hash: str
+
+
+UserCommand = SetUser | RemoveUser | SetRole | RemoveRole | AddToken | RevokeToken | AdoptRootToken
+
 Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
-    | Grant | KeepAlive | Revoke | TimeToLive | Compact | SetLimits | RaiseTokens
+    | Grant | KeepAlive | Revoke | TimeToLive | Compact | SetLimits | RaiseTokens | UserCommand
 )  # fmt: skip
 
 Result = WriteResult | Code
@@ -305,6 +360,37 @@ def validate(command: Command | Range, depth: int = 0) -> None:
             _validate_number("the quota", command.quota_bytes, QUOTA_BYTES_MAX)
             _validate_number("the history's length", command.history_changes, HISTORY_CHANGES_MAX)
             _validate_number("the history's size", command.history_bytes, QUOTA_BYTES_MAX)
+        case SetUser():
+            _validate_name("a user", command.user.name)
+        case SetRole():
+            _validate_role(command.role)
+        case RemoveRole():
+            _validate_role(users.Role(command.name))
+        case AddToken():
+            _validate_token(command)
+
+
+def _validate_name(kind: str, name: str) -> None:
+    if not re.match(NAME_PATTERN, name, re.ASCII):
+        raise InvalidArgument(
+            f"the name of {kind} has 1 to 64 letters, digits or any of _.@:-, not {name[:80]!r}"
+        )
+
+
+def _validate_role(role: users.Role) -> None:
+    _validate_name("a role", role.name)
+    if role.name == users.ADMIN_ROLE:
+        raise InvalidArgument(f"the role {role.name} is built in, and cannot be changed")
+    validate_bound(max(map(len, (*role.read, *role.write, *role.lock)), default=0))
+    if any(prefix.startswith(RESERVED_PREFIX) for prefix in role.write):
+        raise InvalidArgument("no write right reaches the keys below quorate/: give a lock right")
+
+
+def _validate_token(token: AddToken) -> None:
+    if not re.match(HASH_PATTERN, token.hash):
+        raise InvalidArgument("the hash of a token has 64 hexadecimal digits")
+    if token.expires is not None and not 0 < token.expires < EXPIRES_MAX:
+        raise InvalidArgument(f"a token cannot expire at {token.expires} seconds since 1970")
 
 
 def _validate_put(put: Put) -> None:
@@ -418,7 +504,17 @@ class Info(msgspec.Struct, frozen=True, array_like=True, tag=2, gc=False):
     """The size and the limits of the store, as a StoreInfo."""
 
 
-Read = Get | Range | Info
+class WhoAmI(msgspec.Struct, frozen=True, array_like=True, tag=4, gc=False):
+    """The rights of the client's user, as an Identity. The handler fills in `user`."""
+
+    user: str = ""
+
+
+class ListUsers(msgspec.Struct, frozen=True, array_like=True, tag=5, gc=False):
+    """All users, roles and tokens, as a Directory."""
+
+
+Read = Get | Range | Info | WhoAmI | ListUsers
 
 
 class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
@@ -708,7 +804,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         clients: How many clients are connected.
         clients_max: How many may be.
         linked: The members to which it is connected.
-        digest: A checksum of its keys and values at the slot `applied`.
+        digest: A checksum of its keys, values and users at the slot `applied`.
         scrub: The state of its files.
     """
 

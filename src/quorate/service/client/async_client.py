@@ -20,6 +20,7 @@ from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, prefix_end, seconds
 from quorate.service.client.async_lease import AsyncLease
+from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.operations import (
     Condition,
     HasLeaseId,
@@ -533,6 +534,11 @@ class AsyncClient:
         return AsyncLease(self._service, ttl, id)
 
     # The store as a whole.
+
+    @property
+    def users(self) -> AsyncUsers:
+        """The users, roles and tokens of the cluster."""
+        return AsyncUsers(self._service)
 
     async def info(self, *, timeout: Duration | None = None) -> StoreInfo:
         """Read the id, revision, size and limits of the store.

@@ -21,6 +21,7 @@ from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import Lock
 from quorate.service.client.sync_transaction import Transaction, call_atomically
+from quorate.service.client.sync_users import Users
 from quorate.service.client.sync_watch import ChangeStream
 from quorate.service.config import Members, Where
 
@@ -483,6 +484,11 @@ class Client:
         return Lease(self._loop, self._client.lease(ttl, id=id))
 
     # The store as a whole.
+
+    @property
+    def users(self) -> Users:
+        """The users, roles and tokens of the cluster."""
+        return Users(self._loop, self._client.users)
 
     def info(self, *, timeout: Duration | None = None) -> StoreInfo:
         """Read the id, revision, size and limits of the store.

@@ -19,6 +19,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, Unsupported, error_for
 from quorate.service.config import Config
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
 
 GUESTS_MAX = 8
 """How many members that a replica does not know yet may connect to it."""
@@ -74,6 +75,10 @@ class Backend(abc.ABC):
         config: The configuration of this replica.
         make_node: Creates the node that runs the protocol. It is given this backend, to which the
             node reports.
+
+    Attributes:
+        on_users_changed: Called when the store's users have changed, before any later change is
+            sent to a client.
     """
 
     host_messages: tuple[type[Message], ...] = ()
@@ -82,6 +87,7 @@ class Backend(abc.ABC):
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         self.config = config
         self.machine = StateMachine()
+        self.on_users_changed: Callable[[], None] = lambda: None
         self.node = make_node(self)
 
     # Life cycle.
@@ -109,8 +115,15 @@ class Backend(abc.ABC):
     # Requests of clients.
 
     @abc.abstractmethod
-    def write(self, requester: Requester, write: messages.Write, encoded: bytes) -> None:
-        """Accept a valid batch of writes. `encoded` is the same batch, as it goes into the log."""
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
+        """Accept a valid batch of writes. `encoded` is the same batch, as it goes into the log,
+        together with its `caller` if authentication is on."""
 
     @abc.abstractmethod
     def query(self, requester: Requester, query: messages.Query) -> None:

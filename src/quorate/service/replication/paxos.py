@@ -36,6 +36,7 @@ from quorate.service.replication.state_transfer import StateTransfer
 from quorate.service.replication.watchers import Watchers
 from quorate.service.store.log_entry import decode_entry
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
 
 STALL_CHECK_S = 0.1
 """The interval at which a running round is checked."""
@@ -189,13 +190,19 @@ class PaxosBackend(Backend):
 
     # Requests of clients.
 
-    def write(self, requester: Requester, write: messages.Write, encoded: bytes) -> None:
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
         if not self.serves:
             raise not_leader()
         self._proposals.admit(write)
         if not self._quota.admits(write, len(encoded)):
             raise self._handle_full_disk()
-        self._proposals.add(requester, write, encoded)
+        self._proposals.add(requester, write, encoded, caller)
         self._flush_soon()
 
     def _handle_full_disk(self) -> ServiceError:
@@ -356,15 +363,18 @@ class PaxosBackend(Backend):
         machine.slot = slot
         if value:  # otherwise it is a no-op, with which a new leader filled a gap
             entry = decode_entry(value)
+            users_version = machine.users.version
             outcomes = machine.apply(entry)
             self._lease_clock.synchronize()
             self._proposals.applied(entry, outcomes)
+            if machine.users.version != users_version:
+                self.on_users_changed()
             if self._proposals.ready:
                 self._flush_soon()
         self._watchers.notify()
         self._lease_clock.schedule()
         self._compactor.applied(len(value))
-        self._corruption.applied(slot, machine.keyspace.digest)
+        self._corruption.applied(slot, machine.digest)
         self._release_reads()
 
     def _release_reads(self) -> None:
@@ -384,6 +394,7 @@ class PaxosBackend(Backend):
         self.machine.install(fetched)
         self._lease_clock.synchronize()
         self._membership.adopt(fetched.members)
+        self.on_users_changed()
         self._watchers.abort("")
 
     def on_message(self, peer: NodeId, message: Message) -> None:

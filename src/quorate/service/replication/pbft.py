@@ -24,6 +24,7 @@ from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
 
 CLIENTS_MAX = 1_000
 ANSWER_BYTES_MAX = 1 << 20
@@ -71,7 +72,13 @@ class PbftBackend(Backend):
             leader = replica.group.primary(replica.view)
         return ProtocolStatus(role, leader, str(replica.view), replica.last, replica.stable_seq)
 
-    def write(self, requester: Requester, write: messages.Write, encoded: bytes) -> None:
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
         raise Unsupported(_NO_SINGLE_REPLICA)
 
     def query(self, requester: Requester, query: messages.Query) -> None:

@@ -25,6 +25,7 @@ from quorate.service.api.messages import Refused, Result, Write, Written
 from quorate.service.replication.backend import Requester, clock_ms, not_leader
 from quorate.service.replication.batching import Batcher
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp, encode_entry, new_origin
+from quorate.service.store.users import Caller
 
 QUEUED_BYTES_MAX = 64 << 20
 COMMAND_BYTES = 100
@@ -39,6 +40,7 @@ class _Pending(NamedTuple):
     write: Write
     encoded: bytes
     weight: int  # in bytes
+    caller: Caller | None
 
 
 class Proposals:
@@ -87,10 +89,12 @@ class Proposals:
         if self._queued_bytes > QUEUED_BYTES_MAX:
             raise Overloaded("too many writes are waiting")
 
-    def add(self, requester: Requester, write: Write, encoded: bytes) -> None:
+    def add(
+        self, requester: Requester, write: Write, encoded: bytes, caller: Caller | None = None
+    ) -> None:
         """Queue a write."""
         weight = len(encoded) + COMMAND_BYTES * len(write.commands)
-        self._queue.append(_Pending(requester, write, encoded, weight))
+        self._queue.append(_Pending(requester, write, encoded, weight, caller))
         self._queued_bytes += weight
 
     def delay_s(self, now: float) -> float:
@@ -113,7 +117,9 @@ class Proposals:
             return
         self._begin_round(taken)
         self.propose_store_id()  # the news that this replica leads may not have come yet
-        self._propose(EntryKind.WRITES, self._number, [pending.encoded for pending in taken])
+        batches = [pending.encoded for pending in taken]
+        callers = [pending.caller for pending in taken if pending.caller is not None]
+        self._propose(EntryKind.WRITES, self._number, batches, callers)
 
     def propose_tick(self) -> None:
         """Propose an entry that only advances the store's time, unless another is in flight."""
@@ -139,9 +145,15 @@ class Proposals:
         if not self._changed_store_id and self._is_restored_copy():
             self._propose(EntryKind.NEW_STORE_ID)
 
-    def _propose(self, kind: EntryKind, number: int = 0, batches: Sequence[bytes] = ()) -> None:
+    def _propose(
+        self,
+        kind: EntryKind,
+        number: int = 0,
+        batches: Sequence[bytes] = (),
+        callers: Sequence[Caller] = (),
+    ) -> None:
         now_ms, stamp = self._read_clock()
-        value = encode_entry(kind, self._origin, now_ms, stamp, number, batches)
+        value = encode_entry(kind, self._origin, now_ms, stamp, number, batches, callers)
         self._submit(multi_paxos.Propose(value))
 
     def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
@@ -155,7 +167,7 @@ class Proposals:
         answered = self._proposed  # empty after `abort`
         self._proposed = []
         self.in_flight = False
-        for (requester, write, _, _), outcome in zip(answered, outcomes, strict=False):
+        for (requester, write, _, _, _), outcome in zip(answered, outcomes, strict=False):
             if isinstance(outcome, RequestFailed):
                 if outcome.code is Code.OVERLOADED:
                     self._purge_sessions()

@@ -1,34 +1,28 @@
 """The one way into a replica: every request of a client is authorized, admitted and submitted here.
 
 The handler knows no sockets and no framing. Each wire protocol is an adapter in front of it, which
-finds out who the client is, and turns what it sends into typed requests; see `native.py`.
+collects the client's credentials, and turns what it sends into typed requests; see `native.py`.
 """
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable
+from functools import partial
 
-import msgspec
+from msgspec.structs import replace
 
 from quorate._util.tasks import TaskSet
 from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import InvalidArgument, ServiceError
-from quorate.service.replication.backend import Backend, Requester
-
-
-class Principal(msgspec.Struct, frozen=True):
-    """Who makes a request, as far as the adapter has verified it."""
-
-    name: str
-
-
-ANONYMOUS = Principal("anonymous")
-"""A client that has not been authenticated."""
-
-
-def allow_all(principal: Principal, request: messages.Request) -> None:
-    """The policy under which anyone who can connect may do anything."""
+from quorate.service.api.errors import (
+    InvalidArgument,
+    PermissionDenied,
+    ServiceError,
+    Unauthenticated,
+)
+from quorate.service.replication.backend import Backend, Requester, not_leader
+from quorate.service.server.auth import Authenticator, Client, Principal
 
 
 class Handler:
@@ -37,24 +31,19 @@ class Handler:
     Args:
         backend: Orders and executes the requests.
         report: Returns the answer to a Status request.
-        authorize: Raises ServiceError if a principal may not make a request.
 
     Attributes:
         cluster: The name of the cluster.
         node: The name of this replica.
     """
 
-    def __init__(
-        self,
-        backend: Backend,
-        report: Callable[[], messages.Report],
-        authorize: Callable[[Principal, messages.Request], None] = allow_all,
-    ) -> None:
+    def __init__(self, backend: Backend, report: Callable[[], messages.Report]) -> None:
         self.cluster = backend.config.cluster
         self.node = backend.config.node
         self._backend = backend
         self._report = report
-        self._authorize = authorize
+        auth = backend.config.auth
+        self._auth = None if auth is None else Authenticator(backend, auth)
         self._tasks = TaskSet()
 
     @property
@@ -66,32 +55,46 @@ class Handler:
         """Where clients should go instead of here; "" if this replica leads or knows no leader."""
         return self._backend.leader_address()
 
+    def connected(self, principal: Principal, client: Client) -> None:
+        """Note a client's credentials, so that it is disconnected when they end, even if it is
+        idle. Invalid ones are refused with its requests."""
+        if self._auth is not None:
+            with contextlib.suppress(Unauthenticated):
+                self._auth.track(client, principal, self._auth.authenticate(principal))
+
     def handle(
         self,
         principal: Principal,
         request: messages.Request,
-        requester: Requester,
+        requester: Client,
         encoded: bytes | None = None,
     ) -> None:
         """Take a request. Its answer or refusal goes to `requester`, now or later.
 
         Args:
-            principal: Who makes the request.
+            principal: The client's credentials. They are the same for all requests of `requester`.
             request: The request.
             requester: The way back to the client.
             encoded: The request as msgpack, if the adapter has that anyway. A write then goes into
                 the log without being encoded again.
         """
         try:
-            self._authorize(principal, request)
+            access = None
+            if self._auth is not None:
+                access = self._auth.authenticate(principal)
+                self._auth.track(requester, principal, access)
+            if type(request) is messages.Write or type(request) is messages.Query:
+                request.validate()
+            if access is not None:
+                access.rights.check(request)
             match request:
                 case messages.Write():
-                    request.validate()
-                    self._backend.write(
-                        requester, request, encoded or messages.encode_body(request)
-                    )
+                    encoded = encoded or messages.encode_body(request)
+                    caller = None if access is None else access.caller
+                    self._backend.write(requester, request, encoded, caller)
                 case messages.Query():
-                    request.validate()
+                    if access is not None:
+                        request = _asked_by(access.caller.user, request)
                     self._backend.query(requester, request)
                 case messages.Watch():
                     self._backend.watch(requester, request)
@@ -102,19 +105,45 @@ class Handler:
                         self._backend.scrub()
                     requester.send(self._report())
                 case messages.ReadSnapshot():
+                    if access is not None and not self.leads:  # it may have missed a revocation
+                        raise not_leader()
                     self._backend.read_snapshot(requester)
                 case messages.Reconfigure():
                     self._tasks.spawn(self._reconfigure(request, requester))
+        except (Unauthenticated, PermissionDenied) as error:
+            self._deny(principal, request, requester, error)
         except ServiceError as error:
             self._refuse(request, requester, error)
 
-    def disconnected(self, requester: Requester) -> None:
+    def disconnected(self, requester: Client) -> None:
         """Drop the reads and watches of a client that has gone. Its writes go on."""
         self._backend.forget(requester)
+        if self._auth is not None:
+            self._auth.forget(requester)
 
     async def stop(self) -> None:
-        """Stop waiting for changes of members."""
+        """Stop waiting for changes of members, and for tokens to expire."""
+        if self._auth is not None:
+            self._auth.stop()
         await self._tasks.cancel()
+
+    def _deny(
+        self, principal: Principal, request: messages.Request, client: Client, error: ServiceError
+    ) -> None:
+        assert self._auth is not None
+        if not isinstance(request, messages.Status):
+            # Until then only the refusal is kept, and not the request, which may be large.
+            refusal = messages.Refused.of(request, error)
+            self._auth.confirm(principal, error, partial(self._send_refusal, refusal, client))
+        elif self._auth.is_new_root(principal):  # a new cluster may not have a leader yet
+            client.send(self._report())
+        else:  # each replica answers for itself, by what it knows
+            self._auth.log_refusal(principal, error)
+            self._refuse(request, client, error)
+
+    def _send_refusal(self, refusal: messages.Refused, client: Client, error: ServiceError) -> None:
+        leader = self.leader_address()
+        client.send(replace(refusal, code=error.code, message=str(error), leader=leader))
 
     async def _reconfigure(self, request: messages.Reconfigure, requester: Requester) -> None:
         try:
@@ -128,3 +157,11 @@ class Handler:
 
     def _refuse(self, request: messages.Request, requester: Requester, error: ServiceError) -> None:
         requester.send(messages.Refused.of(request, error, self.leader_address()))
+
+
+def _asked_by(user: str, query: messages.Query) -> messages.Query:
+    """The query, with this user in each WhoAmI."""
+    if messages.WhoAmI not in map(type, query.reads):
+        return query
+    reads = [messages.WhoAmI(user) if type(it) is messages.WhoAmI else it for it in query.reads]
+    return messages.Query(query.id, reads)

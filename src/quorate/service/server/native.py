@@ -19,7 +19,8 @@ from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
 from quorate.service.config import Address, client_address
 from quorate.service.replication.backend import clock_ms
-from quorate.service.server.handler import ANONYMOUS, Handler
+from quorate.service.server.auth import Principal
+from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 
 log = logging.getLogger(__name__)
@@ -42,6 +43,7 @@ class Connection(asyncio.Protocol):
         self._connections = connections
         self._frames = messages.FrameReader()
         self._transport: asyncio.Transport | None = None
+        self._principal: Principal | None = None  # fixed by the first greeting or request
 
     # Events of the transport.
 
@@ -86,7 +88,7 @@ class Connection(asyncio.Protocol):
                 elif type(message) is messages.Hello:
                     self._on_hello(message)
                 else:
-                    self._handler.handle(ANONYMOUS, message, self, body)
+                    self._handler.handle(self._principal or self._identify(), message, self, body)
         except (BadMessage, msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
             self._connections.warn("a client sent an invalid request and was disconnected")
             self._reject(InvalidArgument(f"bad frame: {error}"))
@@ -103,6 +105,22 @@ class Connection(asyncio.Protocol):
                 self._connections.start_relay(self, client_address(leader))
             else:
                 self.close()  # the client will ask again
+        elif self._principal is None:
+            self._identify(hello.token)
+
+    def _identify(self, token: str = "") -> Principal:
+        """Collect the client's credentials. The handler decides what they are worth."""
+        certificate = None
+        peer = None
+        if self._transport is not None:
+            certificate = self._transport.get_extra_info("peercert")  # only if it was verified
+            peer = self._transport.get_extra_info("peername")
+        subject = dict(field for part in (certificate or {}).get("subject", ()) for field in part)
+        self._principal = Principal.of(
+            token=token, common_name=subject.get("commonName", ""), address=peer[0] if peer else ""
+        )
+        self._handler.connected(self._principal, self)
+        return self._principal
 
     def _reject(self, error: ServiceError) -> None:
         self.send(messages.Refused.of_frame(error))

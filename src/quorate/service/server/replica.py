@@ -169,7 +169,7 @@ class Server:
             clients=len(self.connections),
             clients_max=self.connections.limit,
             linked=sorted(transport.peers & transport.linked),
-            digest=machine.keyspace.digest,
+            digest=machine.digest,
             scrub=self.backend.scrub_status(),
         )
 

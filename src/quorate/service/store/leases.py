@@ -15,12 +15,14 @@ LEASED_KEY_BYTES = 100
 
 
 class Lease(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
-    """A lease, whose keys are deleted when the store's time reaches `expires_ms`."""
+    """A lease, whose keys are deleted when the store's time reaches `expires_ms`. Its `owner` is
+    the user that granted it, if clients are authenticated."""
 
     id: int
     ttl_ms: int
     expires_ms: int
     ends_with_keys: bool
+    owner: str = ""
 
 
 class Leases:
@@ -68,11 +70,13 @@ class Leases:
         """How many keys a lease has."""
         return len(self._keys.get(id, ()))
 
-    def grant(self, ttl_ms: int, now_ms: int, store_id: int, *, ends_with_keys: bool) -> int:
+    def grant(
+        self, ttl_ms: int, now_ms: int, store_id: int, *, ends_with_keys: bool, owner: str = ""
+    ) -> int:
         """Begin a lease, and return its id."""
         id = (self.last_id or store_id) + 1
         self.last_id = id
-        self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys)
+        self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner)
         self._by_expiry.add((now_ms + ttl_ms, id))
         self.memory_bytes += LEASE_BYTES
         return id

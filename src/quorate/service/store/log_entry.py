@@ -12,6 +12,7 @@ import msgspec
 from quorate.errors import StorageError
 from quorate.service.api.messages import Write
 from quorate.service.api.store_ids import RANDOM_BITS
+from quorate.service.store.users import Caller
 
 _EPOCH_S = 1_577_836_800
 """The start of 2020. Counting from there, 40 bits of milliseconds last until 2054."""
@@ -63,6 +64,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
         batches: The writes, as clients sent them.
         kind: What the entry does.
         stamp: How `now_ms` was measured.
+        callers: For whom each batch was admitted. Empty if authentication is off.
     """
 
     origin: int
@@ -71,6 +73,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
     batches: list[Write]
     kind: EntryKind = EntryKind.WRITES
     stamp: Stamp = Stamp()
+    callers: list[Caller] = []
 
 
 def new_origin() -> int:
@@ -91,9 +94,11 @@ def encode_entry(
     stamp: Stamp,
     number: int = 0,
     batches: Sequence[bytes] = (),
+    callers: Sequence[Caller] = (),
 ) -> bytes:
     """The value of the log for an Entry whose batches are already encoded."""
-    return _encoder.encode((origin, number, now_ms, list(map(msgspec.Raw, batches)), kind, stamp))
+    encoded = list(map(msgspec.Raw, batches))
+    return _encoder.encode((origin, number, now_ms, encoded, kind, stamp, callers))
 
 
 def decode_entry(value: bytes) -> Entry:

@@ -1,4 +1,4 @@
-"""The replicated state machine: it applies commands to keys, leases and sessions.
+"""The replicated state machine: it applies commands to keys, leases, sessions and users.
 
 Its state depends only on the log: not on clocks, random numbers or the order of hashes. Its time is
 the time that leaders write into the log.
@@ -8,15 +8,16 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Iterable, Iterator
-from itertools import chain
-from typing import Any
+from itertools import chain, zip_longest
+from typing import Any, get_args
 
 import msgspec
 
 from quorate.service.api import messages, store_ids
-from quorate.service.api.errors import Code, RequestFailed
+from quorate.service.api.errors import Code, Overloaded, RequestFailed
 from quorate.service.api.messages import Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
+from quorate.service.api.users import Directory, Identity
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor
 from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
@@ -27,6 +28,7 @@ from quorate.service.store.leases import Lease, Leases
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.sessions import Details, Session, Sessions
 from quorate.service.store.transaction import Transaction
+from quorate.service.store.users import Caller, Users
 
 STORE_BYTES_MAX = 4 << 30
 """The quota of a new store."""
@@ -53,6 +55,7 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     quota_bytes: int
     history_changes: int
     history_bytes: int
+    users: Users
 
 
 class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -80,6 +83,7 @@ class StateMachine:
         stamp: How it was measured, unless leases may have been renewed since.
         store_id: Tells this store from any other, including its restored copies.
         quota_bytes: The memory for keys, values and leases beyond which the store may not grow.
+        user: The user whose batch is being applied; "" if authentication is off.
     """
 
     def __init__(self) -> None:
@@ -92,12 +96,20 @@ class StateMachine:
         self.keyspace = Keyspace()
         self.leases = Leases()
         self.sessions = Sessions()
+        self.users = Users()
+        self.user = ""
+        self._caller: Caller | None = None  # of the batch that is being applied
         self._budget = Budget()  # of the entry that is being applied
 
     @property
     def revision(self) -> int:
         """The revision of the latest change to a key."""
         return self.keyspace.revision
+
+    @property
+    def digest(self) -> int:
+        """A checksum of all changes to keys and users, which replicas compare."""
+        return self.keyspace.digest ^ self.users.digest
 
     @property
     def used_bytes(self) -> int:
@@ -125,9 +137,9 @@ class StateMachine:
         self._expire_leases()
         budget = Budget()
         outcomes: list[list[Result] | RequestFailed] = []
-        for batch in entry.batches:
+        for batch, caller in zip_longest(entry.batches, entry.callers):
             try:
-                outcomes.append(self.write(batch, budget=budget))
+                outcomes.append(self.write(batch, budget=budget, caller=caller))
             except RequestFailed as error:
                 outcomes.append(error)
         return outcomes
@@ -153,8 +165,8 @@ class StateMachine:
         self.leases.last_id = max(self.leases.last_id, store_id)
 
     def start_afresh(self, origin: int) -> None:
-        """Turn a backup into a store of its own. It keeps the keys, but ends the sessions, locks
-        and group memberships, whose owners have gone on without it."""
+        """Turn a backup into a store of its own. It keeps keys and users, but ends the sessions,
+        locks and group memberships, whose owners have gone on without it."""
         self._change_store_id(origin)
         self.sessions = Sessions()
         self.stamp = Stamp()  # other leases go on with the time that they had left
@@ -164,28 +176,45 @@ class StateMachine:
                 self._end_lease(id, Budget())
 
     def write(
-        self, batch: messages.Write, owner: str = "", budget: Budget | None = None
+        self,
+        batch: messages.Write,
+        owner: str = "",
+        budget: Budget | None = None,
+        caller: Caller | None = None,
     ) -> list[Result]:
         """Apply a valid batch of commands, each at most once, and return their results.
 
-        Batches that are applied without a pause in between share a `budget`.
+        Batches that are applied without a pause in between share a `budget`. If a user was
+        authenticated, `caller` says for whom the batch was admitted, and replaces `owner`.
 
         Raises:
-            RequestFailed: If its session is unknown, is not `owner`'s, or cannot begin.
+            RequestFailed: If its session is unknown, is not `owner`'s, or cannot begin; or if the
+                user has lost a right or token since the batch was admitted.
         """
+        self._caller = caller
+        self.user = "" if caller is None else caller.user
+        if caller is not None:
+            if not self.users.is_current(caller):  # the client sends it again, to a new check
+                raise Overloaded("the user's rights have changed meanwhile")
+            owner = caller.user
         self._budget = budget or Budget()
         return self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
+
+    def is_foreign(self, lease: int) -> bool:
+        """Whether a live lease belongs to another user. To administrators, none does."""
+        user = self.user
+        return bool(user) and self.leases[lease].owner != user and not self.users.is_admin(user)
 
     # Reads.
 
     def read(
         self, query: messages.Read, page_bytes: int = messages.PAGE_BYTES
-    ) -> StoredItem | RangeResult | StoreInfo | Code | None:
+    ) -> StoredItem | RangeResult | StoreInfo | Identity | Directory | Code | None:
         """The result of a valid read, or why there is none."""
         if isinstance(query, messages.Get):
             return self.keyspace.get(query.key)
-        if isinstance(query, messages.Info):
-            return self._info()
+        if not isinstance(query, messages.Range):
+            return self._describe(query)
         if query.revision is not None and (code := self.check_revision(query.revision)):
             return code
         return self.read_range(query, page_bytes)
@@ -203,6 +232,17 @@ class StateMachine:
             return RangeResult((), False, self.keyspace.count(query), revision, self.store_id)
         items, more = self.keyspace.page(query, page_bytes)
         return RangeResult(tuple(items), more, len(items), revision, self.store_id)
+
+    def _describe(
+        self, query: messages.Info | messages.WhoAmI | messages.ListUsers
+    ) -> StoreInfo | Identity | Directory:
+        match query:
+            case messages.Info():
+                return self._info()
+            case messages.WhoAmI():
+                return self.users.identity(query.user) if query.user else Identity("", admin=True)
+            case messages.ListUsers():
+                return self.users.directory()
 
     def _info(self) -> StoreInfo:
         history = self.keyspace.history
@@ -259,24 +299,34 @@ class StateMachine:
         if not self.has_room(reserved=True):
             return Code.STORE_FULL
         lease = self.leases.grant(
-            grant.ttl_ms, self.now_ms, self.store_id, ends_with_keys=grant.ends_with_keys
+            grant.ttl_ms,
+            self.now_ms,
+            self.store_id,
+            ends_with_keys=grant.ends_with_keys,
+            owner=self.user,
         )
         return self._result(lease=lease)
 
     def _keep_alive(self, command: messages.KeepAlive) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
+        if self.is_foreign(command.lease):
+            return Code.PERMISSION_DENIED
         self.leases.keep_alive(command.lease, self.now_ms)
         return self._result()
 
     def _time_to_live(self, command: messages.TimeToLive) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
+        if self.is_foreign(command.lease):
+            return Code.PERMISSION_DENIED
         return self._result(ttl_ms=max(self.leases[command.lease].expires_ms - self.now_ms, 0))
 
     def _revoke(self, command: messages.Revoke) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
+        if self.is_foreign(command.lease):
+            return Code.PERMISSION_DENIED
         if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
             return Code.OVERLOADED
         self._end_lease(command.lease, self._budget)
@@ -306,6 +356,12 @@ class StateMachine:
         history.trim()
         return self._result()
 
+    def _change_users(self, command: messages.UserCommand) -> Result:
+        if self._caller is None:  # otherwise anybody could plant a token for the day it is on
+            return Code.AUTHENTICATION_OFF
+        outcome = self.users.apply(command)
+        return outcome if isinstance(outcome, Code) else self._result(outcome)
+
     # Snapshots.
 
     @contextlib.contextmanager
@@ -327,6 +383,7 @@ class StateMachine:
             quota_bytes=self.quota_bytes,
             history_changes=history.changes_max,
             history_bytes=history.bytes_max,
+            users=self.users.copy(),
         )
         leases = _lease_chunks(self.leases.snapshot())
         undo = _undo_chunks(history.after(history.compacted))
@@ -368,6 +425,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.Compact: StateMachine._compact,
     messages.SetLimits: StateMachine._set_limits,
     messages.RaiseTokens: StateMachine._raise_tokens,
+    **dict.fromkeys(get_args(messages.UserCommand), StateMachine._change_users),
     # These three matter only to the session, which has dealt with them.
     messages.OpenSession: lambda *_: _SUCCEEDED,
     messages.CloseSession: lambda *_: _SUCCEEDED,
@@ -438,6 +496,7 @@ class Restorer:
             self._leases[id] = Lease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
         machine.leases = Leases(self._leases.values(), self._leased_keys, header.last_lease_id)
         machine.sessions = Sessions(header.sessions, header.details)
+        machine.users = header.users.copy()
         return machine
 
     def _history(self) -> History:

@@ -50,6 +50,10 @@ class Machine(Protocol):
     leases: Leases
     store_id: int
     now_ms: int
+    user: str
+
+    def is_foreign(self, lease: int) -> bool:
+        """Whether a live lease belongs to another user."""
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow."""
@@ -133,6 +137,8 @@ class Transaction:
             return
         if put.lease not in self._leases:
             raise error_for(Code.LEASE_EXPIRED)
+        if self._machine.is_foreign(put.lease):
+            raise error_for(Code.PERMISSION_DENIED)
         old = None if put.sequential else self._keyspace.get(put.key)
         if old is None or old[4] != put.lease:
             gained = self._planned_keys.get(put.lease, 0) + 1
@@ -180,7 +186,11 @@ class Transaction:
         granted = 0
         if put.ttl_ms:
             granted = self._leases.grant(
-                put.ttl_ms, machine.now_ms, machine.store_id, ends_with_keys=True
+                put.ttl_ms,
+                machine.now_ms,
+                machine.store_id,
+                ends_with_keys=True,
+                owner=machine.user,
             )
             self._granted = granted
         lease = granted or put.lease

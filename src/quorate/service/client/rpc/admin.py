@@ -44,6 +44,8 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
 async def status(endpoint: str, timeout_s: float = STATUS_TIMEOUT_S) -> messages.Report:
     """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
     report = await send_request(endpoint, messages.Status(), timeout_s)
+    if isinstance(report, messages.Refused):
+        raise report.error()
     assert isinstance(report, messages.Report)
     return report
 

@@ -295,6 +295,9 @@ class Dispatcher:
         if refusal.code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
             self._session.on_refused(refusal)
             self.loop.call_later(RETRY_S, self._resend, link, numbers)
+        elif refusal.code is Code.UNAUTHENTICATED:
+            self._session.on_unauthenticated(refusal)
+            self._flush()  # the window has room again
         elif refusal.count > 1:  # one of them may be the cause: send each alone
             self._session.on_refused(refusal)
             for number in numbers:

@@ -21,6 +21,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.api.users import Identity
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
@@ -256,6 +257,10 @@ class ServiceHandle:
         """End a watch."""
         if self._dispatcher is not None:
             self._dispatcher.end_watch(watch)
+
+    async def whoami(self, timeout: Duration | None = None) -> Identity:
+        """The client's user and its rights."""
+        return msgspec.convert(await self.read(messages.WhoAmI(), timeout), Identity)
 
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970."""

@@ -311,6 +311,18 @@ class Session:
                     call.settle(Code.ABANDONED)
                 call.command = messages.NoOp()
 
+    def on_unauthenticated(self, message: messages.Refused) -> None:
+        """End the calls of a frame for good: the leader would not even accept `NoOp` in their
+        place. If one was sent before, while the credential was valid, it may have happened."""
+        self.on_refused(message)
+        for number in range(message.id, message.id + message.count):
+            if (call := self._sent.pop(number, None)) is not None:
+                self._unanswered_bytes -= call.size
+                if call.in_flight <= 0 and call.outcome is None:
+                    call.fail(message.error())
+                else:
+                    call.fail(_error_without_result(call, message.message))
+
     def restart(self, now: float) -> None:
         """Begin a new session, because replicas have forgotten this one. It takes over the calls
         that certainly had no effect."""

@@ -1,0 +1,193 @@
+"""Which rights each request needs. A request that is not listed here is refused."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Callable, Iterable
+from typing import Any
+from urllib.parse import quote
+
+from quorate.service.api import messages
+from quorate.service.api.errors import PermissionDenied
+from quorate.service.api.messages import LEASED_PREFIXES, NAMED_PREFIXES, RESERVED_PREFIX
+from quorate.service.api.users import Identity
+from quorate.service.api.values import prefix_end
+
+_AFTER_ALL_KEYS = b"\xff" * (messages.KEY_BYTES_MAX + 2)
+_Span = tuple[bytes, bytes]
+"""The first key of a range, and the key after it."""
+
+
+def _span(prefix: bytes) -> _Span:
+    return prefix, prefix_end(prefix) or _AFTER_ALL_KEYS
+
+
+def _without_reserved(span: _Span) -> list[_Span]:
+    start, end = span
+    reserved_start, reserved_end = _span(RESERVED_PREFIX)
+    return [(start, min(end, reserved_start)), (max(start, reserved_end), end)]
+
+
+class KeySet:
+    """A union of ranges of keys."""
+
+    def __init__(self, spans: Iterable[_Span]) -> None:
+        self._starts: list[bytes] = []
+        self._ends: list[bytes] = []
+        for start, end in sorted(span for span in spans if span[0] < span[1]):
+            if self._ends and start <= self._ends[-1]:
+                self._ends[-1] = max(self._ends[-1], end)
+            else:
+                self._starts.append(start)
+                self._ends.append(end)
+
+    def covers(self, key: bytes, end: bytes | None = None) -> bool:
+        """Whether it has a key, or all keys from there up to `end` (b"": no end)."""
+        index = bisect_right(self._starts, key) - 1
+        if index < 0 or key >= self._ends[index]:
+            return False
+        return end is None or (end or _AFTER_ALL_KEYS) <= self._ends[index]
+
+
+class Rights:
+    """The rights of one user, in a form that is quick to check."""
+
+    def __init__(self, identity: Identity) -> None:
+        self.identity = identity
+        named = [
+            namespace + quote(name, safe="").encode()
+            for name in identity.lock
+            for namespace in NAMED_PREFIXES
+        ]
+        queues = [prefix for prefix in named if prefix.startswith(LEASED_PREFIXES)]
+        records = [prefix for prefix in named if not prefix.startswith(LEASED_PREFIXES)]
+        plain = [part for prefix in identity.write for part in _without_reserved(_span(prefix))]
+        self._readable = KeySet(map(_span, (*identity.read, *named)))
+        self._writable = KeySet((*plain, *map(_span, records)))
+        # A queue can only be joined. A key leaves it with its lease, so that no user can take a
+        # lock away from another.
+        self._joinable = KeySet(map(_span, queues))
+
+    def check(self, request: Any) -> None:
+        """Raise PermissionDenied unless the user may make a valid request, or part of one."""
+        _RULES.get(type(request), Rights._nobody)(self, request)
+
+    # Rules for whole kinds of requests.
+
+    def _anybody(self, request: Any) -> None:
+        pass
+
+    def _admins(self, request: Any) -> None:
+        if not self.identity.admin:
+            raise self._denied("do this: it needs the role admin")
+
+    def _nobody(self, request: Any) -> None:
+        raise self._denied(f"send {type(request).__name__}")
+
+    # Requests with parts.
+
+    def _write(self, write: messages.Write) -> None:
+        for command in write.commands:
+            self.check(command)
+
+    def _query(self, query: messages.Query) -> None:
+        for read in query.reads:
+            self.check(read)
+
+    def _txn(self, txn: messages.Txn) -> None:
+        for part in (*txn.compares, *txn.success, *txn.failure):
+            self.check(part)
+
+    def _status(self, status: messages.Status) -> None:
+        if status.scrub:
+            self._admins(status)
+
+    # Keys.
+
+    def _put(self, put: messages.Put) -> None:
+        if not (put.sequential and self._joinable.covers(put.key)):
+            self._require_write(put.key, None)
+        if put.previous or put.sequential:  # the position in a queue counts other keys
+            self._require_read(put.key, None)
+
+    def _delete(self, delete: messages.Delete) -> None:
+        self._require_write(delete.key, delete.end)
+        if delete.previous:
+            self._require_read(delete.key, delete.end)
+
+    def _compare(self, compare: messages.Compare) -> None:
+        self._require_read(compare.key, compare.end)
+
+    def _get(self, get: messages.Get) -> None:
+        if get.key:  # the empty key cannot exist: clients read it to wait for earlier writes
+            self._require_read(get.key, None)
+
+    def _range(self, request: messages.Range | messages.Watch) -> None:
+        self._require_read(request.start, request.end)
+
+    def _require_read(self, key: bytes, end: bytes | None) -> None:
+        if not (self.identity.admin or self._readable.covers(key, end)):
+            raise self._denied_keys("read", key, end)
+
+    def _require_write(self, key: bytes, end: bytes | None) -> None:
+        if not (self.identity.admin or self._writable.covers(key, end)):
+            raise self._denied_keys("write", key, end)
+
+    def _denied_keys(self, verb: str, key: bytes, end: bytes | None) -> PermissionDenied:
+        if end is None:
+            what = f"the key {_shown(key)}"
+        elif end == prefix_end(key):
+            what = f"all keys that begin with {_shown(key)}" if key else "all keys"
+        else:
+            what = f"all keys from {_shown(key)} to {_shown(end) if end else 'the last'}"
+        if key.startswith(NAMED_PREFIXES):
+            what += ": locks, groups and jobs need the lock right for their names"
+        return self._denied(f"{verb} {what}")
+
+    def _denied(self, action: str) -> PermissionDenied:
+        return PermissionDenied(f"user {self.identity.user} may not {action}")
+
+
+def _shown(key: bytes) -> str:
+    return repr(key[:200].decode(errors="backslashreplace"))
+
+
+_RULES: dict[type, Callable[[Rights, Any], None]] = {
+    messages.Write: Rights._write,
+    messages.Query: Rights._query,
+    messages.Watch: Rights._range,
+    messages.Unwatch: Rights._anybody,
+    messages.Status: Rights._status,
+    messages.Reconfigure: Rights._admins,
+    messages.ReadSnapshot: Rights._admins,
+    # Reads.
+    messages.Get: Rights._get,
+    messages.Range: Rights._range,
+    messages.Info: Rights._anybody,
+    messages.WhoAmI: Rights._anybody,
+    messages.ListUsers: Rights._admins,
+    # Commands on keys.
+    messages.Put: Rights._put,
+    messages.Delete: Rights._delete,
+    messages.Txn: Rights._txn,
+    messages.Compare: Rights._compare,
+    # The store checks the owners of sessions and leases: they may not exist yet at this point.
+    messages.OpenSession: Rights._anybody,
+    messages.CloseSession: Rights._anybody,
+    messages.NoOp: Rights._anybody,
+    messages.Grant: Rights._anybody,
+    messages.KeepAlive: Rights._anybody,
+    messages.Revoke: Rights._anybody,
+    messages.TimeToLive: Rights._anybody,
+    # Commands on the store as a whole.
+    messages.Compact: Rights._admins,
+    messages.SetLimits: Rights._admins,
+    messages.RaiseTokens: Rights._admins,
+    messages.SetUser: Rights._admins,
+    messages.RemoveUser: Rights._admins,
+    messages.SetRole: Rights._admins,
+    messages.RemoveRole: Rights._admins,
+    messages.AddToken: Rights._admins,
+    messages.RevokeToken: Rights._admins,
+    messages.AdoptRootToken: Rights._nobody,
+}

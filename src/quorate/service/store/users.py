@@ -1,0 +1,161 @@
+"""The users, roles and tokens of a store. They are replicated like keys, but no range reaches them.
+
+Rights are not checked here, but before a write goes into the log; see `server/auth.py`.
+"""
+
+from __future__ import annotations
+
+from zlib import crc32
+
+import msgspec
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Code
+from quorate.service.api.tokens import token_id
+from quorate.service.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity, Role, Token, User
+
+
+class Caller(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
+    """The user for whom a write was admitted, and the version of that user's rights at the time."""
+
+    user: str
+    version: int
+
+
+REPLICA = Caller("", 0)
+"""The caller of a replica's own writes. No user has this name."""
+
+
+class Users(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
+    """All users, roles and tokens.
+
+    Attributes:
+        users: The users by name.
+        roles: The roles by name, without the built-in one.
+        tokens: The tokens by their hashes.
+        root_hashes: The hashes that were adopted from a configuration, oldest first. Each counts
+            once, so that a revoked token stays revoked although it is still in the file.
+        version: The number of changes so far.
+        user_versions: For each user, the latest change that may have taken something away.
+        digest: A checksum of all changes so far.
+    """
+
+    users: dict[str, User] = {}
+    roles: dict[str, Role] = {}
+    tokens: dict[str, Token] = {}
+    root_hashes: list[str] = []
+    version: int = 0
+    user_versions: dict[str, int] = {}
+    digest: int = 0
+
+    def copy(self) -> Users:
+        """A copy that later commands do not change."""
+        return msgspec.msgpack.decode(msgspec.msgpack.encode(self), type=Users)
+
+    # Reads.
+
+    def caller(self, name: str) -> Caller:
+        """The caller of a write that is admitted now for this user."""
+        return Caller(name, self.user_versions.get(name, 0))
+
+    def is_current(self, caller: Caller) -> bool:
+        """Whether the user still has every right and token that it had then."""
+        return self.user_versions.get(caller.user, 0) == caller.version
+
+    def is_admin(self, name: str) -> bool:
+        """Whether a user exists, and may do anything."""
+        return name in self.users and ADMIN_ROLE in self.users[name].roles
+
+    def identity(self, name: str) -> Identity:
+        """The rights of a user. An unknown one has none."""
+        user = self.users.get(name, User(name))
+        roles = [self.roles[role] for role in user.roles if role != ADMIN_ROLE]
+        return Identity(
+            name,
+            admin=ADMIN_ROLE in user.roles,
+            read=tuple(sorted({prefix for role in roles for prefix in role.read})),
+            write=tuple(sorted({prefix for role in roles for prefix in role.write})),
+            lock=tuple(sorted({prefix for role in roles for prefix in role.lock})),
+        )
+
+    def directory(self) -> Directory:
+        """Everything that administrators may see, which excludes the hashes."""
+        return Directory(
+            [self.users[name] for name in sorted(self.users)],
+            [self.roles[name] for name in sorted(self.roles)],
+            sorted(self.tokens.values(), key=lambda token: token.user),
+        )
+
+    # Commands.
+
+    def apply(self, command: messages.UserCommand) -> bool | Code:
+        """Apply a valid command. Returns whether it found what it was to remove, or an error."""
+        self.version += 1
+        self.digest = crc32(messages.encode_body(command), self.digest)
+        match command:
+            case messages.SetUser():
+                return self._set_user(command.user)
+            case messages.RemoveUser():
+                return self._remove_user(command.name)
+            case messages.SetRole():
+                return self._set_role(command.role)
+            case messages.RemoveRole():
+                return self._remove_role(command.name)
+            case messages.AddToken():
+                return self._add_token(command.hash, command.user, command.expires)
+            case messages.RevokeToken():
+                return self._revoke_token(command.id)
+            case messages.AdoptRootToken():
+                return self._adopt_root_token(command.hash)
+
+    def _set_user(self, user: User) -> bool | Code:
+        if any(role != ADMIN_ROLE and role not in self.roles for role in user.roles):
+            return Code.UNKNOWN_ROLE
+        self.users[user.name] = user
+        self._invalidate(user.name)
+        return True
+
+    def _remove_user(self, name: str) -> bool:
+        self.tokens = {hash: token for hash, token in self.tokens.items() if token.user != name}
+        self.user_versions.pop(name, None)
+        return self.users.pop(name, None) is not None
+
+    def _set_role(self, role: Role) -> bool:
+        self.roles[role.name] = role
+        for user in self._users_with(role.name):
+            self._invalidate(user.name)
+        return True
+
+    def _remove_role(self, name: str) -> bool:
+        for user in self._users_with(name):
+            self._set_user(User(user.name, tuple(role for role in user.roles if role != name)))
+        return self.roles.pop(name, None) is not None
+
+    def _add_token(self, hash: str, user: str, expires: float | None) -> bool | Code:
+        if user not in self.users:
+            return Code.UNKNOWN_USER
+        self.tokens.setdefault(hash, Token(token_id(hash), user, expires))
+        return True
+
+    def _revoke_token(self, id: str) -> bool:
+        hashes = [hash for hash, token in self.tokens.items() if token.id == id]
+        for hash in hashes:
+            self._invalidate(self.tokens.pop(hash).user)
+        return bool(hashes)
+
+    def _adopt_root_token(self, hash: str) -> bool:
+        if hash in self.root_hashes:
+            return False
+        if self.root_hashes:  # that token was lost, or belongs to the cluster of a backup
+            self._revoke_token(token_id(self.root_hashes[-1]))
+        self.root_hashes.append(hash)
+        self._set_user(User(ROOT_USER, (ADMIN_ROLE,)))
+        self._add_token(hash, ROOT_USER, None)
+        return True
+
+    def _users_with(self, role: str) -> list[User]:
+        return [user for user in self.users.values() if role in user.roles]
+
+    def _invalidate(self, name: str) -> None:
+        """Keep the writes that were admitted for a user from being applied after this change."""
+        self.user_versions[name] = self.version

@@ -1,0 +1,226 @@
+"""Credentials over time: revocation, replicas that lag, owners of leases, and root's token."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import Code, Role, User
+from quorate.service.api import messages as m
+from quorate.service.api.tokens import token_id
+from quorate.service.server.auth import ANONYMOUS, Authenticator, Principal
+from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Users
+from service.fakes import FakeClient, first_write
+from service.secured import ROOT, SecuredReplica
+
+Check = Callable[[SecuredReplica, Principal], Awaitable[None]]
+CHECKS: list[Check] = []
+INFO = m.Query(1, [m.Info()])
+
+
+def check(function: Check) -> Check:
+    """Register a test, which gets a replica and a user who may read and write all keys."""
+    CHECKS.append(function)
+    return function
+
+
+def losses(alice: Principal) -> list[m.Command]:
+    """The ways to take alice's rights away."""
+    return [
+        m.RevokeToken(token_id(alice.token_hash)),
+        m.RemoveUser("alice"),
+        m.SetUser(User("alice")),
+        m.SetRole(Role("alice")),
+        m.RemoveRole("alice"),
+    ]
+
+
+async def add_alice(replica: SecuredReplica) -> Principal:
+    return await replica.add_user("alice", read=(b"",), write=(b"",))
+
+
+@check
+async def a_write_ordered_after_a_loss_has_no_effect(
+    replica: SecuredReplica, alice: Principal
+) -> None:
+    for loss in losses(alice):
+        await add_alice(replica)
+        replica.send(ROOT, replica.batch(loss))
+        admitted = replica.send(alice, replica.batch(m.Put(b"late", b"")))
+        await replica.answer(admitted)
+        assert replica.machine.keyspace.get(b"late") is None, loss
+
+
+@check
+async def a_watch_sees_nothing_after_a_loss(replica: SecuredReplica, alice: Principal) -> None:
+    for loss in losses(alice):
+        await add_alice(replica)
+        watcher = replica.send(alice, m.Watch(1, b"secret", b"", m.NO_REVISION))
+        await replica.answer(watcher)
+        watcher.received.clear()
+        await replica.write(ROOT, loss, m.Put(b"secret", b""))
+        await replica.ask(ROOT, INFO)
+        assert (watcher.closed, watcher.received) == (True, []), loss
+
+
+@check
+async def rotating_a_token_spares_the_others(replica: SecuredReplica, alice: Principal) -> None:
+    new = Principal.of(token="new")
+    await replica.write(ROOT, m.AddToken(new.token_hash, "alice"))
+    lease = (await replica.write(alice, m.Grant(9_000))).lease
+    idle = FakeClient()
+    replica.handler.connected(new, idle)
+    await replica.write(ROOT, losses(alice)[0])
+    assert not idle.closed
+    assert (await replica.write(new, m.KeepAlive(lease))).succeeded
+
+
+@check
+async def a_lease_is_its_users(replica: SecuredReplica, alice: Principal) -> None:
+    bob = await replica.add_user("bob", read=(b"",), write=(b"",))
+    for grant in (m.Grant(9_000), m.Put(b"k", b"", ttl_ms=9_000)):
+        lease = (await replica.write(alice, grant)).lease
+        attach = m.Txn([], [m.Put(b"bound", b"", lease)])
+        uses: list[m.Command] = [m.KeepAlive(lease), m.TimeToLive(lease), attach]
+        for use in (*uses, m.Revoke(lease)):
+            assert await replica.write(bob, use) is Code.PERMISSION_DENIED, use
+        for use in uses:
+            assert (await replica.write(alice, use)).succeeded
+        assert (await replica.write(ROOT, m.Revoke(lease))).succeeded
+
+
+@check
+async def a_session_is_its_users(replica: SecuredReplica, alice: Principal) -> None:
+    bob = await replica.add_user("bob")
+    await replica.ask(alice, first_write(m.Txn([], [m.Range(b"", b"")]), session=777))
+    stolen = await replica.ask(bob, m.Write(777, 2, 1, 0, [m.NoOp()]))
+    assert stolen.code is Code.SESSION_EXPIRED
+
+
+@check
+async def whoami_names_only_the_asker(replica: SecuredReplica, alice: Principal) -> None:
+    answer = await replica.ask(alice, m.Query(1, [m.WhoAmI("root")]))
+    assert answer.results[0].user == "alice"
+
+
+@check
+async def a_lagging_leader_does_not_refuse_a_new_token(
+    replica: SecuredReplica, alice: Principal
+) -> None:
+    successor = SecuredReplica(Path(replica.backend.config.directory))
+    client = successor.send(alice, INFO)
+    for value in replica.log:  # what it has inherited
+        successor.decide(value)
+    assert (await successor.answer(client)).code is Code.NOT_LEADER  # so the client asks again
+    assert isinstance(await successor.ask(alice, INFO), m.Answer)
+
+
+@check
+async def a_follower_disconnects_and_sends_no_backup(
+    replica: SecuredReplica, alice: Principal
+) -> None:
+    follower = SecuredReplica(Path(replica.backend.config.directory), leads=False)
+    assert (await follower.ask(alice, INFO)).code is Code.NOT_LEADER
+    for value in replica.log:
+        follower.decide(value)
+    assert (await follower.ask(ROOT, m.ReadSnapshot())).code is Code.NOT_LEADER
+    idle = FakeClient()
+    follower.handler.connected(alice, idle)
+    await replica.write(ROOT, losses(alice)[0])
+    follower.decide(replica.log[-1])
+    assert idle.closed
+    assert follower.machine.digest == replica.machine.digest != replica.machine.keyspace.digest
+
+
+@check
+async def roots_token_stays_revoked(replica: SecuredReplica, alice: Principal) -> None:
+    await replica.write(ROOT, m.RevokeToken(token_id(ROOT.token_hash)))
+    successor = SecuredReplica(Path(replica.backend.config.directory))
+    client = successor.send(ROOT, INFO)  # it has not heard of the token, and adopts it
+    for value in replica.log:
+        successor.decide(value)
+    await successor.answer(client)
+    assert await successor.write(ROOT, m.NoOp()) is Code.UNAUTHENTICATED
+
+
+@check
+async def a_restored_store_keeps_its_users_and_takes_a_new_root_token(
+    replica: SecuredReplica, alice: Principal
+) -> None:
+    await replica.write(ROOT, m.SetUser(User("root")))  # no administrator is left
+    restored = SecuredReplica(Path(replica.backend.config.directory), Principal.of(token="new"))
+    restored.machine.install(StateMachine.from_bytes(replica.machine.to_bytes()))
+    restored.machine.start_afresh(1)
+    restored.machine.slot = 0
+    await restored.start()
+    assert (await restored.write(restored.root, m.SetLimits())).succeeded
+    assert (await restored.write(alice, m.Put(b"k", b""))).succeeded
+    assert await restored.write(ROOT, m.NoOp()) is Code.UNAUTHENTICATED
+
+
+def run(function: Check, directory: Path) -> None:
+    async def body() -> None:
+        replica = await SecuredReplica(directory).start()
+        await function(replica, await add_alice(replica))
+
+    asyncio.run(body())
+
+
+@pytest.mark.parametrize("function", CHECKS)
+def test_with_all_guards(function: Check, tmp_path: Path) -> None:
+    run(function, tmp_path)
+
+
+def refuses_at_once(_: Any, principal: Principal, error: Exception, refuse: Any) -> None:
+    refuse(error)
+
+
+MUTANTS = [
+    (Users, "is_current", lambda *_: True, a_write_ordered_after_a_loss_has_no_effect),
+    (Authenticator, "track", lambda *_: None, a_watch_sees_nothing_after_a_loss),
+    (Authenticator, "_still_has", lambda *_: False, rotating_a_token_spares_the_others),
+    (StateMachine, "is_foreign", lambda *_: False, a_lease_is_its_users),
+    (Authenticator, "confirm", refuses_at_once, a_lagging_leader_does_not_refuse_a_new_token),
+]
+
+
+@pytest.mark.parametrize(("owner", "name", "mutant", "function"), MUTANTS)
+def test_a_removed_guard_is_caught(
+    owner: type, name: str, mutant: Any, function: Check, tmp_path: Path
+) -> None:
+    async def body() -> None:
+        replica = await SecuredReplica(tmp_path).start()
+        alice = await add_alice(replica)
+        with mock.patch.object(owner, name, mutant), pytest.raises(AssertionError):
+            await function(replica, alice)
+
+    asyncio.run(body())
+
+
+def test_without_authentication_nobody_can_plant_a_user() -> None:
+    results = StateMachine().write(first_write(m.AdoptRootToken("0" * 64)))
+    assert results[-1] is Code.AUTHENTICATION_OFF
+
+
+def test_refused_logins_are_logged_at_a_bounded_rate_without_the_token(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def body() -> None:
+        replica = await SecuredReplica(tmp_path).start()
+        with mock.patch("quorate.service.server.auth.LOG_INTERVAL_S", 1e9):
+            replica.handler._auth._logged_s = -1e9  # type: ignore[union-attr]
+            await replica.ask(Principal.of(token="hunter2", address="10.0.0.9"), INFO)
+            for _ in range(50):
+                await replica.ask(ANONYMOUS, m.Status())
+
+    asyncio.run(body())
+    [line] = [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
+    assert line.startswith("refused a login from 10.0.0.9: this cluster has no token with the id")
+    assert "hunter2" not in line
