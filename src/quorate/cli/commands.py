@@ -162,6 +162,49 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Rebuild a damaged member's data.",
             ["quorate member replace n3 --dir /etc/quorate"],
         ),
+        "whoami": Command(
+            f"{SERVICE}.users:whoami_command", "Show your user and its rights.", ["quorate whoami"]
+        ),
+        "user list": Command(
+            f"{SERVICE}.users:list_users_command", "List the users.", ["quorate user list"]
+        ),
+        "user set": Command(
+            f"{SERVICE}.users:set_user_command",
+            "Create a user, or replace its roles.",
+            ["quorate user set web --role shop", "quorate user set alice --role admin"],
+        ),
+        "user remove": Command(
+            f"{SERVICE}.users:remove_user_command",
+            "Remove a user and its tokens.",
+            ["quorate user remove web"],
+        ),
+        "role list": Command(
+            f"{SERVICE}.users:list_roles_command", "List the roles.", ["quorate role list"]
+        ),
+        "role set": Command(
+            f"{SERVICE}.users:set_role_command",
+            "Create a role, or replace its rights.",
+            [
+                "quorate role set shop --read shop/ --write shop/ --lock shop/",
+                "quorate role set viewer --read ''",
+            ],
+        ),
+        "role remove": Command(
+            f"{SERVICE}.users:remove_role_command", "Remove a role.", ["quorate role remove shop"]
+        ),
+        "token list": Command(
+            f"{SERVICE}.users:list_tokens_command", "List the tokens.", ["quorate token list"]
+        ),
+        "token create": Command(
+            f"{SERVICE}.users:create_token_command",
+            "Create a token for a user.",
+            ["quorate token create web > web.quorate", "quorate token create alice --ttl 12h"],
+        ),
+        "token revoke": Command(
+            f"{SERVICE}.users:revoke_token_command",
+            "Revoke a token.",
+            ["quorate token revoke 3fa85f64b7c1"],
+        ),
     },
     "Workbench": {
         "protocols": Command(
@@ -267,6 +310,9 @@ SECTIONS: dict[str, dict[str, Command]] = {
 
 GROUPS = {
     "member": "Show and change the members of a cluster.",
+    "user": "Show and change the users of a cluster.",
+    "role": "Show and change rights, by role.",
+    "token": "Create and revoke the tokens of users.",
     "bench": "Measure protocols in virtual time.",
 }
 """The summary of each word that has subcommands."""

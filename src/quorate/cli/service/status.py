@@ -10,7 +10,7 @@ from quorate._util import terminal
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.errors import UsageError
-from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.api.errors import IncompatibleVersion, Unauthenticated
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import survey_cluster
 from quorate.service.config import DEFAULT_FOLDER, named_cluster
@@ -23,7 +23,9 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     answers = asyncio.run(survey_cluster(replica_endpoints(endpoints), named_cluster(endpoints)))
     # These replicas do answer, so "no answer" alone would mislead.
     errors = {
-        str(it.error) for it in answers if isinstance(it.error, UsageError | IncompatibleVersion)
+        str(it.error)
+        for it in answers
+        if isinstance(it.error, UsageError | IncompatibleVersion | Unauthenticated)
     }
     for error in sorted(errors):
         terminal.warn(f"quorate: {error}")
