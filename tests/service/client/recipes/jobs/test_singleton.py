@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import itertools
-from collections.abc import Awaitable, Callable
+import time
+from collections.abc import Callable
 from unittest import mock
 
 import pytest
@@ -22,7 +23,7 @@ BEAT_S = 0.05
 NOTICE_S = 0.3
 """How soon a resumed worker is cancelled."""
 
-Work = Callable[[SingletonRun], Awaitable[None]]
+Work = Callable[[SingletonRun], object]
 
 
 async def worker(work: Work, ttl: float = TTL_S) -> None:
@@ -209,3 +210,18 @@ async def test_a_function_that_returned_runs_in_no_other_worker(
     world.host(starts[0]).crash()
     await asyncio.sleep(20)
     assert len(set(starts)) == 2
+
+
+@simulate(seeds=1)
+async def test_a_function_that_blocks_for_three_times_its_ttl_keeps_its_lock(world: World) -> None:
+    start_replicas(world)
+    starts: list[float] = []
+
+    def blocks(run: SingletonRun) -> None:
+        starts.append(world.now)
+        time.sleep(3 * TTL_S)
+
+    for name in ("w1", "w2"):
+        world.host(name).run(worker, blocks)
+    await asyncio.sleep(4 * TTL_S)
+    assert len(starts) == 1

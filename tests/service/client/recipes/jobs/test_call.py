@@ -1,0 +1,135 @@
+"""Plain functions as jobs, in real threads and with a real store."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import contextvars
+import sys
+import threading
+from collections.abc import AsyncIterator, Callable, Iterator
+from pathlib import Path
+
+import pytest
+
+from quorate import AsyncClient, JobRun, JobStatus, RunOutcome, SingletonRun
+
+NEVER = "0 0 29 2 */7"  # these jobs are triggered: 29 February is rarely a Sunday
+TENANT = contextvars.ContextVar[str]("tenant")
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("store")
+
+
+async def status_when(
+    client: AsyncClient, name: str, condition: Callable[[JobStatus], object]
+) -> JobStatus:
+    async with asyncio.timeout(60):
+        while True:
+            for status in await client.jobs():
+                if status.name == name and condition(status):
+                    return status
+            await asyncio.sleep(0.02)
+
+
+@contextlib.asynccontextmanager
+async def triggered(client: AsyncClient, name: str) -> AsyncIterator[None]:
+    async with client.lifespan():
+        await status_when(client, name, lambda status: status.workers)
+        await client.trigger_job(name)
+        yield
+
+
+def test_a_thread_has_context_and_wrappers_and_cannot_end_the_program(folder: Path) -> None:
+    client = AsyncClient(folder, timeout=60)
+    seen: list[object] = []
+
+    @contextlib.contextmanager
+    def wrapper() -> Iterator[None]:
+        seen.append(threading.current_thread())
+        yield
+
+    @client.cron(NEVER, attempts=1)
+    def exits() -> None:
+        seen.extend([threading.current_thread(), TENANT.get()])
+        sys.exit(3)
+
+    async def body() -> None:
+        TENANT.set("shop")
+        client.wrap_jobs(wrapper)
+        async with triggered(client, "exits"):
+            status = await status_when(client, "exits", lambda status: status.last_run)
+        assert status.last_run is not None
+        assert "SystemExit(3)" in status.last_run.reason
+
+    asyncio.run(body())
+    assert seen[0] is not threading.main_thread()
+    assert seen == [seen[0], seen[0], "shop"]
+
+
+@pytest.mark.parametrize("asks", [False, True])
+def test_a_function_that_was_told_to_stop_is_not_done(folder: Path, asks: bool) -> None:
+    """One that never asks keeps its lock beyond the grace period, and is done when it returns."""
+    client = AsyncClient(folder, timeout=60)
+    name = f"asks-{asks}"
+    entered = threading.Event()
+    may_end = threading.Event()
+
+    @client.cron(NEVER, name=name)
+    def job(run: JobRun) -> None:
+        entered.set()
+        may_end.wait(60)
+        if asks:
+            run.sleep(60)
+
+    async def body() -> JobStatus:
+        async with triggered(client, name):
+            await asyncio.to_thread(entered.wait, 60)
+            await client._runner.stop(0)
+            assert (await status_when(client, name, lambda status: not status.workers)).holder
+            may_end.set()
+            return await status_when(client, name, lambda status: not status.holder)
+
+    last_run = asyncio.run(body()).last_run
+    assert (last_run and last_run.outcome) == (None if asks else RunOutcome.DONE)
+
+
+def test_a_thread_beyond_its_time_limit_is_visible_and_told_to_stop(folder: Path) -> None:
+    client = AsyncClient(folder, timeout=60)
+    may_end = threading.Event()
+
+    @client.cron(NEVER, time_limit=0.05, attempts=1)
+    def hangs(run: JobRun) -> None:
+        may_end.wait(60)
+        run.sleep(60)
+
+    async def body() -> JobStatus:
+        async with triggered(client, "hangs"):
+            assert (await status_when(client, "hangs", lambda status: status.overdue)).holder
+            may_end.set()
+            return await status_when(client, "hangs", lambda status: status.last_run)
+
+    last_run = asyncio.run(body()).last_run
+    assert last_run is not None
+    assert last_run.reason == "TimeoutError: it took more than 0.05 s"
+
+
+def test_a_blocking_singleton_stops_when_its_lock_is_broken(folder: Path) -> None:
+    client = AsyncClient(folder, timeout=60)
+    tokens: list[int] = []
+
+    @client.singleton("import", ttl=3)
+    def work(run: SingletonRun) -> None:
+        tokens.append(run.token)
+        run.sleep(600)
+
+    async def body() -> None:
+        async with client.lifespan():
+            await status_when(client, "import", lambda _: tokens)
+            assert await client.break_lock("import")
+            await status_when(client, "import", lambda _: len(tokens) > 1)
+
+    asyncio.run(body())
+    assert tokens[0] < tokens[1]
