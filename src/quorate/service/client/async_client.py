@@ -1043,7 +1043,7 @@ class AsyncClient:
 
         Example:
             >>> @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
-            ... def nightly(run):
+            ... async def nightly(run):
             ...     print("the report for", run.scheduled)
         """
         from quorate.service.client.recipes.jobs.state import Definition
@@ -1109,7 +1109,7 @@ class AsyncClient:
         Example:
             >>> from datetime import timedelta
             >>> @client.every(timedelta(minutes=5), time_limit=60)
-            ... def exchange_rates():
+            ... async def exchange_rates():
             ...     print("fetching")
         """
         from quorate.service.client.recipes.jobs.state import Definition
@@ -1137,7 +1137,8 @@ class AsyncClient:
             factory: Returns the context manager. One that is added earlier is entered earlier.
 
         Example:
-            >>> import decimal
+            >>> import decimal, quorate
+            >>> client = quorate.AsyncClient()
             >>> client.wrap_jobs(lambda: decimal.localcontext(prec=50))
         """
         self._runner.add_wrapper(factory)

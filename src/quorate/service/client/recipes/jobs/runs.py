@@ -126,6 +126,8 @@ class SingletonRun(RunContext):
 class JobRun(RunContext):
     """The argument of a scheduled job's function. It can be passed to `fence` in place of a lock.
 
+    Created by the client for each attempt.
+
     Attributes:
         job: The name of the job.
         id: An idempotency key such as "nightly/2026-05-01T03:00Z": the same for each attempt, and
