@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import gc
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 from hypothesis import settings
 
 from quorate.protocols import names
+
+if TYPE_CHECKING:
+    from servers.server import Database, Server
 
 # The same examples in every run, and no time limit for each: a loaded machine or an unlucky draw
 # must not decide whether a change passes. `make nightly` draws new ones, and more.
@@ -61,6 +65,36 @@ def golden(request: pytest.FixtureRequest) -> Callable[[str, str], None]:
         assert text == path.read_text(), f"{path} differs; if intended, run pytest --rewrite"
 
     return compare
+
+
+@pytest.fixture(scope="session")
+def postgres_server() -> Iterator[Server]:
+    """The PostgreSQL server of this pytest worker. It starts when a test first needs it."""
+    from servers.postgres import Postgres  # importing a driver takes time
+
+    with Postgres() as server:
+        yield server
+
+
+@pytest.fixture(scope="session")
+def mariadb_server() -> Iterator[Server]:
+    """The MariaDB server of this pytest worker. It starts when a test first needs it."""
+    from servers.mariadb import MariaDB
+
+    with MariaDB() as server:
+        yield server
+
+
+@pytest.fixture
+def postgres(postgres_server: Server) -> Database:
+    """An empty PostgreSQL database."""
+    return postgres_server.create_database()
+
+
+@pytest.fixture
+def mariadb(mariadb_server: Server) -> Database:
+    """An empty MariaDB database."""
+    return mariadb_server.create_database()
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
