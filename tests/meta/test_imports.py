@@ -32,11 +32,12 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.api": {"service.config"},
     "service.api.pbft_credentials": {*API, *CORE},
     "service.client": API,
-    "service.client.fencing": API,
+    "service.client.fencing": {*API, "service.client.sql"},
     "service.client.recipes": {*API, "service.client.rpc"},
     "service.client.rpc": API,
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
+    "service.client.sql": set(),
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.store", "service.replication"},
