@@ -6,12 +6,9 @@ import sqlite3
 import threading
 from collections.abc import Iterator
 from pathlib import Path
-from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
-from quorate.errors import UsageError
 from quorate.service.api.errors import Fenced
 from quorate.service.client.fencing.database import create_fence, fence
 from service.client.helpers import Held
@@ -59,66 +56,6 @@ def test_a_rollback_also_removes_the_token(database: sqlite3.Connection) -> None
     fence(database, Held(7))
     database.rollback()
     fence(database, Held(5))
-
-
-def test_a_driver_may_return_the_number_of_rows(database: sqlite3.Connection) -> None:
-    """PyMySQL does. Its connections have only cursors."""
-
-    class Cursor:
-        def __init__(self) -> None:
-            self._cursor = database.cursor()
-
-        def execute(self, statement: str) -> int:
-            self._cursor.execute(statement)
-            return 1
-
-        def __getattr__(self, name: str) -> Any:
-            return getattr(self._cursor, name)
-
-    connection = SimpleNamespace(cursor=Cursor, server_status=0b11)
-    fence(connection, Held(7))
-    fence(connection, Held(7))
-    with pytest.raises(Fenced):
-        fence(connection, Held(6))
-    connection.server_status = 0b10  # autocommit mode
-    with pytest.raises(UsageError, match="there is none: begin one"):
-        fence(connection, Held(7))
-
-
-def test_asyncpg_tells_whether_there_is_a_transaction(database: sqlite3.Connection) -> None:
-    """SQLAlchemy lends the connection to `run_sync`, possibly in autocommit mode."""
-    fence(SimpleNamespace(cursor=database.cursor, is_in_transaction=lambda: True), Held(7))
-    with pytest.raises(UsageError, match="there is none: begin one"):
-        fence(SimpleNamespace(cursor=database.cursor, is_in_transaction=lambda: False), Held(7))
-
-
-def test_a_connection_that_executes_nothing_until_awaited_is_refused() -> None:
-    class Connection:
-        in_transaction = True
-
-        async def execute(self, _: str) -> None: ...
-
-    for use in (create_fence, lambda connection: fence(connection, Held(7))):
-        with pytest.raises(TypeError, match="run_sync"):
-            use(Connection())
-
-
-def test_django_tells_whether_there_is_a_transaction_if_its_driver_does_not(
-    database: sqlite3.Connection,
-) -> None:
-    """The MySQL driver does not."""
-    for autocommit in (False, True):
-        connection = SimpleNamespace(
-            cursor=database.cursor,
-            connection=object(),
-            in_atomic_block=not autocommit,
-            get_autocommit=lambda autocommit=autocommit: autocommit,
-        )
-        if autocommit:
-            with pytest.raises(UsageError, match="there is none: begin one"):
-                fence(connection, Held(7))
-        else:
-            fence(connection, Held(7))
 
 
 def test_a_lock_that_is_not_held_is_refused(database: sqlite3.Connection) -> None:

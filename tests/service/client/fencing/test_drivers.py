@@ -2,131 +2,124 @@
 
 from __future__ import annotations
 
-import contextlib
-import functools
-import sqlite3
+import asyncio
 import threading
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager
-from pathlib import Path
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from typing import Any
 
-import django
-import psycopg
 import pytest
-import sqlalchemy
-from django.conf import settings
-from django.db import connections, transaction
-from sqlalchemy.orm import Session
 
 from quorate import Fenced, create_fence, fence
 from quorate.errors import UsageError
+from quorate.service.client.sql import adapt, resolve
+from servers.drivers import ASYNCHRONOUS, DRIVERS
+from servers.server import Database
 from service.client.helpers import Held
-from service.client.postgres import postgres
 
-Way = Callable[[Path, bool], AbstractContextManager[Any]]
-"""Connects to the databases at a path. True: in a transaction, which ends with the context."""
+pytestmark = pytest.mark.slow
 
-
-@contextlib.contextmanager
-def by_sqlite3(place: Path, begin: bool) -> Iterator[Any]:
-    connection = sqlite3.connect(place / "sqlite", isolation_level="" if begin else None)
-    with contextlib.closing(connection), connection:
-        yield connection
+WORKERS = 4
+WAIT_S = 60
 
 
-def by_psycopg(place: Path, begin: bool) -> AbstractContextManager[Any]:
-    return psycopg.connect(f"host={place} user=postgres", autocommit=not begin)
+async def prepare(connection: Any) -> None:
+    await resolve(create_fence(connection))
+    await adapt(connection).execute("CREATE TABLE ledger (token INT)")
 
 
-@contextlib.contextmanager
-def by_cursor(place: Path, begin: bool) -> Iterator[Any]:
-    with by_psycopg(place, begin) as connection, connection.cursor() as cursor:
-        yield cursor
+async def post(lock: Held, connection: Any) -> None:
+    await resolve(fence(connection, lock))
+    await adapt(connection).execute("INSERT INTO ledger VALUES (?)", lock.token)
 
 
-@contextlib.contextmanager
-def by_sqlalchemy(place: Path, begin: bool, url: str, session: bool = False) -> Iterator[Any]:
-    engine = sqlalchemy.create_engine(url.format(place))
-    if not begin:
-        engine = engine.execution_options(isolation_level="AUTOCOMMIT")
-    try:
-        with Session(engine) if session else engine.connect() as connection, connection.begin():
-            yield connection
-    finally:
-        engine.dispose()
+async def posted(connection: Any) -> list[int]:
+    return sorted(token for (token,) in await adapt(connection).fetch("SELECT token FROM ledger"))
 
 
-@contextlib.contextmanager
-def by_django(place: Path, begin: bool, engine: str, name: str) -> Iterator[Any]:
-    if not settings.configured:
-        settings.configure()
-        django.setup()
-    connections.settings = connections.configure_settings(
-        {"default": {"ENGINE": f"django.db.backends.{engine}", "NAME": name.format(place),
-                     "HOST": str(place), "USER": "postgres"}}
-    )  # fmt: skip
-    with contextlib.closing(connections.create_connection("default")) as connection:
-        connections["default"] = connection
-        with transaction.atomic() if begin else contextlib.nullcontext():
-            yield connection
+@pytest.mark.parametrize("name", DRIVERS)
+def test_a_former_holder_is_refused_and_writes_nothing(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    for token in (5, 7, 7):
+        run(partial(post, Held(token)))
+    with pytest.raises(Fenced, match="token 5 is older than 7"):
+        run(partial(post, Held(5)))
+    with pytest.raises(UsageError, match="there is none: begin one"):
+        run(partial(post, Held(7)), begin=False)
+    assert run(posted) == [5, 7, 7]
 
 
-SQLITE = "sqlite:///{}/sqlite"
-POSTGRES = "postgresql+psycopg://postgres@/postgres?host={}"
-WAYS: dict[str, Way] = {
-    "sqlite3": by_sqlite3,
-    "psycopg": by_psycopg,
-    "cursor": by_cursor,
-    "SQLAlchemy": functools.partial(by_sqlalchemy, url=POSTGRES),
-    "SQLAlchemy session": functools.partial(by_sqlalchemy, url=POSTGRES, session=True),
-    "SQLAlchemy with SQLite": functools.partial(by_sqlalchemy, url=SQLITE),
-    "Django": functools.partial(by_django, engine="postgresql", name="postgres"),
-    "Django with SQLite": functools.partial(by_django, engine="sqlite3", name="{}/sqlite"),
-}
-
-
-@pytest.fixture(scope="module")
-def place() -> Iterator[Path]:
-    with postgres() as directory:
-        yield Path(directory)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("way", WAYS)
-def test_a_former_holder_is_refused_and_writes_nothing(place: Path, way: str) -> None:
-    connect = WAYS[way]
-    new = Held(7, way)
-    former = Held(5, way)
-    with connect(place, True) as connection:
-        create_fence(connection)
-    for lock in (former, new, new):
-        with connect(place, True) as connection:
-            fence(connection, lock)
-    with pytest.raises(Fenced), connect(place, True) as connection:
-        fence(connection, former)
-    with pytest.raises(UsageError, match="transaction"), connect(place, False) as connection:
-        fence(connection, new)
-
-
-def test_a_later_holder_waits_for_a_transaction_and_reads_what_it_wrote(place: Path) -> None:
-    with by_psycopg(place, True) as connection:
-        create_fence(connection)
-        connection.execute("CREATE TABLE ledger (n INT)")
+@pytest.mark.parametrize("name", ASYNCHRONOUS)
+def test_a_task_that_forgets_await_commits_nothing(
+    name: str, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def forgetful(connection: Any) -> None:
         fence(connection, Held(5))
-    seen = []
+        await adapt(connection).execute("INSERT INTO ledger VALUES (5)")
 
-    def later() -> None:
-        with by_psycopg(place, True) as connection:
-            fence(connection, Held(7))
-            seen.extend(connection.execute("SELECT n FROM ledger"))
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    with pytest.raises(asyncio.CancelledError):
+        run(forgetful)
+    assert "lacks `await`" in caplog.text
+    assert run(posted) == []
 
-    thread = threading.Thread(target=later)
-    with by_psycopg(place, True) as connection, by_psycopg(place, False) as watcher:
-        fence(connection, Held(5))
-        thread.start()
-        while not watcher.execute("SELECT FROM pg_locks WHERE NOT granted").rowcount:
-            assert thread.is_alive()
-        connection.execute("INSERT INTO ledger VALUES (1)")
-    thread.join()
-    assert seen == [(1,)]
+
+@pytest.mark.parametrize("name", ["psycopg", "pymysql"])
+def test_different_locks_never_wait_for_each_other(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """All transactions are past their fence at the same time, with new rows and with old ones."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    run(prepare)
+    together = threading.Barrier(WORKERS, timeout=WAIT_S)
+
+    async def work(lock: Held, connection: Any) -> None:
+        together.wait()
+        await post(lock, connection)
+        together.wait()
+
+    with ThreadPoolExecutor(WORKERS) as pool:
+        for turn in range(10):  # half of the locks were also used in the turn before
+            locks = [Held(5, f"order/{2 * turn + worker:02}") for worker in range(WORKERS)]
+            list(pool.map(run, [partial(work, lock) for lock in locks]))
+    assert len(run(posted)) == 10 * WORKERS
+
+
+@pytest.mark.parametrize("name", ["sqlite3", "psycopg", "pymysql"])
+def test_workers_that_start_together_need_no_retry(
+    name: str, request: pytest.FixtureRequest
+) -> None:
+    """They all create the table, and then all make the first use of the same lock."""
+    run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
+    together = threading.Barrier(WORKERS, timeout=WAIT_S)
+
+    async def create(connection: Any) -> None:
+        together.wait()
+        create_fence(connection)
+
+    async def work(lock: Held, connection: Any) -> None:
+        together.wait()
+        await post(lock, connection)
+
+    with ThreadPoolExecutor(WORKERS) as pool:
+        list(pool.map(run, [create] * WORKERS))
+        run(prepare)
+        for turn in range(5):
+            list(pool.map(run, [partial(work, Held(5, f"order/{turn}"))] * WORKERS))
+    assert len(run(posted)) == 5 * WORKERS
+
+
+def test_an_old_snapshot_does_not_hide_a_later_holder(mariadb: Database) -> None:
+    with mariadb.connect() as former, mariadb.connect() as later:
+        create_fence(former)
+        fence(former, Held(5))
+        former.commit()
+        former.cursor().execute("SELECT * FROM quorate_fence")
+        fence(later, Held(7))
+        later.commit()
+        with pytest.raises(Fenced):
+            fence(former, Held(5))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import inspect
 from typing import Any
 
 from quorate.errors import UsageError
@@ -12,22 +11,29 @@ from quorate.service.client.fencing.tokens import (
     stale_token_error,
     storage_name,
 )
+from quorate.service.client.sql import Dialect, SqlConnection, adapt
 
 TABLE = "quorate_fence"
-MYSQL_IN_TRANSACTION = 1
-"""The flag in PyMySQL's `server_status` that says that a transaction is open."""
-COLUMNS = "name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL, uses BIGINT NOT NULL"
+CREATE_TABLE = (
+    f"CREATE TABLE IF NOT EXISTS {TABLE} (name VARCHAR(250) PRIMARY KEY, token BIGINT NOT NULL)"
+)
+"""The same in all dialects."""
+
+_INSERT = f"INSERT INTO {TABLE} (name, token) VALUES (?, ?)"
+_SELECT = f"SELECT token FROM {TABLE} WHERE name = ?"
 
 
-def create_fence(connection: Any) -> None:
+def create_fence(connection: Any) -> Any:
     """Create the table that `fence` needs, unless it exists. Commit afterwards.
 
     Args:
-        connection: A DB-API connection or cursor, a `Connection` or `Session` of SQLAlchemy, or
-            `django.db.connection`.
+        connection: Any connection that `fence` accepts.
+
+    Returns:
+        None; or, if the connection is asynchronous, a coroutine that must be awaited.
 
     Raises:
-        TypeError: If the connection is asynchronous.
+        TypeError: If the driver or the database is not supported.
 
     Example:
         >>> import sqlite3, quorate
@@ -36,30 +42,37 @@ def create_fence(connection: Any) -> None:
         ...     quorate.create_fence(database)
         >>> database.close()
     """
-    _execute(connection, f"CREATE TABLE IF NOT EXISTS {TABLE} ({COLUMNS})")
+    sql = adapt(connection)
+    return sql.run(_create_fence(sql))
 
 
-def fence(connection: Any, lock: Fenceable) -> None:
+def fence(connection: Any, lock: Fenceable) -> Any:
     """Make a database refuse this transaction if a later holder of the lock has been there.
 
     Call it first in each transaction, even before reads; otherwise what was read may be out of
     date. The database needs the table that `create_fence` creates.
 
-    Each transaction changes a row for its lock, so holders of the same lock wait for each other. If
+    With an asynchronous connection, write `await fence(connection, lock)`. A task that forgets the
+    `await` is cancelled before it can commit, and an error is logged.
+
+    Each transaction locks a row for its lock, so holders of the same lock wait for each other. If
     one hangs, the next one waits until the database ends the transaction, as PostgreSQL does after
-    `idle_in_transaction_session_timeout`. If the first two holders of a lock come at the same time,
-    one gets an IntegrityError from its driver, and must repeat its transaction.
+    `idle_in_transaction_session_timeout`.
 
     Args:
-        connection: A DB-API connection or cursor, such as one of sqlite3, psycopg or PyMySQL, a
-            `Connection` or `Session` of SQLAlchemy, or `django.db.connection`. With SQLAlchemy's
-            asyncio classes, write `await session.run_sync(fence, lock)`.
+        connection: A connection to PostgreSQL, MariaDB or SQLite: a connection or cursor of
+            psycopg, asyncpg, PyMySQL, aiomysql, sqlite3 or aiosqlite; a `Connection`, `Session`,
+            `AsyncConnection` or `AsyncSession` of SQLAlchemy; or `django.db.connection`.
         lock: An `AsyncLock`, `Lock` or `JobRun`.
+
+    Returns:
+        None; or, if the connection is asynchronous, a coroutine that must be awaited.
 
     Raises:
         Fenced: If a later holder has been there, or the lock has been released. Roll back.
         UsageError: If the connection is not in a transaction.
-        TypeError: If the connection is asynchronous.
+        TypeError: If the driver or the database is not supported, or an asynchronous connection is
+            used outside an asyncio task.
 
     Example:
         >>> import sqlite3, quorate
@@ -70,72 +83,47 @@ def fence(connection: Any, lock: Fenceable) -> None:
         ...     cursor = database.execute("CREATE TABLE invoices (number INTEGER)")
         >>> database.close()
     """
-    require_token(lock)
-    name = storage_name(lock.name)
-    token = int(lock.token)
-    # `uses` changes each time, because MySQL does not count a row whose values stay the same.
-    changed = _execute(
-        connection,
-        f"UPDATE {TABLE} SET token = {token}, uses = uses + 1 "
-        f"WHERE name = '{name}' AND token <= {token}",
-    )
-    if not _in_transaction(connection):
-        raise UsageError("fence protects the current transaction, but there is none: begin one")
-    if changed.rowcount == 1:
-        return
-    latest = _execute(connection, f"SELECT token FROM {TABLE} WHERE name = '{name}'").fetchone()
-    if latest is not None:
-        raise stale_token_error(lock, *(latest.values() if isinstance(latest, dict) else latest))
-    _execute(connection, f"INSERT INTO {TABLE} (name, token, uses) VALUES ('{name}', {token}, 1)")
+    sql = adapt(connection)
+    return sql.run(_fence(sql, lock))
 
 
-def _is_sqlalchemy(connection: Any) -> bool:
-    return any(kind.__module__.startswith("sqlalchemy.") for kind in type(connection).__mro__)
-
-
-def _execute(connection: Any, statement: str) -> Any:
-    """Execute a statement, and return the object that has its result."""
-    if _is_sqlalchemy(connection):
-        from sqlalchemy import text
-
-        return _not_awaitable(connection.execute(text(statement)))
-    target = connection if hasattr(connection, "execute") else connection.cursor()
-    result = _not_awaitable(target.execute(statement))  # the cursor, nothing, or the number of rows
-    return result if hasattr(result, "rowcount") else target
-
-
-def _not_awaitable(result: Any) -> Any:
-    """The result of a statement. Raises TypeError if it is awaitable, and so not executed yet."""
-    if inspect.isawaitable(result):
-        if hasattr(result, "close"):
-            result.close()  # otherwise Python would warn that it was never awaited
-        raise TypeError(
-            "a fence needs a blocking connection; with an asynchronous one of SQLAlchemy, use "
-            "`await connection.run_sync(fence, lock)`"
-        )
-    return result
-
-
-def _in_transaction(connection: Any) -> bool:
-    """Whether a transaction is open after a statement; True if the driver does not say."""
-    if hasattr(connection, "in_atomic_block"):  # Django, which knows even if its driver does not
-        return not connection.get_autocommit()
-    if _is_sqlalchemy(connection):
-        if hasattr(connection, "get_bind"):  # a Session
-            connection = connection.connection()
-        driver = connection.connection.driver_connection
+async def _create_fence(sql: SqlConnection) -> None:
+    if sql.dialect is Dialect.POSTGRESQL:
+        # Workers often start together, and here IF NOT EXISTS fails in a race.
+        take_turns = f"PERFORM pg_advisory_xact_lock(hashtext('{TABLE}'))"
+        await sql.execute(f"DO $$ BEGIN {take_turns}; {CREATE_TABLE}; END $$")
     else:
-        driver = getattr(connection, "connection", connection)  # in case this is a cursor
-    return _driver_in_transaction(driver)
+        await sql.execute(CREATE_TABLE)
 
 
-def _driver_in_transaction(driver: Any) -> bool:
-    if hasattr(driver, "in_transaction"):  # sqlite3
-        return bool(driver.in_transaction)
-    if hasattr(getattr(driver, "info", None), "transaction_status"):  # psycopg; 0 means idle
-        return bool(driver.info.transaction_status)
-    if hasattr(driver, "is_in_transaction"):  # asyncpg, below SQLAlchemy
-        return bool(driver.is_in_transaction())
-    if hasattr(driver, "server_status"):  # PyMySQL
-        return bool(driver.server_status & MYSQL_IN_TRANSACTION)
-    return True
+async def _fence(sql: SqlConnection, lock: Fenceable) -> None:
+    require_token(lock)
+    token = int(lock.token)
+    latest = await _raise_token(sql, storage_name(lock.name), token)
+    if not await sql.in_transaction():
+        raise UsageError("fence protects the current transaction, but there is none: begin one")
+    if latest > token:
+        raise stale_token_error(lock, latest)
+
+
+async def _raise_token(sql: SqlConnection, name: str, token: int) -> int:
+    """Lock a row, raise its token to at least `token`, and return the token that it then has.
+
+    It takes an upsert to do so. If a statement looked for a missing row first, two holders could
+    both go on to insert it, and InnoDB would lock the gap where other locks' rows belong, too.
+    """
+    if sql.dialect is Dialect.MYSQL:
+        upsert = f"{_INSERT} ON DUPLICATE KEY UPDATE token = GREATEST(token, ?)"
+        await sql.execute(upsert, name, token, token)
+        # The count of changed rows depends on the connection's flags, so read the row. Without
+        # FOR UPDATE, it might come from an older snapshot.
+        [(latest,)] = await sql.fetch(f"{_SELECT} FOR UPDATE", name)
+        return int(latest)
+    upsert = (
+        f"{_INSERT} ON CONFLICT (name) DO UPDATE SET token = excluded.token "
+        f"WHERE {TABLE}.token <= excluded.token"
+    )
+    if await sql.execute(upsert, name, token) == 1:
+        return token
+    [(latest,)] = await sql.fetch(_SELECT, name)
+    return int(latest)
