@@ -104,3 +104,14 @@ class Waiter:
                 self._woken.wait(timeout)
             finally:
                 watcher.stop()
+
+
+def pass_to_main(error: SystemExit | KeyboardInterrupt) -> None:
+    """Raise an error in the main greenlet, too, as gevent does if nobody catches it.
+
+    A signal handler raises in whichever greenlet happens to run, but means the whole program.
+    """
+    import gevent
+
+    if (hub := gevent.get_hub()).main_hub:
+        hub.loop.run_callback(hub.handle_system_error, type(error), error)

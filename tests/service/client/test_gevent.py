@@ -32,6 +32,10 @@ EVERYTHING = """
     lock = client.lock("invoices")
 
     def contend():
+        try:
+            lock.release()
+        except quorate.UsageError:
+            print("not mine")
         with lock:
             print("second", query())
 
@@ -59,13 +63,13 @@ EVERYTHING = """
 @pytest.mark.parametrize("order", ORDERS)
 def test_greenlets_share_a_client(order: str, folder: Path) -> None:
     with Program(folder, *ORDERS[order], EVERYTHING) as program:
-        assert program.finish() == ["first query", "second query", "[1, 2, 3, 4, 5]"]
+        assert program.finish() == ["not mine", "first query", "second query", "[1, 2, 3, 4, 5]"]
 
 
 HOG = """
     import time
-    with client.lock("invoices", ttl=1.5) as lock:
-        end = time.monotonic() + 1.6
+    with client.lock("invoices", ttl=3) as lock:
+        end = time.monotonic() + 3.1
         while time.monotonic() < end:
             pass
         print(lock.held)

@@ -6,7 +6,6 @@ import asyncio
 import contextlib
 import functools
 import json
-import logging
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from operator import index
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
@@ -14,13 +13,14 @@ from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 import msgspec
 
 from quorate.service.api import messages
-from quorate.service.api.errors import ResultTruncated
+from quorate.service.api.errors import ResultTruncated, Unavailable
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, prefix_end, seconds
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
+from quorate.service.client.lifecycle import GRACE_S, Lifecycle
 from quorate.service.client.operations import (
     Condition,
     HasLeaseId,
@@ -43,6 +43,7 @@ from quorate.service.client.recipes.lock_queue import (
     list_queues,
 )
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
+from quorate.service.client.recipes.store import require_asyncio
 from quorate.service.client.recipes.transaction import (
     AsyncTransaction,
     Updater,
@@ -56,8 +57,6 @@ from quorate.service.config import Members, Where
 
 if TYPE_CHECKING:
     from quorate.service.client.recipes.jobs.control import JobControl
-
-log = logging.getLogger("quorate")
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -1245,47 +1244,67 @@ class AsyncClient:
 
         return JobControl(self._service, optional_seconds(timeout))
 
-    async def run(self) -> None:
-        """Run this client's singletons and cron jobs whenever it is their turn, until cancelled.
+    async def run(self, *, grace: Duration = GRACE_S) -> None:
+        """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or cancellation.
+
+        Then no job starts any more, running ones get a grace period, and each lock passes on as
+        soon as its function has ended. A second signal or cancellation ends the grace period.
+
+        Signals are handled only in the main thread, and only if the program has no handler of its
+        own. If this is not the main task of `asyncio.run`, the signal is raised again after the
+        stop, so that the rest of the program ends, too.
+
+        Args:
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
 
         Raises:
             Unavailable: When the client is closed.
+            UsageError: If the jobs are already running.
 
         Example:
             >>> import asyncio
             >>> @client.singleton("mailer")
-            ... async def mailer(lock):
+            ... async def mailer():
             ...     print("this process sends the mail")
             ...     asyncio.get_running_loop().call_soon(worker.cancel)
             >>> async with asyncio.TaskGroup() as tasks:
             ...     worker = tasks.create_task(client.run())
             this process sends the mail
         """
-        if self._runner.is_empty:
-            log.warning("nothing to run: this client's `singleton` and `cron` decorate no function")
-        await self._runner.run()
+        require_asyncio()
+        lifecycle = Lifecycle(self._runner, grace)
+        lifecycle.warn_if_idle()
+        await lifecycle.run_until_signal()
 
     @contextlib.asynccontextmanager
-    async def lifespan(self, app: object = None) -> AsyncIterator[None]:
-        """Run singletons and cron jobs during an `async with` block, and then close the client.
+    async def lifespan(
+        self, app: object = None, *, grace: Duration = GRACE_S
+    ) -> AsyncIterator[None]:
+        """Run the jobs during an `async with` block, then stop them in order and close the client.
 
-        This is the lifespan of a FastAPI or Starlette app: `FastAPI(lifespan=client.lifespan)`.
+        This is the lifespan of a FastAPI or Starlette app: `FastAPI(lifespan=client.lifespan)`. It
+        leaves signals to the server.
 
         Args:
             app: Ignored. Web frameworks pass their application.
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
 
         Example:
             >>> async with client.lifespan():
             ...     print("serving requests")
             serving requests
         """
+        lifecycle = Lifecycle(self._runner, grace)
         async with self:
-            running = asyncio.create_task(self._runner.run())
+            running = asyncio.create_task(lifecycle.run())
             try:
                 yield
             finally:
-                running.cancel()
-                await asyncio.gather(running, return_exceptions=True)
+                lifecycle.stop()
+                with contextlib.suppress(Unavailable):  # the block has closed the client
+                    await running
 
 
 def _complete(result: WriteResult) -> WriteResult:
@@ -1299,3 +1318,8 @@ def _complete(result: WriteResult) -> WriteResult:
 def channel_of(client: AsyncClient) -> ServiceHandle:
     """The service behind a client, for the blocking client, which builds on the same recipes."""
     return client._service
+
+
+def runner_of(client: AsyncClient) -> TaskRunner:
+    """The jobs of a client, for the blocking client."""
+    return client._runner

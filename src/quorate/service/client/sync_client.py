@@ -2,22 +2,28 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import functools
 import inspect
-from collections.abc import Callable, Iterable
+from collections.abc import AsyncIterator, Callable, Iterable
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
+from quorate._util.threads import THREADS
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds, seconds
-from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, channel_of
+from quorate.service.client.lifecycle import GRACE_S
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.operations import Condition, HasLeaseId
+from quorate.service.client.recipes.jobs.status import JobStatus, RunRecord
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
+from quorate.service.client.recipes.store import require_asyncio
+from quorate.service.client.sync_jobs import BackgroundJobs
 from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import Lock
 from quorate.service.client.sync_transaction import Transaction, call_atomically
@@ -70,6 +76,7 @@ class Client:
     def _wrap(self, client: AsyncClient) -> None:
         self._client = client
         self._loop = LoopThread(client)
+        self._jobs = BackgroundJobs(self._loop, client)
 
     def __getstate__(self) -> AsyncClient:
         return self._client
@@ -84,8 +91,11 @@ class Client:
         self.close()
 
     def close(self) -> None:
-        """Close the connection and end the client's thread. Pending and later calls fail."""
-        self._loop.close()
+        """Stop the jobs in order, then close the connection. Pending and later calls fail."""
+        try:
+            self._jobs.stop()
+        finally:
+            self._loop.close()
 
     # Keys.
 
@@ -925,3 +935,351 @@ class Client:
             []
         """
         return self._loop.call(self._client.members(group, timeout=timeout))
+
+    # Functions that run in one of many processes.
+
+    def singleton(
+        self, name: str, *, ttl: Duration = 10.0, on_failure: FailureHook | None = None
+    ) -> Callable[[JobFunction], JobFunction]:
+        """Decorate a function so that it runs in only one of many processes.
+
+        Each process calls `run` or `start`. The function takes a `SingletonRun`, or no
+        argument. A plain `def` runs in a thread. If its process ends, pauses or is cut off, another
+        one starts it within `ttl` seconds, and it is told to stop in the first: a coroutine is
+        cancelled, and a thread sees `should_stop`. Both may run for a while; `fence` makes that
+        harmless.
+
+        If the function raises, it starts again after a pause, here or elsewhere. If it returns, it
+        does not run again until its process ends or is cut off for longer than `ttl`, or until
+        `trigger_job` is called.
+
+        Args:
+            name: The name of the job and of its lock, unique in the cluster.
+            ttl: Seconds after which another process takes over if this one stops responding.
+            on_failure: A function or coroutine function, called as `on_failure(run, error)` each
+                time that the function has raised.
+
+        Returns:
+            A decorator that registers the function and returns it unchanged.
+
+        Raises:
+            TypeError: If the name is missing, or the function needs more than one argument.
+            ValueError: If this client already has a function with that name.
+            UsageError: If the jobs are already running.
+
+        Example:
+            >>> import threading
+            >>> started = threading.Event()
+            >>> @client.singleton("mailer")
+            ... def mailer(run):
+            ...     while run.sleep(0.1):
+            ...         started.set()
+            >>> client.start()
+            >>> started.wait()
+            True
+        """
+        return self._client.singleton(name, ttl=ttl, on_failure=on_failure)
+
+    def cron(
+        self,
+        expression: str,
+        *,
+        tz: str = "UTC",
+        name: str = "",
+        ttl: Duration = 10.0,
+        attempts: int = 3,
+        backoff: Duration = 1.0,
+        catch_up: int = 1,
+        time_limit: Duration | None = None,
+        max_delay: Duration | None = None,
+        on_failure: FailureHook | None = None,
+    ) -> Callable[[JobFunction], JobFunction]:
+        """Decorate a function so that one of many processes runs it at the times of a schedule.
+
+        Each process calls `run` or `start`. The function takes a `JobRun`, or no argument.
+        A plain `def` runs in a thread. If it raises or its process ends, it is started again;
+        `JobRun.id` is the same for each attempt, so it can serve as an idempotency key.
+
+        Args:
+            expression: The five fields of cron: minute, hour, day, month and day of the week. `L`
+                is the last day of the month, and `mon#2` its second Monday. Or a nickname, such as
+                `@daily`.
+            tz: The time zone of the expression, such as "Europe/Berlin".
+            name: The name of the job, unique in the cluster. The default is the function's name.
+            ttl: Seconds after which another process takes a run over if this one stops responding.
+            attempts: The most attempts at one run. An orderly stop does not use one up.
+            backoff: Seconds before the second attempt. The pause doubles, up to a minute.
+            catch_up: How many of the latest scheduled times are made up for if they were missed,
+                because no process was there or an earlier run took too long. With 0, a time is
+                skipped unless it can start within `max_delay`, which then defaults to `ttl`.
+            time_limit: Seconds after which an attempt is told to stop, and fails.
+            max_delay: Seconds after its scheduled time at which a run that has not started is
+                skipped.
+            on_failure: A function or coroutine function, called as `on_failure(run, error)` when
+                the last attempt at a run has failed.
+
+        Returns:
+            A decorator that registers the function and returns it unchanged.
+
+        Raises:
+            TypeError: If the schedule is missing, or the function has no name or needs more than
+                one argument.
+            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            UsageError: If the jobs are already running.
+
+        Example:
+            >>> @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
+            ... def nightly(run):
+            ...     print("the report for", run.scheduled)
+        """
+        return self._client.cron(
+            expression,
+            tz=tz,
+            name=name,
+            ttl=ttl,
+            attempts=attempts,
+            backoff=backoff,
+            catch_up=catch_up,
+            time_limit=time_limit,
+            max_delay=max_delay,
+            on_failure=on_failure,
+        )
+
+    def every(
+        self,
+        interval: Duration,
+        *,
+        name: str = "",
+        ttl: Duration = 10.0,
+        attempts: int = 3,
+        backoff: Duration = 1.0,
+        catch_up: int = 1,
+        time_limit: Duration | None = None,
+        max_delay: Duration | None = None,
+        on_failure: FailureHook | None = None,
+    ) -> Callable[[JobFunction], JobFunction]:
+        """Decorate a function so that one of many processes runs it at regular intervals.
+
+        The times are the multiples of the interval since 1970 in UTC, so a job for every five
+        minutes runs at 12:00, 12:05 and so on, whenever its processes start. In all else, this is
+        like `cron`.
+
+        Args:
+            interval: Seconds from one scheduled time to the next.
+            name: The name of the job, unique in the cluster. The default is the function's name.
+            ttl: Seconds after which another process takes a run over if this one stops responding.
+            attempts: The most attempts at one run. An orderly stop does not use one up.
+            backoff: Seconds before the second attempt. The pause doubles, up to a minute.
+            catch_up: How many of the latest scheduled times are made up for if they were missed,
+                because no process was there or an earlier run took too long. With 0, a time is
+                skipped unless it can start within `max_delay`, which then defaults to `ttl`.
+            time_limit: Seconds after which an attempt is told to stop, and fails.
+            max_delay: Seconds after its scheduled time at which a run that has not started is
+                skipped.
+            on_failure: A function or coroutine function, called as `on_failure(run, error)` when
+                the last attempt at a run has failed.
+
+        Returns:
+            A decorator that registers the function and returns it unchanged.
+
+        Raises:
+            TypeError: If the schedule is missing, or the function has no name or needs more than
+                one argument.
+            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            UsageError: If the jobs are already running.
+
+        Example:
+            >>> from datetime import timedelta
+            >>> @client.every(timedelta(minutes=5), time_limit=60)
+            ... def exchange_rates():
+            ...     print("fetching")
+        """
+        return self._client.every(
+            interval,
+            name=name,
+            ttl=ttl,
+            attempts=attempts,
+            backoff=backoff,
+            catch_up=catch_up,
+            time_limit=time_limit,
+            max_delay=max_delay,
+            on_failure=on_failure,
+        )
+
+    def wrap_jobs(self, factory: Callable[[], contextlib.AbstractContextManager[object]]) -> None:
+        """Enter a context manager around each call of a plain `def` job or hook, in its thread.
+
+        Each call has a new thread, so this is the place to close connections that belong to one.
+
+        Args:
+            factory: Returns the context manager. One that is added earlier is entered earlier.
+
+        Example:
+            >>> import decimal, quorate
+            >>> client = quorate.AsyncClient()
+            >>> client.wrap_jobs(lambda: decimal.localcontext(prec=50))
+        """
+        self._client.wrap_jobs(factory)
+
+    def jobs(self, *, timeout: Duration | None = None) -> list[JobStatus]:
+        """List the singletons and scheduled jobs of all clients, with or without a worker.
+
+        Args:
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            The status of each job, sorted by name.
+
+        Raises:
+            Unavailable: If no leader answered in time.
+
+        Example:
+            >>> [job.name for job in client.jobs() if job.failures or not job.workers]
+            []
+        """
+        return self._loop.call(self._client.jobs(timeout=timeout))
+
+    def job_runs(self, name: str, *, timeout: Duration | None = None) -> list[RunRecord]:
+        """List the latest outcomes of a job.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Returns:
+            Up to 100 records, newest first.
+
+        Raises:
+            UsageError: If there is no such job.
+            Unavailable: If no leader answered in time.
+        """
+        return self._loop.call(self._client.job_runs(name, timeout=timeout))
+
+    def trigger_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Ask for a run of a job now. This does not wait for the run.
+
+        A scheduled job gets an extra run with an id of its own, even while it is paused. If a run
+        is in progress, the extra one follows it. A singleton starts again if it has returned or is
+        waiting after a failure; one that is running is left alone.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job, or it is a paused singleton.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        self._loop.call(self._client.trigger_job(name, timeout=timeout))
+
+    def pause_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Pause a job in all processes until `resume_job`, even across deployments.
+
+        A scheduled job finishes the attempt that is in progress, and its times are then recorded
+        as skipped. A singleton is told to stop.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        self._loop.call(self._client.pause_job(name, timeout=timeout))
+
+    def resume_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Let a paused job run again. The times that passed meanwhile are not made up for.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        self._loop.call(self._client.resume_job(name, timeout=timeout))
+
+    def forget_job(self, name: str, *, timeout: Duration | None = None) -> None:
+        """Delete the state and the records of a job that has been removed from the program.
+
+        Args:
+            name: The name of the job.
+            timeout: Seconds to wait for the answer. None uses the client's timeout.
+
+        Raises:
+            UsageError: If there is no such job, or it still has a worker.
+            Unavailable: If no leader answered in time. Nothing was changed.
+            OutcomeUnknown: If the change was sent, but its result did not come in time.
+        """
+        self._loop.call(self._client.forget_job(name, timeout=timeout))
+
+    def run(self, *, grace: Duration = GRACE_S) -> None:
+        """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or `close`.
+
+        Then no job starts any more, running ones get a grace period, and each lock passes on as
+        soon as its function has ended. A second signal ends the grace period.
+
+        Signals are handled only in the main thread, and only if the program has no handler of its
+        own. If such a handler raises, the jobs stop in the same way.
+
+        Args:
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
+
+        Raises:
+            Unavailable: If the client is closed.
+            UsageError: If the jobs are already running.
+        """
+        self._jobs.run(grace)
+
+    def start(self, *, grace: Duration = GRACE_S) -> None:
+        """Run this client's jobs in the background, until `close` or the normal end of the program.
+
+        They then stop in order, as with `run`. No signal handler is installed. If this process
+        runs the jobs already, nothing happens.
+
+        The jobs stay with this process when it forks, and a child runs them only if it calls
+        `start` itself. So call it in each worker of a server, such as in gunicorn's
+        `post_worker_init`.
+
+        Args:
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
+
+        Raises:
+            Unavailable: If the client is closed.
+
+        Example:
+            >>> @client.cron("@daily")
+            ... def report():
+            ...     pass
+            >>> client.start()
+            >>> client.close()
+        """
+        self._jobs.start(grace)
+
+    @contextlib.asynccontextmanager
+    async def lifespan(
+        self, app: object = None, *, grace: Duration = GRACE_S
+    ) -> AsyncIterator[None]:
+        """Call `start` at the beginning of an `async with` block, and `close` at its end.
+
+        This is the lifespan of a FastAPI or Starlette app whose endpoints are plain functions:
+        `FastAPI(lifespan=client.lifespan)`. The app's event loop goes on while the jobs stop.
+
+        Args:
+            app: Ignored. Web frameworks pass their application.
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
+        """
+        require_asyncio()
+        self.start(grace=grace)
+        try:
+            yield
+        finally:
+            await asyncio.get_running_loop().run_in_executor(THREADS, self.close)

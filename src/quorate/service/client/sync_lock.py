@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import atexit
 import contextlib
 import functools
 import inspect
 import threading
 from collections.abc import Callable
 from typing import ParamSpec, Self, TypeVar
+from weakref import WeakKeyDictionary
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, RequestFailed
@@ -19,6 +21,9 @@ from quorate.service.client.recipes.lock_queue import Contender, LockSpec, is_lo
 
 P = ParamSpec("P")
 T = TypeVar("T")
+
+_acquired = WeakKeyDictionary[LoopThread, dict[Contender, Owner]]()
+"""The holds that a call of `acquire` has begun and no call of `release` has ended, by client."""
 
 
 class Lock(BaseLock):
@@ -49,6 +54,9 @@ class Lock(BaseLock):
 
     def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Wait for the lock without a `with` block.
+
+        If it is still held when the program ends normally, it is released then, unless the thread
+        that acquired it is still running.
 
         Args:
             blocking: With False, take the lock only if it is free.
@@ -136,9 +144,29 @@ class Lock(BaseLock):
         except BaseException:  # such as Ctrl-C: otherwise the lock would stay taken forever
             self._release(contender)
             raise
+        if not in_block:
+            _acquired.setdefault(self._loop, {})[contender] = owner
         return self._record(Hold(contender, owner, in_block))
 
     def _release(self, contender: Contender) -> None:
+        _acquired.get(self._loop, {}).pop(contender, None)
         with contextlib.suppress(RequestFailed):  # the client is closed: keep the caller's error
             self._loop.call(contender.release())
         contender.token = 0  # even then
+
+
+@atexit.register
+def _release_at_exit() -> None:
+    """Pass on the locks that the program has kept to its end, instead of letting them run out.
+
+    A daemon thread may still be using its lock. So may any thread within an open `with` block.
+    """
+    others = set(threading.enumerate()) - {threading.current_thread()}
+    releases = []
+    for loop, owners in list(_acquired.items()):
+        for contender, owner in owners.copy().items():
+            if contender.held and owner not in others:
+                with contextlib.suppress(RequestFailed):  # the client is closed
+                    releases.append(loop.submit(contender.release()))
+    for release in releases:
+        release.wait()

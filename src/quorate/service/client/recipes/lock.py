@@ -22,6 +22,7 @@ from quorate.service.client.recipes.lock_ownership import (
     own_leases,
 )
 from quorate.service.client.recipes.lock_queue import Contender, is_locked
+from quorate.service.client.recipes.store import require_asyncio
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -164,6 +165,7 @@ class AsyncLock(BaseLock):
         return current_task()
 
     async def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
+        require_asyncio()
         contender = self._unused or Contender(self._spec)
         self._unused = None
         owner = self._caller()

@@ -10,6 +10,7 @@ import contextlib
 from collections.abc import AsyncIterator, Iterator, Mapping
 from typing import Protocol
 
+from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.messages import Range
@@ -102,9 +103,19 @@ def watching(store: Store, start: bytes, end: bytes) -> Iterator[Watch]:
         store.end_watch(watch)
 
 
+def require_asyncio() -> None:
+    """Raise UsageError unless an event loop of asyncio is running in this thread."""
+    if asyncio._get_running_loop() is None:
+        raise UsageError(
+            "this needs an event loop of asyncio: under trio, use quorate.Client, and call it "
+            "with `await trio.to_thread.run_sync(…)`"
+        ) from None
+
+
 @contextlib.asynccontextmanager
 async def unavailable_after(store: Store, timeout: float | None) -> AsyncIterator[None]:
     """Cancel the `with` block and raise Unavailable if it takes longer than `timeout` seconds."""
+    require_asyncio()
     try:
         async with asyncio.timeout(store.timeout if timeout is None else seconds(timeout)):
             yield

@@ -23,6 +23,7 @@ from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.users import Identity
 from quorate.service.api.values import Duration, seconds
+from quorate.service.client.recipes.store import require_asyncio
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
@@ -152,7 +153,11 @@ class ServiceHandle:
         """The dispatcher for the running event loop. Raises Unavailable if there can be none."""
         if self.closed:
             raise Unavailable("the client is closed: make a new one", retryable=False)
-        loop = asyncio.get_running_loop()
+        try:
+            loop = asyncio.get_running_loop()
+        except RuntimeError:
+            require_asyncio()
+            raise
         dispatcher = self._dispatcher
         if dispatcher is not None:
             if dispatcher.loop is loop and dispatcher.pid == cached_pid():

@@ -66,7 +66,8 @@ def test_a_function_that_would_never_run_is_reported(caplog: pytest.LogCaptureFi
     async def body() -> None:
         client = AsyncClient(ENDPOINTS)
         running = asyncio.create_task(client.run())
-        await asyncio.sleep(0)
+        for _ in range(2):  # `run` starts a task of its own
+            await asyncio.sleep(0)
         assert "decorate no function" in caplog.text
         with pytest.raises(UsageError, match="'mailer' would never run"):
             client.singleton("mailer")(work)

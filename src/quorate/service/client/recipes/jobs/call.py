@@ -9,6 +9,7 @@ import inspect
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 
+from quorate._util import greenlets
 from quorate._util.threads import THREADS
 
 Wrapper = Callable[[], AbstractContextManager[object]]
@@ -71,6 +72,8 @@ class Call:
                     stack.enter_context(wrapper())
                 return self._function(*self._args)
         except (SystemExit, KeyboardInterrupt, StopIteration) as error:
+            if greenlets.is_patched() and not isinstance(error, StopIteration):
+                greenlets.pass_to_main(error)
             # The first two would end the event loop, and a future cannot carry the third.
             raise RuntimeError(f"the function raised {error!r}") from error
 

@@ -10,6 +10,7 @@ import asyncio
 from collections.abc import Callable
 from typing import TYPE_CHECKING, TypeVar
 
+from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.recipes.jobs.status import JobKind
@@ -35,11 +36,17 @@ class TaskRunner:
         self._wrappers: list[Wrapper] = []
         self._workers: list[Worker] = []
         self._stopped: asyncio.Future[None] | None = None  # while `run` is running
+        self._pid = 0  # of the process in which it is
+        self._inherited: list[Worker] = []
 
     @property
     def is_empty(self) -> bool:
         """Whether no function has been added."""
         return not self._specs
+
+    @property
+    def _is_running(self) -> bool:
+        return self._stopped is not None and self._pid == current_pid()
 
     def decorator(
         self,
@@ -58,7 +65,7 @@ class TaskRunner:
         return decorate
 
     def _add(self, spec: JobSpec) -> None:
-        if self._stopped is not None:
+        if self._is_running:
             raise UsageError(f"{spec.name!r} would never run: decorate it before `run` begins")
         if spec.name in self._specs:
             raise ValueError(f"there are two functions named {spec.name!r}: rename one of them")
@@ -74,8 +81,10 @@ class TaskRunner:
         Raises Unavailable when the client is closed.
         """
         closed = self._store.when_closed()
-        if self._stopped is not None:
+        if self._is_running:
             raise UsageError("this client's jobs are already running")
+        self._pid = current_pid()
+        self._inherited += self._workers  # after a fork, the parent's must not be cleaned up
         stopped = self._stopped = asyncio.get_running_loop().create_future()
         try:
             self._workers = self._start_workers()

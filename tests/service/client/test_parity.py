@@ -1,0 +1,68 @@
+"""The blocking client and its objects offer what the asyncio ones do."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import AsyncIterator
+from typing import Any
+
+import pytest
+import trio
+
+import quorate
+
+DIFFERENCES = {
+    # Only a thread can run jobs in the background. An error has a coroutine `resolve` of its own.
+    "Client": {"start", "resolve"},
+    # `asyncio.timeout` takes the place of `poll`. The rest are the methods of a generator.
+    "ChangeStream": {"poll", "close", "aclose", "asend", "athrow"},
+    "Lease": set(),
+    "Lock": set(),
+    "Transaction": set(),
+}
+
+
+def interface(cls: type) -> dict[str, Any]:
+    """The public names of a class, with the parameters and defaults of its methods."""
+    return {
+        name: [
+            (it.name, it.kind, it.default) for it in inspect.signature(member).parameters.values()
+        ]
+        if callable(member)
+        else None
+        for name, member in inspect.getmembers(cls)
+        if not name.startswith("_")
+    }
+
+
+@pytest.mark.parametrize("name", DIFFERENCES)
+def test_both_kinds_have_the_same_interface(name: str) -> None:
+    blocking = interface(getattr(quorate, name))
+    other = interface(getattr(quorate, f"Async{name}"))
+    assert blocking.keys() ^ other.keys() == DIFFERENCES[name]
+    for shared in blocking.keys() & other.keys():
+        assert blocking[shared] == other[shared], shared
+
+
+def test_both_clients_are_created_alike() -> None:
+    assert inspect.signature(quorate.Client) == inspect.signature(quorate.AsyncClient)
+
+
+def test_the_asyncio_client_says_what_to_do_under_trio() -> None:
+    client = quorate.AsyncClient("127.0.0.1:1")
+    changes: AsyncIterator[object] = client.watch()
+    for call in (
+        client.__aenter__,
+        client.run,
+        client.jobs,
+        client.locks,
+        client.lease(10).grant,
+        client.lock("invoices").acquire,
+        client.join_group("web", "").__aenter__,
+        client.lifespan().__aenter__,
+        changes.__anext__,
+        lambda: client.put("a", "1"),
+        lambda: client.mirror("config/", dict[str, str]),
+    ):
+        with pytest.raises(quorate.UsageError, match=r"trio\.to_thread"):
+            trio.run(call)
