@@ -22,10 +22,13 @@ SHORT_FORM = {
     ("asyncpg", Pause.BETWEEN_TRANSACTIONS),
     ("pymysql", Pause.IN_TRANSACTION),
 }
+SAFE_WITHOUT_FENCE = ("django-sqlite3", Pause.IN_TRANSACTION)
+"""Django begins a transaction before a read, and SQLite then lets no other writer commit."""
 MATRIX = [
     pytest.param(name, pause, marks=() if (name, pause) in SHORT_FORM else pytest.mark.nightly)
     for name in DRIVERS
     for pause in Pause
+    if (name, pause) != SAFE_WITHOUT_FENCE
 ]
 
 
