@@ -15,17 +15,8 @@ from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.pbft import PbftConnector
 from quorate.service.client.sync_client import Client
-from quorate.service.config import (
-    Config,
-    Protocol,
-    Replica,
-    address,
-    load_config,
-    locate,
-    resolve_endpoints,
-    save_config,
-    split_endpoints,
-)
+from quorate.service.config import Config, Protocol, Replica, address, load_config, save_config
+from quorate.service.location import locate, resolve_endpoints, split_endpoints
 
 REPLICAS = {
     "n1": Replica("127.0.0.1:7101", "127.0.0.1:7001"),

@@ -1,4 +1,4 @@
-"""The configuration files of a cluster, and the ways to name its replicas.
+"""The configuration files of a cluster.
 
 Each replica has a TOML file:
 
@@ -8,6 +8,13 @@ directory = "data/n1"              # relative to the file
 cluster = "orders"                 # unique: clients tell clusters apart by their names
 protocol = "multi_paxos"           # the protocol that orders commands
 bootstrap = false                  # the cluster exists: an empty replica must not create it anew
+insecure = true                    # allows addresses other than loopback without [tls]
+
+[tls]                              # see `Tls`
+cert = "n1.pem"
+
+[listen]                           # see `Listen`
+client = "*"
 
 [auth]                             # clients must prove who they are
 root_token_hash = "…"              # of the first token of the user root; the same on every replica
@@ -20,30 +27,38 @@ With protocol = "pbft", no single replica has to be trusted. Each then has a `se
 private key of 64 hexadecimal digits, and its public key is the `key` under [replicas.…]. Clients
 connect to `peer`. With `signed = true`, messages have signatures instead of MACs.
 
-Without its first three lines, the file contains no secret. It is all that clients need to know, and
-all that they have to trust.
+The `cluster.toml` of a cluster has only the fields of `Members`, and so no secret.
+
+To add a setting, add a field with a default to `Config` or to one of its tables. It is then read,
+written, and taken from the environment (see `environment`).
 """
 
 from __future__ import annotations
 
-import contextlib
+import ipaddress
 import os
 import re
 import tomllib
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Any, Literal, TypeVar
 
 import msgspec
 
+from quorate._util.files import read_file, write_file
 from quorate.errors import UsageError
+from quorate.service import environment
 from quorate.service.api.tokens import HASH_PATTERN
+from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 
 DEFAULT_PORT = 7001
 PEER_PORT_OFFSET = 100
 """The usual distance from a replica's port for clients to its port for the other replicas."""
 DEFAULT_FOLDER = "./.quorate"
 CLUSTER_FILE = "cluster.toml"
+CONNECTION_FILE = "connection"
+"""The file beside CLUSTER_FILE that has root's connection string."""
+ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
 
@@ -51,14 +66,10 @@ HOST = re.compile(
     r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
 )
 """A host name or IP address. A bare number is a port; an IPv6 address has at least two colons."""
-STRAY_CHARACTERS = " \t\r\n,;'\""
-"""Characters that environment files and some shells leave around an argument."""
 ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
 """Text that is meant as an address, although it has a slash, as a path does."""
 Address = tuple[str, int]
 """Host and port; or the path of a folder that is used instead of a cluster, and 0."""
-Where = str | os.PathLike[str] | Sequence[str] | None
-"""How a caller names a store; see `locate`."""
 Protocol = Literal["multi_paxos", "pbft"]
 
 
@@ -76,12 +87,37 @@ class Auth(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     root_token_hash: Annotated[str, msgspec.Meta(pattern=HASH_PATTERN)]
 
 
+class Tls(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [tls], which encrypts all links. It names PEM files, relative to the TOML file.
+
+    Attributes:
+        cert: The replica's certificate, followed by those of its CAs.
+        key: Its private key, unless that is in `cert`.
+        ca: The CAs that are trusted, unless they are in `cert`.
+    """
+
+    cert: str
+    key: str = ""
+    ca: str = ""
+
+
+class Listen(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [listen]: where the replica binds, if not at the addresses that others use.
+
+    Each is a host, which keeps the port, or host:port. The host * stands for all interfaces.
+    """
+
+    peer: str = ""
+    client: str = ""
+
+
 class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
     """The public configuration of a cluster."""
 
     cluster: str
     protocol: Protocol = "multi_paxos"
     signed: bool = False
+    insecure: bool = False
     replicas: dict[str, Replica]
 
     def clients(self) -> dict[str, str]:
@@ -105,7 +141,20 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     secret: str
     directory: str
     bootstrap: bool = True
+    listen: Listen = Listen()
+    tls: Tls | None = None
     auth: Auth | None = None
+
+    def __repr__(self) -> str:
+        return f"Config(cluster={self.cluster!r}, node={self.node!r})"  # without the secret
+
+    def peer_listener(self) -> Address:
+        """The address to bind for other replicas. The host "" stands for all interfaces."""
+        return _listener(self.listen.peer, address(self.replicas[self.node].peer))
+
+    def client_listener(self) -> Address:
+        """The address to bind for clients, likewise."""
+        return _listener(self.listen.client, client_address(self.replicas[self.node].client))
 
 
 ConfigT = TypeVar("ConfigT", bound=Members)
@@ -115,102 +164,79 @@ def address(text: str) -> Address:
     """Host and port of "host:port". Raises UsageError."""
     host, _, port = text.strip().rpartition(":")
     if not HOST.fullmatch(host) or not port.isdigit() or not 0 < int(port) < 65536:
-        raise UsageError(f"{text!r} is not an address; write host:port, as in 127.0.0.1:7001")
+        raise UsageError(
+            f"{redact(text)!r} is not an address; write host:port, as in 127.0.0.1:7001"
+        )
     return host.strip("[]"), int(port)
 
 
-def split_endpoints(text: str) -> list[str]:
-    """The addresses in a list that is separated by commas, spaces or quotes."""
-    return re.split(r"""[\s,;'"]+""", text.strip(STRAY_CHARACTERS))
+def client_address(endpoint: str) -> Address:
+    """The address of a replica for clients, from host:port, a host, or a folder."""
+    if is_path(endpoint):
+        return os.path.abspath(endpoint), 0
+    return address(endpoint if ":" in endpoint else f"{endpoint}:{DEFAULT_PORT}")
 
 
-def locate(where: Where) -> str | list[str]:
-    """Where a client connects: endpoints, or the path of a folder or of a `cluster.toml`.
-
-    None stands for $QUORATE, or for the folder ./.quorate if that is not set.
-    """
-    if where is None:
-        where = os.environ.get("QUORATE", DEFAULT_FOLDER)
-        if not where.strip(STRAY_CHARACTERS):  # in a folder of its own, each host gets every lock
-            raise UsageError(
-                "QUORATE is set but empty: set it to the addresses of the replicas or to a "
-                f"folder, or unset it to use the folder {DEFAULT_FOLDER}"
-            )
-    if isinstance(where, os.PathLike):
-        where = os.path.join(".", os.path.expanduser(where))
-    if not isinstance(where, str):
-        endpoints = list(where) if isinstance(where, Iterable) else [where]
-        if any(not isinstance(each, str) for each in endpoints):
-            raise TypeError(f"name a folder, or replicas as in host1:7001, not {where!r}")
-        return endpoints
-    where = where.strip(STRAY_CHARACTERS)
-    if _is_path(where):  # nothing has expanded ~ after --endpoints= or in an environment file
-        return os.path.abspath(os.path.expanduser(where))
-    return split_endpoints(where)
-
-
-def _is_path(text: str) -> bool:
+def is_path(text: str) -> bool:
+    """Whether text names a file or a folder, and not a replica. Raises UsageError if neither."""
     if ADDRESS_AND_SLASH.match(text):
         address(text)  # raises UsageError, because no address has a slash
     return "/" in text or text.startswith(".") or text.endswith(".toml")
 
 
-def find_cluster(path: Where) -> Members | None:
-    """The cluster that a `cluster.toml` describes, given its path or its directory; None if there
-    is no such file, or `path` is a list of endpoints."""
-    if not isinstance(path, str):
-        return None
-    if path.endswith(".toml"):
-        return load_members(Path(path))
-    file = os.path.join(path, CLUSTER_FILE)
-    if not os.path.exists(file):  # or this user has no access to it
-        return None
-    return load_members(Path(file))
+def is_loopback(host: str) -> bool:
+    """Whether a host name or IP address always means this machine."""
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
 
 
-def named_cluster(where: Where) -> str:
-    """The cluster that `where` names, in a `cluster.toml` or as in orders@host1; "" if none."""
-    found = locate(where)
-    if isinstance(found, list):
-        names = (endpoint.rpartition("@")[0] for endpoint in found if not _is_path(endpoint))
-        return next(filter(None, names), "")
-    with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
-        if members := find_cluster(found):
-            return members.cluster
-    return ""
+def redact(text: str) -> str:
+    """Text for people, with the tokens in it replaced by ***."""
+    return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)
 
 
-def resolve_endpoints(where: Where) -> list[str]:
-    """The addresses of the replicas; for a folder, its path. Raises UsageError."""
-    found = locate(where)
-    if cluster := find_cluster(found):
-        return list(cluster.clients().values())
-    if isinstance(found, str):
-        return [found]
-    endpoints = (endpoint for endpoint in found if endpoint.strip())
-    return [each if _is_path(each) else each.rpartition("@")[2] for each in endpoints]
+def _listener(setting: str, advertised: Address) -> Address:
+    if not setting:
+        return advertised
+    has_port = re.fullmatch(r"(\[.*\]|[^:]*):\d+", setting)
+    host, port = address(setting if has_port else f"{setting}:{advertised[1]}")
+    return "" if host == ALL_INTERFACES else host, port
 
 
-def client_address(endpoint: str) -> Address:
-    """The address of a replica for clients, from host:port, a host, or a folder."""
-    if _is_path(endpoint):
-        return os.path.abspath(endpoint), 0
-    return address(endpoint if ":" in endpoint else f"{endpoint}:{DEFAULT_PORT}")
+def load_config(path: Path | None, environ: Mapping[str, str] | None = None) -> Config:
+    """The configuration of a replica, with paths that are valid in the working directory.
+
+    Args:
+        path: The TOML file. With None, all settings come from `environ`.
+        environ: Environment variables, which override the file.
+
+    Raises:
+        UsageError: Says what is wrong, and where.
+    """
+    config = read_config(path, environ)
+
+    def beside(name: str) -> str:
+        return name and str((path.parent if path else Path()) / os.path.expanduser(name))
+
+    tls = config.tls and Tls(*map(beside, msgspec.structs.astuple(config.tls)))
+    return msgspec.structs.replace(config, directory=beside(config.directory or "."), tls=tls)
 
 
-def load_config(path: Path) -> Config:
-    """The configuration in a file. Raises UsageError that says what is wrong, and where."""
-    config = _read(path, Config)
+def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> Config:
+    """Like `load_config`, but with paths as they are written, so that it can be saved again."""
+    config = _read(path, Config, environ)
+    source = path or "the environment"
     if config.node not in config.replicas:
-        raise UsageError(f"{path}: node {config.node!r} is not among the replicas")
+        raise UsageError(f"{source}: node {config.node!r} is not among the replicas")
     if config.protocol == "pbft" and config.auth is not None:  # its clients bypass the handler
-        raise UsageError(f"{path}: pbft has no users yet: remove the table [auth]")
+        raise UsageError(f"{source}: pbft has no users yet: remove the table [auth]")
     if config.protocol == "pbft":
-        _check_key(path, "the secret", config.secret)
+        _check_key(source, "the secret", config.secret)
     elif len(config.secret) < SECRET_MIN:
-        raise UsageError(f"{path}: the secret has fewer than {SECRET_MIN} characters")
-    directory = path.parent / os.path.expanduser(config.directory)
-    return msgspec.structs.replace(config, directory=str(directory))
+        raise UsageError(f"{source}: the secret has fewer than {SECRET_MIN} characters")
+    return config
 
 
 def load_members(path: Path) -> Members:
@@ -218,9 +244,14 @@ def load_members(path: Path) -> Members:
     return _read(path, Members)
 
 
-def _read(path: Path, kind: type[ConfigT]) -> ConfigT:
+def _read(
+    path: Path | None, kind: type[ConfigT], environ: Mapping[str, str] | None = None
+) -> ConfigT:
+    source = path or "the environment"
     try:
-        fields = tomllib.loads(path.read_text(encoding="utf-8-sig"))
+        fields = tomllib.loads(read_file(path).decode("utf-8-sig")) if path else {}
+        if environ:
+            environment.override(fields, kind, environ)
         if kind is Members:  # a replica's own file will do, too
             fields = {name: it for name, it in fields.items() if name not in Config.__annotations__}
         config = msgspec.convert(fields, kind)
@@ -232,46 +263,52 @@ def _read(path: Path, kind: type[ConfigT]) -> ConfigT:
     except (
         tomllib.TOMLDecodeError, UnicodeDecodeError, msgspec.ValidationError, UsageError
     ) as error:  # fmt: skip
-        raise UsageError(f"{path}: {error}") from error
+        raise UsageError(f"{source}: {error}") from error
     for node, replica in config.replicas.items():
         if config.protocol == "pbft":
-            _check_key(path, f"the key of {node}", replica.key)
+            _check_key(source, f"the key of {node}", replica.key)
     return config
 
 
-def _check_key(path: Path, what: str, text: str) -> None:
+def _check_key(source: Path | str, what: str, text: str) -> None:
     try:
         is_valid = len(bytes.fromhex(text)) == KEY_BYTES
     except ValueError:
         is_valid = False
     if not is_valid:
-        raise UsageError(f"{path}: {what} is not {2 * KEY_BYTES} hexadecimal digits")
+        raise UsageError(f"{source}: {what} is not {2 * KEY_BYTES} hexadecimal digits")
 
 
 def save_config(members: Members, path: Path) -> None:
-    """Write a configuration atomically. Only its owner can read it: it may contain a secret.
+    """Write a configuration as `write_file` does. Only its owner can read it. Raises OSError."""
+    fields = _without_defaults(members) | {"protocol": members.protocol}
+    fields["replicas"] = dict(sorted(fields.pop("replicas").items()))  # last, being the longest
+    write_file(path, "".join(f"{line}\n" for line in _toml(fields, ())).encode())
 
-    The owner is that of the former file, or of the directory, even if root writes it.
-    """
-    lines = [
-        f"{name} = {msgspec.json.encode(value).decode()}"
-        for name, value in msgspec.structs.asdict(members).items()
-        if name not in ("replicas", "auth")
-        and (name, value) not in (("signed", False), ("bootstrap", True))
-    ]
-    if isinstance(members, Config) and members.auth is not None:
-        lines += ["", "[auth]", f'root_token_hash = "{members.auth.root_token_hash}"']
-    for node, replica in sorted(members.replicas.items()):
-        is_bare = re.fullmatch(r"[\w-]+", node, re.ASCII)
-        lines += ["", f"[replicas.{node if is_bare else msgspec.json.encode(node).decode()}]"]
-        lines += [f'{name} = "{text}"' for name, text in msgspec.to_builtins(replica).items()]
-    new = path.with_suffix(".new")  # so that the file at `path` is always complete
-    new.touch(mode=0o600)
-    with new.open("w", encoding="utf-8") as file:
-        file.write("\n".join(lines) + "\n")
-        file.flush()
-        os.fsync(file.fileno())  # otherwise, a power failure may leave an empty file
-    owner = (path if path.exists() else path.parent).stat()
-    with contextlib.suppress(PermissionError):
-        os.chown(new, owner.st_uid, owner.st_gid)
-    new.replace(path)
+
+def _without_defaults(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {name: _without_defaults(each) for name, each in value.items()}
+    if not isinstance(value, msgspec.Struct):
+        return value
+    return {
+        field.encode_name: _without_defaults(each)
+        for field in msgspec.structs.fields(value)
+        if (each := getattr(value, field.name)) != field.default and each is not None
+    }
+
+
+def _toml(table: dict[str, Any], path: tuple[str, ...]) -> Iterator[str]:
+    """The lines of a table. JSON writes strings, numbers and lists as TOML does."""
+    values = {name: value for name, value in table.items() if not isinstance(value, dict)}
+    if path and (values or not table):
+        yield f"\n[{'.'.join(map(_toml_key, path))}]"
+    for name, value in values.items():
+        yield f"{_toml_key(name)} = {msgspec.json.encode(value).decode()}"
+    for name, value in table.items():
+        if name not in values:
+            yield from _toml(value, (*path, name))
+
+
+def _toml_key(name: str) -> str:
+    return name if re.fullmatch(r"[\w-]+", name, re.ASCII) else msgspec.json.encode(name).decode()

@@ -13,7 +13,8 @@ from quorate.errors import UsageError
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.sync_client import Client
-from quorate.service.config import Replica, load_config, locate, save_config
+from quorate.service.config import Replica, load_config, save_config
+from quorate.service.location import locate
 from service.cluster import free_port
 from service.counting import HANG_S
 

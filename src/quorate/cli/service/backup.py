@@ -22,7 +22,8 @@ from quorate.service.admin.restore import restore
 from quorate.service.admin.salvage import salvage
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.rpc.service_handle import ServiceHandle
-from quorate.service.config import DEFAULT_FOLDER, split_endpoints
+from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.location import split_endpoints
 
 BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup.")]
 

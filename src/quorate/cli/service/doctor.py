@@ -7,7 +7,8 @@ import asyncio
 from quorate._util import terminal
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.service.admin.examination import examine
-from quorate.service.config import DEFAULT_FOLDER, named_cluster
+from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.location import named_cluster
 
 
 def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:

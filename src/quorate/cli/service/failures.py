@@ -10,7 +10,7 @@ import typer
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.config import locate
+from quorate.service.location import locate
 
 NOT_FOUND = 1
 UNKNOWN = 2  # the write may have happened

@@ -12,7 +12,8 @@ import typer
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.service.admin.folder_migration import grow
 from quorate.service.api.folder_layout import data_directories
-from quorate.service.config import Members, split_endpoints
+from quorate.service.config import Members
+from quorate.service.location import split_endpoints
 
 LOCAL_HOSTS = ["127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"]
 

@@ -18,15 +18,8 @@ from quorate.errors import UsageError
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, Report, Role
-from quorate.service.config import (
-    DEFAULT_FOLDER,
-    Config,
-    Replica,
-    client_address,
-    load_config,
-    named_cluster,
-    resolve_endpoints,
-)
+from quorate.service.config import DEFAULT_FOLDER, Config, Replica, client_address, load_config
+from quorate.service.location import named_cluster, resolve_endpoints
 
 Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
 

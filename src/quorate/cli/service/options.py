@@ -9,7 +9,8 @@ import typer
 
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout
-from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER, locate, resolve_endpoints
+from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER
+from quorate.service.location import locate, resolve_endpoints
 
 Endpoints = Annotated[
     str,

@@ -13,7 +13,8 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion, Unauthenticated
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import survey_cluster
-from quorate.service.config import DEFAULT_FOLDER, named_cluster
+from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.location import named_cluster
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 

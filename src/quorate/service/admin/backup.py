@@ -16,7 +16,8 @@ from quorate.service.api.errors import Code, Unavailable, Unsupported
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
-from quorate.service.config import Where, client_address, find_cluster, locate, resolve_endpoints
+from quorate.service.config import client_address
+from quorate.service.location import Where, find_cluster, locate, resolve_endpoints
 from quorate.service.replication.snapshot_streams import snapshot_parts
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.store.state_machine import StateMachine

@@ -10,7 +10,7 @@ from quorate.service.api.errors import Code, OutcomeUnknown, RequestFailed, Unav
 from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, send_request, survey_cluster
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
-from quorate.service.config import named_cluster, resolve_endpoints
+from quorate.service.location import named_cluster, resolve_endpoints
 
 CHANGE_TIMEOUT_S = 30.0
 LEADER_TIMEOUT_S = 10.0

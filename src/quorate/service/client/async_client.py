@@ -53,7 +53,8 @@ from quorate.service.client.recipes.transaction import (
 )
 from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
-from quorate.service.config import Members, Where
+from quorate.service.config import Members
+from quorate.service.location import Where
 
 if TYPE_CHECKING:
     from quorate.service.client.recipes.jobs.control import JobControl

@@ -29,7 +29,8 @@ from quorate.service.client.sync_lock import Lock
 from quorate.service.client.sync_transaction import Transaction, call_atomically
 from quorate.service.client.sync_users import Users
 from quorate.service.client.sync_watch import ChangeStream
-from quorate.service.config import Members, Where
+from quorate.service.config import Members
+from quorate.service.location import Where
 
 P = ParamSpec("P")
 T = TypeVar("T")

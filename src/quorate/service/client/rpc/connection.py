@@ -19,7 +19,8 @@ from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion
 from quorate.service.client.rpc import folder_launcher
 from quorate.service.client.rpc.identity import ClusterPin
-from quorate.service.config import Address, client_address, resolve_endpoints
+from quorate.service.config import Address, client_address
+from quorate.service.location import resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError

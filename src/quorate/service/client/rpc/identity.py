@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorate.errors import UsageError
-from quorate.service.config import Where, named_cluster
+from quorate.service.location import Where, named_cluster
 
 
 class WrongCluster(UsageError):

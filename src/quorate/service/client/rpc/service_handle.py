@@ -29,14 +29,8 @@ from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.watch import Watch, WatchSpec
-from quorate.service.config import (
-    Members,
-    Where,
-    client_address,
-    find_cluster,
-    locate,
-    resolve_endpoints,
-)
+from quorate.service.config import Members, client_address
+from quorate.service.location import Where, find_cluster, locate, resolve_endpoints
 
 
 class ServiceHandle:

@@ -1,0 +1,107 @@
+"""Writes files safely, even as root in a directory that another user controls.
+
+That user can leave a symbolic link where root is about to read or write, and so borrow root's
+rights. So root follows only its own links here.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import os
+import secrets
+import stat
+from collections.abc import Iterator
+from pathlib import Path
+
+LINKS_MAX = 40
+
+
+def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
+    """Create or replace a file atomically and durably. A link at `path` is replaced, not followed.
+
+    The file belongs to the owner of the former file, or else of the directory. Raises OSError.
+    """
+    temporary = f".{path.name}.{secrets.token_hex(4)}.new"
+    with _opened(path.parent) as directory:
+        try:
+            owner = os.stat(path.name, dir_fd=directory, follow_symlinks=False)
+        except FileNotFoundError:
+            owner = os.fstat(directory)
+        descriptor = os.open(
+            temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, mode, dir_fd=directory
+        )
+        try:
+            with open(descriptor, "wb") as file:
+                with contextlib.suppress(PermissionError):
+                    os.fchown(descriptor, owner.st_uid, owner.st_gid)
+                file.write(data)
+                file.flush()
+                os.fsync(descriptor)  # otherwise, a power failure may leave an empty file
+            os.replace(temporary, path.name, src_dir_fd=directory, dst_dir_fd=directory)
+        finally:
+            with contextlib.suppress(FileNotFoundError):
+                os.unlink(temporary, dir_fd=directory)
+        os.fsync(directory)
+
+
+def read_file(path: Path) -> bytes:
+    """Return the content of a file. Raises OSError."""
+    if not _is_root():
+        return path.read_bytes()
+    with _opened(path) as descriptor, open(descriptor, "rb", closefd=False) as file:
+        return file.read()
+
+
+def append_opener(path: str, flags: int) -> int:
+    """An `opener` for `open` that refuses a link in place of the file, such as of a log."""
+    file = Path(path)
+    with _opened(file.parent) as directory:
+        flags |= os.O_NOFOLLOW if _is_root() else 0
+        return os.open(file.name, flags, 0o666, dir_fd=directory)
+
+
+def check_links(path: Path) -> None:
+    """As root, raise PermissionError if `path` leads through a link of another user."""
+    if _is_root():
+        with contextlib.suppress(FileNotFoundError), _opened(path):
+            pass
+
+
+def _is_root() -> bool:
+    return os.name == "posix" and os.geteuid() == 0
+
+
+@contextlib.contextmanager
+def _opened(path: Path) -> Iterator[int]:
+    descriptor = _open_stepwise(path) if _is_root() else os.open(path, os.O_RDONLY)
+    try:
+        yield descriptor
+    finally:
+        os.close(descriptor)
+
+
+def _open_stepwise(path: Path) -> int:
+    """Open one part of the path after another, so that none can be swapped after its check."""
+    parts = list(path.absolute().parts)
+    current = os.open("/", os.O_RDONLY)
+    links = 0
+    try:
+        while parts:
+            name = parts.pop(0)
+            found = os.stat(name, dir_fd=current, follow_symlinks=False)
+            if not stat.S_ISLNK(found.st_mode):
+                following = os.open(name, os.O_RDONLY | os.O_NOFOLLOW, dir_fd=current)
+                os.close(current)
+                current = following
+            elif found.st_uid != 0:
+                why = f"{name} is a link of another user, which root does not follow"
+                raise PermissionError(errno.EACCES, why)
+            elif (links := links + 1) > LINKS_MAX:
+                raise OSError(errno.ELOOP, os.strerror(errno.ELOOP))
+            else:
+                parts[:0] = Path(os.readlink(name, dir_fd=current)).parts
+    except BaseException:
+        os.close(current)
+        raise
+    return current

@@ -1,0 +1,204 @@
+"""TLS as a layer between an asyncio transport and a protocol. The `ssl` module does the work.
+
+The TLS of asyncio and uvloop hides a connection until its handshake is complete, so it cannot be
+counted or evicted. It also drops the alert that tells the other side what is wrong, and allocates
+256 KiB for each connection. This layer does none of that, and can be stacked on itself.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import hashlib
+import re
+import ssl
+from collections.abc import Callable
+from typing import Any, cast
+
+REPLICA_NAME = "replica.quorate.invalid"
+"""A name in the certificate of each replica that Quorate's own CA has signed."""
+HANDSHAKE_RECORD = 0x16
+"""The first byte that a TLS client sends."""
+RECORD_BYTES = 16 << 10
+CHUNK_BYTES = 64 << 10
+"""The most that is passed to OpenSSL at once. Its buffers never shrink."""
+
+_PEM_CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
+
+
+class PlaintextError(ssl.SSLError):
+    """The other side does not use TLS."""
+
+
+def new_context(*, server_side: bool) -> ssl.SSLContext:
+    """Return a context that trusts nobody yet, and is equally strict in all versions of Python."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER if server_side else ssl.PROTOCOL_TLS_CLIENT)
+    context.minimum_version = ssl.TLSVersion.TLSv1_3
+    context.verify_flags |= ssl.VERIFY_X509_STRICT | ssl.VERIFY_X509_PARTIAL_CHAIN
+    if server_side:
+        context.num_tickets = 0  # a resumed session would skip the check of certificates
+    return context
+
+
+def certificates_in(pem: str) -> list[bytes]:
+    """Return the certificates in a PEM file, as DER. Raises ValueError if one is damaged."""
+    return [ssl.PEM_cert_to_DER_cert(block) for block in _PEM_CERTIFICATE.findall(pem)]
+
+
+def fingerprint(der: bytes) -> str:
+    """Return the fingerprint of a certificate, as it appears in a connection string."""
+    return f"sha256:{hashlib.sha256(der).hexdigest()}"
+
+
+def describe(error: ssl.SSLError) -> str:
+    """Return why TLS has failed, in words about the other side."""
+    reason = getattr(error, "reason", None) or ""
+    if isinstance(error, PlaintextError) or reason == "WRONG_VERSION_NUMBER":
+        return "it does not use TLS"
+    if isinstance(error, ssl.SSLCertVerificationError):
+        return f"its certificate is not valid ({error.verify_message.rstrip('.')})"
+    _, is_alert, alert = reason.partition("_ALERT_")
+    words = (alert or reason).lower().replace("_", " ") or str(error.args[-1])
+    return f"it has refused the connection ({words})" if is_alert else words
+
+
+class TlsLayer(asyncio.Protocol, asyncio.Transport):
+    """The protocol of a transport below, and the transport of a protocol above.
+
+    The protocol is connected at once, so its limits and timeouts include the handshake. Data that
+    it writes is held back until the other side has been verified.
+
+    Args:
+        protocol: The protocol above.
+        context: The certificates, and whom to trust.
+        hostname: The name that the server's certificate must have. None on the server.
+        on_secured: Called after the handshake. It may refuse the peer by raising SSLError.
+        on_error: Called when TLS fails, before the connection is closed.
+        plaintext_reply: A server's answer to a client that does not use TLS.
+    """
+
+    def __init__(
+        self,
+        protocol: asyncio.BaseProtocol,
+        context: ssl.SSLContext,
+        hostname: str | None,
+        *,
+        on_error: Callable[[ssl.SSLError], object],
+        on_secured: Callable[[ssl.SSLObject], object] = lambda _: None,
+        plaintext_reply: bytes = b"",
+    ) -> None:
+        self._protocol = cast("asyncio.Protocol", protocol)
+        self._incoming = ssl.MemoryBIO()
+        self._outgoing = ssl.MemoryBIO()
+        self._tls = context.wrap_bio(self._incoming, self._outgoing, hostname is None, hostname)
+        self._on_error = on_error
+        self._on_secured = on_secured
+        self._plaintext_reply = plaintext_reply
+        self._awaits_first_byte = hostname is None
+        self._is_secured = False
+        self._held: list[bytes] = []
+
+    # Events of the transport below.
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._below = cast("asyncio.Transport", transport)
+        self._protocol.connection_made(self)
+        if not self._tls.server_side:
+            self.data_received(b"")  # begins the handshake
+
+    def data_received(self, data: bytes) -> None:
+        if self._awaits_first_byte:
+            self._awaits_first_byte = False
+            if data[0] != HANDSHAKE_RECORD:
+                self._below.write(self._plaintext_reply)
+                return self._fail(PlaintextError())
+        for start in range(0, len(data) or 1, CHUNK_BYTES):
+            if self._below.is_closing():
+                return
+            self._incoming.write(data[start : start + CHUNK_BYTES])
+            self._process()
+
+    def connection_lost(self, error: Exception | None) -> None:
+        self._protocol.connection_lost(error)
+
+    def pause_writing(self) -> None:
+        self._protocol.pause_writing()
+
+    def resume_writing(self) -> None:
+        self._protocol.resume_writing()
+
+    def _process(self) -> None:
+        records = []
+        failure = None
+        try:
+            if not self._is_secured:
+                self._shake_hands()
+            while self._incoming.pending and (record := self._tls.read(RECORD_BYTES)):
+                records.append(record)
+        except ssl.SSLWantReadError:
+            pass
+        except ssl.SSLError as error:
+            failure = error
+        self._flush()  # after a failure, this is the alert that tells the other side why
+        if records:
+            self._protocol.data_received(b"".join(records))
+        if failure is not None:
+            self._fail(failure)
+
+    def _shake_hands(self) -> None:
+        self._tls.do_handshake()
+        self._on_secured(self._tls)
+        self._is_secured = True
+        self.write(b"".join(self._held))
+        self._held.clear()
+
+    def _flush(self) -> None:
+        if self._outgoing.pending and not self._below.is_closing():
+            self._below.write(self._outgoing.read())
+
+    def _fail(self, error: ssl.SSLError) -> None:
+        self._on_error(error)
+        self._below.close()
+
+    # Calls of the protocol above.
+
+    def write(self, data: bytes | bytearray | memoryview) -> None:
+        if not self._is_secured:
+            self._held.append(bytes(data))
+            return
+        with contextlib.suppress(ssl.SSLError):  # it has failed before, and is being closed
+            for start in range(0, len(data), CHUNK_BYTES):
+                self._tls.write(data[start : start + CHUNK_BYTES])
+                self._flush()
+
+    def close(self) -> None:
+        # No close_notify is needed: frames have lengths, so a cut cannot pass for an end.
+        self._below.close()
+
+    def abort(self) -> None:
+        self._below.abort()
+
+    def is_closing(self) -> bool:
+        return self._below.is_closing()
+
+    def pause_reading(self) -> None:
+        self._below.pause_reading()
+
+    def resume_reading(self) -> None:
+        self._below.resume_reading()
+
+    def get_write_buffer_size(self) -> int:
+        return self._below.get_write_buffer_size()
+
+    def get_protocol(self) -> asyncio.BaseProtocol:
+        return self._protocol
+
+    def set_protocol(self, protocol: asyncio.BaseProtocol) -> None:
+        self._protocol = cast("asyncio.Protocol", protocol)
+
+    def get_extra_info(self, name: str, default: Any = None) -> Any:
+        if name == "ssl_object":
+            return self._tls
+        if name == "peercert":
+            return self._tls.getpeercert() if self._is_secured else None
+        return self._below.get_extra_info(name, default)

@@ -1,0 +1,130 @@
+"""The connection string: all that a client needs to reach a cluster, to trust it, and to log in.
+
+    quorate://TOKEN@host1:7001,host2:7001/CLUSTER?ca=sha256:FINGERPRINT
+
+Each part but the hosts may be left out.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from urllib.parse import parse_qsl, quote, unquote
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.service.config import client_address, redact
+
+SCHEME = "quorate://"
+FILE_OPTIONS = "ca_file", "cert", "key"
+
+_PARTS = re.compile(
+    rf"(?:{SCHEME}(?:(?P<token>[^@/?]*)@)?)?(?P<hosts>[^@/?]+)(?:/(?P<cluster>[^@/?]*))?"
+    r"(?:\?(?P<options>.*))?"
+)
+_FINGERPRINT = re.compile(r"sha256:[0-9a-f]{64}")
+
+
+class Credentials(msgspec.Struct, frozen=True, kw_only=True):
+    """How a client and a cluster recognize each other.
+
+    Attributes:
+        token: Names the user. It is sent only after the replica has been verified.
+        ca: The fingerprints of the CAs from `quorate init` that are trusted.
+        ca_file: Instead of `ca`: a PEM file with the CAs that are trusted.
+        cert: A PEM file with a client certificate, which names the user.
+        key: The file with its key, unless that is in `cert`.
+        insecure: Whether other hosts may be reached without TLS.
+    """
+
+    token: str = ""
+    ca: tuple[str, ...] = ()
+    ca_file: str = ""
+    cert: str = ""
+    key: str = ""
+    insecure: bool = False
+
+    @property
+    def uses_tls(self) -> bool:
+        """Whether connections are encrypted."""
+        return bool(self.ca or self.ca_file)
+
+    def __repr__(self) -> str:
+        return f"Credentials(token={'***' if self.token else None}, uses_tls={self.uses_tls})"
+
+
+NO_CREDENTIALS = Credentials()
+
+
+class ConnectionString(msgspec.Struct, frozen=True):
+    """A parsed connection string. Its `str` and `repr` hide the token; `reveal` does not.
+
+    Attributes:
+        endpoints: The addresses of replicas.
+        cluster: The name of the cluster; "" accepts any.
+        credentials: The token and the options.
+    """
+
+    endpoints: tuple[str, ...]
+    cluster: str = ""
+    credentials: Credentials = NO_CREDENTIALS
+
+    @classmethod
+    def parse(cls, text: str) -> ConnectionString:
+        """Parse a connection string. Raises UsageError, whose message never has the token."""
+        parts = _PARTS.fullmatch(text)
+        if parts is None:
+            raise UsageError(
+                f"the connection string is malformed; write {SCHEME}TOKEN@host1:7001,host2:7001/"
+                "CLUSTER?ca=sha256:FINGERPRINT, as `quorate init` has printed it"
+            )
+        endpoints = tuple(host.strip() for host in parts["hosts"].split(","))
+        for endpoint in endpoints:
+            client_address(endpoint)  # raises UsageError
+        credentials = _credentials(unquote(parts["token"] or ""), parts["options"] or "")
+        return cls(endpoints, unquote(parts["cluster"] or ""), credentials)
+
+    def reveal(self) -> str:
+        """Return the whole string, including the token."""
+        credentials = self.credentials
+        options = [f"ca={each}" for each in credentials.ca]
+        files = {name: getattr(credentials, name) for name in FILE_OPTIONS}
+        options += [f"{name}={quote(file)}" for name, file in files.items() if file]
+        if credentials.insecure:
+            options.append("insecure")
+        token = f"{quote(credentials.token, safe='')}@" if credentials.token else ""
+        cluster = f"/{quote(self.cluster, safe='')}" if self.cluster else ""
+        query = f"?{'&'.join(options)}" if options else ""
+        return f"{SCHEME}{token}{','.join(self.endpoints)}{cluster}{query}"
+
+    def __str__(self) -> str:
+        return redact(self.reveal())
+
+    def __repr__(self) -> str:
+        return f"ConnectionString({str(self)!r})"
+
+
+def _credentials(token: str, query: str) -> Credentials:
+    pins = []
+    files = {}
+    insecure = False
+    for name, value in parse_qsl(query, keep_blank_values=True):
+        if name == "ca" and _FINGERPRINT.fullmatch(value):
+            pins.append(value)
+        elif name in FILE_OPTIONS and value:
+            files[name] = os.path.abspath(os.path.expanduser(value))
+        elif name == "insecure" and value in ("", "1", "true"):
+            insecure = True
+        else:
+            raise UsageError(
+                f"the connection string has an invalid option {redact(name)!r}; there are "
+                "ca=sha256:… with 64 hexadecimal digits, ca_file=FILE, cert=FILE, key=FILE and "
+                "insecure"
+            )
+    credentials = Credentials(token=token, ca=tuple(pins), insecure=insecure, **files)
+    if bool(pins) + bool(credentials.ca_file) + insecure > 1:
+        raise UsageError("a connection string takes only one of ca, ca_file and insecure")
+    if (credentials.cert or credentials.key) and not (credentials.cert and credentials.uses_tls):
+        raise UsageError("a client certificate needs cert=FILE, and also ca or ca_file")
+    return credentials

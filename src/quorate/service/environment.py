@@ -1,0 +1,59 @@
+"""Settings from environment variables.
+
+Each field of a configuration has one: `directory` is QUORATE_DIRECTORY, and `cert` in the table
+[tls] is QUORATE_TLS_CERT. A field needs no code of its own for that.
+"""
+
+from __future__ import annotations
+
+import typing
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import msgspec
+
+from quorate.errors import UsageError
+
+PREFIX = "QUORATE"
+
+
+def variables(kind: type[msgspec.Struct]) -> dict[str, tuple[tuple[str, ...], Any]]:
+    """Return the variable of each setting, with the setting's path of names and its type."""
+    return {"_".join((PREFIX, *path)).upper(): (path, of) for path, of in _settings(kind, ())}
+
+
+def override(
+    fields: dict[str, Any], kind: type[msgspec.Struct], environ: Mapping[str, str]
+) -> None:
+    """Replace the fields from a file by those in the environment. An empty variable is ignored.
+
+    Raises:
+        UsageError: If a value has the wrong type.
+    """
+    for variable, ((*tables, name), of) in variables(kind).items():
+        if text := environ.get(variable):
+            table = fields
+            for each in tables:
+                table = table.setdefault(each, {})
+            try:
+                table[name] = msgspec.to_builtins(_parse(text, of))
+            except (msgspec.DecodeError, msgspec.ValidationError) as error:
+                raise UsageError(f"${variable}: {error}") from error
+
+
+def _settings(
+    kind: type[msgspec.Struct], path: tuple[str, ...]
+) -> Iterator[tuple[tuple[str, ...], Any]]:
+    for field in msgspec.structs.fields(kind):
+        is_union = type(None) in typing.get_args(field.type)
+        of = typing.get_args(field.type)[0] if is_union else field.type
+        if isinstance(of, type) and issubclass(of, msgspec.Struct):
+            yield from _settings(of, (*path, field.encode_name))
+        else:
+            yield (*path, field.encode_name), of
+
+
+def _parse(text: str, of: Any) -> Any:
+    if typing.get_origin(of) in (dict, list, tuple):
+        return msgspec.json.decode(text, type=of)
+    return msgspec.convert(text, of, strict=False)
