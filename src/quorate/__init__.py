@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from quorate.service.api.errors import ResultTruncated as ResultTruncated
     from quorate.service.api.errors import ServiceError as ServiceError
     from quorate.service.api.errors import StoreFull as StoreFull
+    from quorate.service.api.errors import TlsError as TlsError
     from quorate.service.api.errors import Unauthenticated as Unauthenticated
     from quorate.service.api.errors import Unavailable as Unavailable
     from quorate.service.api.errors import Unsupported as Unsupported
@@ -115,6 +116,7 @@ _EXPORTS = {
         "ResultTruncated",
         "ServiceError",
         "StoreFull",
+        "TlsError",
         "Unauthenticated",
         "Unavailable",
         "Unsupported",

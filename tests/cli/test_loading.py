@@ -60,7 +60,7 @@ def test_a_server_loads_no_extra() -> None:
     ("package", "extra", "command"),
     [
         ("numpy", "lab", ["check", "paxos"]),
-        ("cryptography", "byzantine", ["up", "--protocol", "pbft", "--dir", "data"]),
+        ("cryptography", "server", ["up", "--protocol", "pbft", "--dir", "data"]),
     ],
 )
 def test_a_command_names_the_missing_extra(

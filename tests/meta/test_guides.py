@@ -29,6 +29,8 @@ GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PORT = re.compile(r"\b73\d\d\b")
 VARIES = (
+    (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
+    (re.compile(r"/folder-\w+\?"), "/#?"),
     (re.compile(r"\(folder-\w+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations
     (re.compile(r"(\$ quorate simulate .*\n.*: \d+ seeds), .*"), r"\1"),  # random results

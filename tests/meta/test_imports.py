@@ -15,7 +15,8 @@ from meta.source import files, label, module, tree
 EVERYWHERE = {"_util", "_version", "errors"}
 CATALOGUE = {"kernel", "properties", "protocols"}
 CORE = {*CATALOGUE, "runtime"}
-API = {"service.config", "service.api"}
+CONFIG = {"service.config", "service.connection_string", "service.location"}
+API = {*CONFIG, "service.api"}
 
 MAY_IMPORT: dict[str, set[str]] = {
     "": {"service"},
@@ -28,7 +29,10 @@ MAY_IMPORT: dict[str, set[str]] = {
     "protocols": {"kernel", "properties"},
     "runtime": {"kernel"},
     "service": set(),
-    "service.config": set(),
+    "service.config": {"service.api.tokens", "service.environment"},
+    "service.environment": set(),
+    "service.connection_string": {"service.config"},
+    "service.location": CONFIG,
     "service.api": {"service.config"},
     "service.api.pbft_credentials": {*API, *CORE},
     "service.client": API,

@@ -69,7 +69,7 @@ class FakeClient:
 def config_of(*names: str, directory: Path = Path()) -> Config:
     """The configuration of n1 in a cluster with these other members."""
     replicas = {name: Replica(f"{name}:1", f"{name}:2") for name in ("n1", *names)}
-    config = Members(cluster="c", replicas=replicas).of("n1", "secret" * 4)
+    config = Members(cluster="c", insecure=True, replicas=replicas).of("n1", "secret" * 4)
     return msgspec.structs.replace(config, directory=str(directory))
 
 

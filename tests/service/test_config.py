@@ -43,7 +43,7 @@ def test_a_file_is_on_disk_before_it_gets_its_name(
     path, synced = tmp_path / "n1.toml", []
     monkeypatch.setattr(os, "fsync", lambda fd: synced.append((path.exists(), os.fstat(fd))))
     save_config(GOOD, path)
-    ((named, file),) = synced
+    (named, file), _ = synced  # and then the directory
     assert not named
     assert (file.st_ino, file.st_size) == (path.stat().st_ino, path.stat().st_size)
 
@@ -205,3 +205,38 @@ def test_the_error_for_an_unknown_host_mentions_folders() -> None:
 )
 def test_endpoints_are_read_as_people_type_them(typed: str) -> None:
     assert split_endpoints(typed) == ["a:1", "b:2"]
+
+
+def test_the_environment_overrides_the_file(tmp_path: Path) -> None:
+    save_config(GOOD, tmp_path / "n1.toml")
+    environ = {"QUORATE_BOOTSTRAP": "false", "QUORATE_LISTEN_CLIENT": "*", "QUORATE_PORT": "other"}
+    config = load_config(tmp_path / "n1.toml", environ)
+    assert (config.bootstrap, config.client_listener()) == (False, ("", 7001))
+    assert config.secret not in repr(config)
+    with pytest.raises(UsageError, match=r"\$QUORATE_BOOTSTRAP: Expected `bool`"):
+        load_config(tmp_path / "n1.toml", {"QUORATE_BOOTSTRAP": "perhaps"})
+
+
+def test_the_environment_may_have_all_settings() -> None:
+    environ = {f"QUORATE_{name.upper()}": getattr(GOOD, name) for name in ("node", "cluster")}
+    environ |= {"QUORATE_SECRET": GOOD.secret, "QUORATE_DIRECTORY": "n1"}
+    environ["QUORATE_REPLICAS"] = msgspec.json.encode(REPLICAS).decode()
+    assert load_config(None, environ) == GOOD
+
+
+def test_root_follows_no_link_of_another_user(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    precious = tmp_path / "private/n1.toml"
+    precious.parent.mkdir()
+    precious.write_text("precious")
+    for name, target in (("n1.toml", precious), ("folder", precious.parent)):
+        (tmp_path / name).symlink_to(target)
+        os.lchown(tmp_path / name, os.geteuid() or 1234, -1)
+    monkeypatch.setattr(os, "geteuid", lambda: 0)
+    with pytest.raises(UsageError, match="link of another user"):
+        load_config(tmp_path / "n1.toml")
+    with pytest.raises(PermissionError, match="link of another user"):
+        save_config(GOOD, tmp_path / "folder/n1.toml")
+    save_config(GOOD, tmp_path / "n1.toml")
+    assert precious.read_text() == "precious"

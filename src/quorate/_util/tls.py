@@ -128,20 +128,22 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         self._protocol.resume_writing()
 
     def _process(self) -> None:
-        records = []
+        records: list[bytes] = []
         failure = None
         try:
             if not self._is_secured:
                 self._shake_hands()
-            while self._incoming.pending and (record := self._tls.read(RECORD_BYTES)):
-                records.append(record)
+            while self._incoming.pending and b"" not in records[-1:]:
+                records.append(self._tls.read(RECORD_BYTES))
         except ssl.SSLWantReadError:
             pass
         except ssl.SSLError as error:
             failure = error
         self._flush()  # after a failure, this is the alert that tells the other side why
-        if records:
-            self._protocol.data_received(b"".join(records))
+        if data := b"".join(records):
+            self._protocol.data_received(data)
+        if b"" in records[-1:]:  # the other side has sent close_notify
+            self.close()
         if failure is not None:
             self._fail(failure)
 

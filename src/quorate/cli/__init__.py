@@ -11,6 +11,7 @@ import difflib
 import errno
 import gc
 import os
+import re
 import signal
 import sys
 from collections.abc import Sequence
@@ -101,6 +102,11 @@ def _invoke(name: str, arguments: list[str]) -> int:
     if set(HELP_FLAGS) & set(ours):  # Typer would write UTF-8 even to an ASCII terminal
         print(command.get_help(command.make_context(f"quorate {name}", [], resilient_parsing=True)))
         return 0
+    if any(re.search(r"quorate://[^@/]+@", word) for word in ours):
+        terminal.warn(
+            "quorate: other users can see a token on the command line: put the connection string "
+            "into QUORATE, or into a file"
+        )
     arguments = [*map(_expand_home, ours), *arguments[len(ours) :]]
     try:
         # Not `command(arguments)`, which would turn a broken pipe into exit code 1, "violated".
@@ -199,6 +205,7 @@ def _exit_by_sigint() -> None:
 
 
 def _fail(message: str, code: int) -> int:
+    message = re.sub(r"(?<=quorate://)(?!TOKEN@)[^@/\s]+@", "***@", message)  # may quote arguments
     lines = [terminal.wrapped(line) for line in f"quorate: {message}".splitlines()]
     print("\n".join(lines), file=sys.stderr)
     return code

@@ -108,6 +108,21 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Find out what is wrong with a cluster.",
             ["quorate doctor --endpoints host1,host2,host3"],
         ),
+        "init": Command(
+            f"{SERVICE}.init:init_command",
+            "Write the files of a new, secure cluster.",
+            ["quorate init host1 host2 host3"],
+        ),
+        "cert renew": Command(
+            f"{SERVICE}.certs:renew_command",
+            "Issue new certificates for replicas.",
+            ["quorate cert renew", "quorate cert renew n2 --days 90"],
+        ),
+        "cert issue": Command(
+            f"{SERVICE}.certs:issue_command",
+            "Issue a client certificate for a user.",
+            ["quorate cert issue billing billing.pem"],
+        ),
         "grow": Command(
             f"{SERVICE}.grow:grow_command",
             "Turn a folder into a cluster.",
@@ -310,6 +325,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
 
 GROUPS = {
     "member": "Show and change the members of a cluster.",
+    "cert": "Issue and renew certificates.",
     "user": "Show and change the users of a cluster.",
     "role": "Show and change rights, by role.",
     "token": "Create and revoke the tokens of users.",
@@ -323,7 +339,7 @@ EXTRAS = {
     "numpy": "lab",
     "scipy": "lab",
     "matplotlib": "lab",
-    "cryptography": "byzantine",
+    "cryptography": "server",
     "dask": "dask",
     "distributed": "dask",
 }

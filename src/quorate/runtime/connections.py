@@ -31,6 +31,16 @@ UNSENT_BYTES = 64 << 10
 """How much unsent data the system buffers. Later messages wait for it, even urgent ones."""
 
 
+Securer = Callable[[asyncio.Protocol, str | None, Callable[[str], None]], asyncio.Protocol]
+"""Puts TLS under a protocol. It also gets the host that is dialled, or None for a caller, and a
+function to call with the reason if TLS fails."""
+
+
+def no_tls(protocol: asyncio.Protocol, *_: object) -> asyncio.Protocol:
+    """The Securer for links in plain text."""
+    return protocol
+
+
 class Limits(msgspec.Struct, frozen=True, kw_only=True):
     """The limits of a node's connections.
 
@@ -70,6 +80,7 @@ class Callbacks(NamedTuple):
     on_closed: Callable[[NodeId], None]
     on_dial_failed: Callable[[], None]
     reject: Callable[[str], None]
+    secure: Securer
 
 
 class ConnectionPool:
@@ -93,9 +104,12 @@ class ConnectionPool:
             return
         host, port = self._address
         try:
-            self._server = await listen(lambda: Connection(self), host, port)
+            self._server = await listen(lambda: self._secured(Connection(self), None), host, port)
         except OSError as error:
             raise UsageError(f"cannot listen on {host}:{port}: {error.strerror}") from error
+
+    def _secured(self, connection: Connection, dialled: str | None) -> asyncio.Protocol:
+        return self.callbacks.secure(connection, dialled, self.callbacks.reject)
 
     @property
     def address(self) -> Address:
@@ -121,7 +135,9 @@ class ConnectionPool:
             connection = Connection(self, dial=peer)
             proven_at = loop.time() + longest_s
             try:
-                await connect_tcp(connection, address, self.limits.dial_s)
+                await connect_tcp(
+                    self._secured(connection, address[0]), address, self.limits.dial_s
+                )
             except (OSError, UnicodeError, RuntimeError):  # unknown host name, or no more threads
                 self.callbacks.on_dial_failed()
             else:

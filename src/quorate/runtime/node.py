@@ -42,7 +42,7 @@ from quorate.kernel import (
     messages_of,
     roles_of,
 )
-from quorate.runtime.connections import Limits
+from quorate.runtime.connections import Limits, Securer, no_tls
 from quorate.runtime.disk import Disk
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.group_commit import GroupCommit, Outgoing
@@ -89,6 +89,7 @@ class Node:
         limits: The limits of frames, queues and connections.
         disk: The file operations. Tests pass ones that fail.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
+        secure: Puts TLS under each connection. By default, nothing is encrypted.
         host_messages: The types of the messages that hosts send each other by `tell`.
         on_message: Called with the peer and each message from that peer's host.
 
@@ -143,6 +144,7 @@ class Node:
         limits: Limits | None = None,
         disk: Disk | None = None,
         authenticator: Authenticator | None = None,
+        secure: Securer = no_tls,
         host_messages: tuple[type, ...] = (),
         on_message: Callable[[NodeId, Message], None] = _nothing,
     ) -> None:
@@ -156,6 +158,7 @@ class Node:
             receive=self._on_frame,
             limits=limits,
             authenticator=authenticator,
+            secure=secure,
         )
         self._roles = frozenset(role.me for role in roles_of(initial))
         self._hosts = {} if hosts is None else hosts

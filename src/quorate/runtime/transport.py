@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from quorate._util.net import Address
 from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId
-from quorate.runtime.connections import Callbacks, ConnectionPool, Limits
+from quorate.runtime.connections import Callbacks, ConnectionPool, Limits, Securer, no_tls
 from quorate.runtime.handshake import MAC_BYTES, Cluster, Link
 from quorate.runtime.keys import key_in
 from quorate.runtime.message_codec import Envelope, MessageCodec
@@ -35,6 +35,7 @@ class Transport:
             frame from it.
         limits: The limits of frames, queues and connections.
         authenticator: Signs and verifies messages. Needed if they contain signatures or MACs.
+        secure: Puts TLS under each connection. By default, nothing is encrypted.
 
     Attributes:
         peers: The names of the peers.
@@ -56,6 +57,7 @@ class Transport:
         receive: Callable[[NodeId, list[Envelope]], None],
         limits: Limits | None = None,
         authenticator: Authenticator | None = None,
+        secure: Securer = no_tls,
     ) -> None:
         signed = ", ".join(kind.__name__ for kind in carries_proofs(messages))
         if signed and authenticator is None:
@@ -82,6 +84,7 @@ class Transport:
             on_closed=self._on_closed,
             on_dial_failed=lambda: self.counts.update(["dials failed"]),
             reject=self.reject,
+            secure=secure,
         )
         self._pool = ConnectionPool(me, listen, self.limits, callbacks)
 

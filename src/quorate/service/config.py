@@ -192,6 +192,12 @@ def is_loopback(host: str) -> bool:
         return host == "localhost"
 
 
+def needs_tls(host: str, *, insecure: bool) -> bool:
+    """Whether plain text to or from a host is refused. $QUORATE_INSECURE allows it, too."""
+    is_allowed = insecure or os.environ.get("QUORATE_INSECURE", "").lower() in ("1", "true")
+    return not (is_allowed or is_loopback(host))
+
+
 def redact(text: str) -> str:
     """Text for people, with the tokens in it replaced by ***."""
     return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)

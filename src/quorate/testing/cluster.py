@@ -67,6 +67,7 @@ class FaultyCluster(LocalCluster):
     Args:
         directory: The directory for the configuration, data and logs of the replicas.
         nodes: The number of replicas.
+        secure: Whether it has TLS and authentication. Clients then need `connection_string`.
 
     Attributes:
         names: The names of the replicas: "n1", "n2", and so on.
@@ -80,8 +81,10 @@ class FaultyCluster(LocalCluster):
         False
     """
 
-    def __init__(self, directory: str | os.PathLike[str], nodes: int = 3) -> None:
-        super().__init__(directory, nodes, 0)
+    def __init__(
+        self, directory: str | os.PathLike[str], nodes: int = 3, *, secure: bool = False
+    ) -> None:
+        super().__init__(directory, nodes, 0, secure=secure)
         self.names = tuple(config.node for config in self.configs)
         self._peer_proxy = FaultProxy(self.names)
         self._client_proxy = _ClientProxy((CLIENTS, *self.names), self.processes)
@@ -118,7 +121,7 @@ class FaultyCluster(LocalCluster):
         self._run(self._clear())
 
     async def _clear(self) -> None:
-        async with AsyncClient(self.endpoints, timeout=LEADER_TIMEOUT_S) as client:
+        async with AsyncClient(self.connection_string, timeout=LEADER_TIMEOUT_S) as client:
             items = await client.range()
             await asyncio.gather(*(client.delete(item.key) for item in items))
 

@@ -54,7 +54,7 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
     log.parent.mkdir()
     log.touch()
 
-    async def status(endpoint: str) -> Report:
+    async def status(endpoint: str, **_options: object) -> Report:
         node = endpoint.partition(":")[0]
         if node not in roles:
             raise Unavailable("it is down")
@@ -109,7 +109,7 @@ def test_data_are_set_aside_wherever_they_are(
         "n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints, peers=endpoints
     )
 
-    async def reports(*_: object) -> dict[str, Report]:
+    async def reports(*_: object, **_options: object) -> dict[str, Report]:
         return {"n2": report}
 
     monkeypatch.setattr(members, "reports_by_node", reports)
@@ -129,7 +129,7 @@ def test_what_prevents_a_new_file_or_a_copy_is_reported(
     (tmp_path / "n1/000000000001.wal").write_bytes(bytes(200))
     report = Report("n2", "c", "leader", "", "", 1, 1, 1, 1, 0, endpoints, members=endpoints)
 
-    async def reports(*_: object) -> dict[str, Report]:
+    async def reports(*_: object, **_options: object) -> dict[str, Report]:
         return {"n2": report}
 
     monkeypatch.setattr(members, "reports_by_node", reports)
@@ -142,7 +142,7 @@ def test_what_prevents_a_new_file_or_a_copy_is_reported(
     assert "old-1. The disk has no room for as much again" in capsys.readouterr().out
 
     monkeypatch.setattr(members, "_change", lambda *_: 0)
-    (tmp_path / "n4.new").mkdir()
+    (tmp_path / "n4.toml").mkdir()
     new = ["--peer", "a:1", "--client", "a:2", "--like", str(tmp_path / "n1.toml")]
     monkeypatch.setenv("QUORATE", "127.0.0.1:1")
     assert run(["member", "add", "n4", *new]) == BAD_ARGUMENTS
@@ -189,7 +189,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
     endpoints = {"n1": "host1:7001", "n2": "host2:7001", "n3": "host3:7001"}
     asked = []
 
-    async def status(endpoint: str) -> Report:
+    async def status(endpoint: str, **_options: object) -> Report:
         asked.append(endpoint)
         node = f"n{endpoint[4]}"
         if node == "n3":
@@ -210,7 +210,7 @@ def test_a_change_is_made_by_the_next_leader_if_the_first_one_hangs(
     leads, asked = ["n1"], []
     voters = dict.fromkeys(NAMES, "voter")
 
-    async def survey_cluster(*_: object) -> list[admin.ReplicaStatus]:
+    async def survey_cluster(*_: object, **_options: object) -> list[admin.ReplicaStatus]:
         (node,) = leads
         report = Report(node, "c", "leader", node, "", 1, 1, 1, 1, 0, {}, members=voters)
         return [admin.ReplicaStatus(node, report)]

@@ -86,7 +86,7 @@ def test_a_replica_that_answers_at_another_address_is_not_missing(
     """Containers often have one address among themselves, and another outside."""
     there = {f"localhost:{port}": node for port, node in enumerate(ENDPOINTS, 7001)}
 
-    async def status(endpoint: str) -> Report:
+    async def status(endpoint: str, **_options: object) -> Report:
         if endpoint not in there:
             raise Unavailable("no such host")
         role = "leader" if there[endpoint] == "n2" else "follower"
@@ -186,7 +186,7 @@ def test_a_replica_with_two_addresses_counts_once() -> None:
 def test_a_replica_of_another_version_is_named_and_not_reported_as_stopped(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    async def refuse(*_: object) -> None:
+    async def refuse(*_: object, **_options: object) -> None:
         raise IncompatibleVersion("b:1 has a newer version", "upgrade this one")
 
     monkeypatch.setattr("quorate.service.client.rpc.admin.status", refuse)

@@ -13,11 +13,12 @@ import typer
 from quorate._util import terminal
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.grow import grow_command
+from quorate.cli.service.init import Insecure
 from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.errors import UsageError
 from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
-from quorate.service.admin.folder_migration import replicas_on
+from quorate.service.admin.provisioning import replicas_on
 from quorate.service.admin.restore import restore
 from quorate.service.admin.salvage import salvage
 from quorate.service.api.messages import RaiseTokens
@@ -84,6 +85,7 @@ def restore_command(
             show_default=False,
         ),
     ] = None,
+    insecure: Insecure = False,
 ) -> None:
     """Make a new folder from a backup; with hosts, a new cluster, as `quorate grow` does.
 
@@ -93,7 +95,7 @@ def restore_command(
     replicas_on(split_endpoints(" ".join(hosts)) if hosts else [])  # fails before anything is made
     _print(f"{folder} has", asyncio.run(restore(file, folder)))
     if hosts:
-        grow_command(folder, hosts)
+        grow_command(folder, hosts, insecure)
 
 
 def raise_tokens_command(

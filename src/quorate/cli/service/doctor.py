@@ -8,17 +8,24 @@ from quorate._util import terminal
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.service.admin.examination import examine
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.location import named_cluster
+from quorate.service.location import named_cluster, resolve_credentials
 
 
 def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Check each replica, and say what is wrong and what to do. Exit code 1 if anything is wrong.
 
     This finds missing replicas, a missing leader and its cause, broken links, replicas whose data
-    or versions differ, full disks, clocks that disagree, and a limit on open files that is too low.
-    It also makes each replica read its files again, and repair damaged ones.
+    or versions differ, full disks, clocks that disagree, certificates that expire soon, and a limit
+    on open files that is too low. It also makes each replica read its files again, and repair
+    damaged ones.
     """
-    findings, answers = asyncio.run(examine(replica_endpoints(endpoints), named_cluster(endpoints)))
+    findings, answers = asyncio.run(
+        examine(
+            replica_endpoints(endpoints),
+            named_cluster(endpoints),
+            credentials=resolve_credentials(endpoints),
+        )
+    )
     if json:
         terminal.print_json(findings)
     elif findings:

@@ -10,6 +10,7 @@ import typer
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.config import redact
 from quorate.service.location import locate
 
 NOT_FOUND = 1
@@ -35,6 +36,6 @@ def exit_on_service_error(endpoints: str) -> Iterator[None]:
         raise typer.Exit(fail(f"{error}; it may have happened", UNKNOWN)) from error
     except ServiceError as error:
         message = f"{error}; nothing was done"
-        if isinstance(error, Unavailable) and isinstance(locate(endpoints), list):
-            message += f"; is a cluster up at {endpoints}?"
+        if isinstance(error, Unavailable) and not isinstance(locate(endpoints), str):
+            message += f"; is a cluster up at {redact(endpoints)}?"
         raise typer.Exit(fail(message, UNAVAILABLE)) from error

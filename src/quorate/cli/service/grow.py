@@ -10,9 +10,9 @@ from typing import Annotated
 import typer
 
 from quorate.cli.service.failures import exit_on_service_error
+from quorate.cli.service.init import Insecure, print_next_steps
 from quorate.service.admin.folder_migration import grow
 from quorate.service.api.folder_layout import data_directories
-from quorate.service.config import Members
 from quorate.service.location import split_endpoints
 
 LOCAL_HOSTS = ["127.0.0.1:7001", "127.0.0.1:7002", "127.0.0.1:7003"]
@@ -28,30 +28,25 @@ def grow_command(
             show_default=False,
         ),
     ] = None,
+    insecure: Insecure = False,
 ) -> None:
     """Turn a folder into a cluster with the same data. A new folder makes an empty cluster.
 
-    Clients of the folder wait until the cluster has started, and then use it.
+    Clients of the folder wait until the cluster has started, and then use it. Unless all
+    hosts are loopback, it gets TLS and a first token, as with `quorate init`.
 
     Replicas listen on port 7001 for clients, and on 7101 for each other. With HOST:PORT, these are
     PORT and PORT + 100.
     """
     is_new = not data_directories(folder)
     with exit_on_service_error(str(folder.absolute())):
-        members = asyncio.run(grow(folder, split_endpoints(" ".join(hosts or LOCAL_HOSTS))))
+        connection = asyncio.run(
+            grow(folder, split_endpoints(" ".join(hosts or LOCAL_HOSTS)), insecure=insecure)
+        )
     if is_new:
         print(f"{folder} is new, so the cluster begins empty.")
     if hosts:
-        _print_next_steps(folder, members)
+        print("n1 has the data: start it in this folder. Copy the others' files to their hosts:")
+        print_next_steps(folder, connection)
     else:
         print(f"Start it: quorate up --dir {shlex.quote(str(folder))}")
-
-
-def _print_next_steps(folder: Path, members: Members) -> None:
-    print("Start the replicas, in any order. n1 has the data, and must run on this machine:")
-    for node, endpoint in members.clients().items():
-        print(f"  {endpoint}  quorate serve --config {shlex.quote(f'{folder / node}.toml')}")
-    print("First copy the files of the others to their hosts. Programs find the cluster with:")
-    print(f"  export QUORATE={','.join(members.clients().values())}")
-    if len(members.replicas) == 2:
-        print("With two replicas, nothing works while one is down. With three, one may fail.")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import shlex
 import shutil
 from collections.abc import Mapping
@@ -12,14 +13,22 @@ from typing import Annotated
 import typer
 
 from quorate._util import terminal
-from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN
+from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.errors import UsageError
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, Report, Role
-from quorate.service.config import DEFAULT_FOLDER, Config, Replica, client_address, load_config
-from quorate.service.location import named_cluster, resolve_endpoints
+from quorate.service.config import (
+    DEFAULT_FOLDER,
+    Config,
+    Replica,
+    client_address,
+    load_config,
+    redact,
+)
+from quorate.service.connection_string import Credentials
+from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
 
 Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
 
@@ -29,7 +38,7 @@ def list_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = Fa
     reports = _reports(endpoints)
     leader = _leader(reports)
     if leader is None:
-        terminal.warn(f"quorate: there is no leader at {endpoints}")
+        terminal.warn(f"quorate: there is no leader at {redact(endpoints)}")
         return UNAVAILABLE
     rows = [
         {
@@ -56,23 +65,33 @@ def add_command(
         typer.Option(
             metavar="FILE",
             help="The TOML file of another member. The file of the new one is written next to it, "
-            "and the other files there are updated.",
+            "with a certificate, and the other files there are updated.",
         ),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
 ) -> int:
     """Add a node. It can be started before or after this, and votes once it has caught up."""
-    template = None if like is None else load_config(like)  # fails before anything is changed
+    from quorate.service.admin.member_configs import authority_beside, create_config_file
+    from quorate.service.admin.provisioning import checked_name
+
+    # These fail before anything is changed.
+    template = None if like is None else load_config(like)
+    authority = None if like is None else authority_beside(like)
+    if authority is not None:
+        checked_name(node)
     code = _change(endpoints, Reconfigure(MemberAction.ADD, node, peer, client))
     if code == 0 and like is not None and template is not None:
-        from quorate.service.admin.member_configs import create_config_file
-
         replicas: dict[str, Replica] = {}
         for report in _reports(endpoints).values():
             replicas |= _replicas(report)  # the template may lack members
         create_config_file(
-            node, {**replicas, **template.replicas, node: Replica(peer, client)}, like
+            node, {**replicas, **template.replicas, node: Replica(peer, client)}, like, authority
         )
+        if authority is None and template.tls is not None:
+            terminal.warn(
+                f"quorate: there is no ca.key beside {like}, so {node} has no certificate yet: "
+                f"put it and its key into {node}.pem"
+            )
     return code
 
 
@@ -106,13 +125,24 @@ def replace_command(
     """
     # Imported here, as in `add`: it loads the runtime, and the other commands start faster without.
     from quorate.runtime.disk import used_mark
-    from quorate.service.admin.member_configs import add_replicas, find_config_file, move_data_aside
+    from quorate.service.admin.member_configs import (
+        add_replicas,
+        check_data_directory,
+        find_config_file,
+        move_data_aside,
+    )
 
     file = find_config_file(node, directory)
     config = load_config(file)
-    survivor = _check_replaceable(node, config, resolve_endpoints(endpoints) if endpoints else [])
+    more_endpoints = resolve_endpoints(endpoints) if endpoints else []
+    credentials = Credentials(insecure=config.insecure)
+    if config.tls is not None or config.auth is not None:
+        credentials = resolve_credentials(endpoints or os.environ.get("QUORATE") or directory)
+    with exit_on_service_error(endpoints or str(file)):
+        survivor = _check_replaceable(node, config, more_endpoints, credentials)
     data = Path(config.directory)
     try:
+        check_data_directory(file, data)
         if data.exists():
             _report_old_data(move_data_aside(node, data))
         add_replicas(config.cluster, _replicas(survivor), file)
@@ -145,13 +175,22 @@ def _change(endpoints: str, request: Reconfigure) -> int:
 
 
 def _reports(endpoints: str) -> dict[str, Report]:
-    return asyncio.run(reports_by_node(replica_endpoints(endpoints), named_cluster(endpoints)))
+    addresses = replica_endpoints(endpoints)
+    credentials = resolve_credentials(endpoints)
+    with exit_on_service_error(endpoints):
+        return asyncio.run(
+            reports_by_node(addresses, named_cluster(endpoints), credentials=credentials)
+        )
 
 
-def _check_replaceable(node: str, config: Config, more_endpoints: list[str]) -> Report:
+def _check_replaceable(
+    node: str, config: Config, more_endpoints: list[str], credentials: Credentials
+) -> Report:
     """Return the status of another member. Raises UsageError if the others need the node's data."""
     others = [endpoint for name, endpoint in config.clients().items() if name != node]
-    reports = asyncio.run(reports_by_node(others + more_endpoints, config.cluster))
+    reports = asyncio.run(
+        reports_by_node(others + more_endpoints, config.cluster, credentials=credentials)
+    )
     own = reports.pop(node, None)
     if own is not None and own.leads:
         raise UsageError(f"{node} is running, and leads: stop it first. Nothing was changed")

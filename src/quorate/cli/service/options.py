@@ -17,7 +17,8 @@ Endpoints = Annotated[
     typer.Option(
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
-        help="The replicas, or a folder: one used without a server, or that of quorate up. With "
+        help="The replicas, a file with a connection string, or a folder: "
+        "one used without a server, or that of quorate up. With "
         "NAME@HOST,…, only the cluster of that name is used.",
     ),
 ]
@@ -42,7 +43,7 @@ def require_store(endpoints: str, may_create: bool = False) -> None:
     if endpoints == DEFAULT_FOLDER:
         locate(None)  # refuses an empty $QUORATE, which typer takes for one that is not set
     where = locate(endpoints)
-    if not any(where):  # such as from a variable that is not set
+    if isinstance(where, list) and not any(where):  # such as from a variable that is not set
         raise UsageError("--endpoints is empty: name a folder, or a replica such as host1:7001")
     if isinstance(where, str) and not _is_usable(where, may_create):
         missing = f"store in {endpoints}" if os.path.exists(where) else endpoints

@@ -20,7 +20,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.supervisor import Supervisor
-from quorate.service.config import CLUSTER_FILE, Protocol, load_config
+from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, Protocol, load_config
 from quorate.service.server.main import run_replica
 
 ALLOW_BYZANTINE = "--allow-byzantine"
@@ -82,7 +82,10 @@ def up_command(
 
 
 def serve_command(
-    config: Annotated[Path, typer.Option(metavar="FILE", help="The replica's TOML file.")],
+    config: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", envvar="QUORATE_CONFIG", help="The replica's TOML file."),
+    ] = None,
     record: Annotated[
         Path | None, typer.Option(metavar="FILE", help="Record every step in this new file.")
     ] = None,
@@ -95,11 +98,17 @@ def serve_command(
         bool, typer.Option("--with-parent", help="Exit when stdin is closed, too.", hidden=True)
     ] = False,
 ) -> None:
-    """Run one replica until SIGTERM or Ctrl-C."""
+    """Run one replica until SIGTERM or Ctrl-C.
+
+    Environment variables override the file: QUORATE_DIRECTORY for `directory`, QUORATE_TLS_CERT for
+    `cert` in the table `tls`, and so on. If they have all settings, no file is needed.
+    """
+    if config is None and "QUORATE_NODE" not in os.environ:
+        raise UsageError("name the replica's file with --config; `quorate init` writes one")
     if not adversary:
         run_replica(config, record, with_parent=with_parent)
         return
-    loaded = load_config(config)
+    loaded = load_config(config, os.environ)
     _check_adversary(adversary, allow_byzantine)
     print(f"{loaded.node} is a traitor: {adversary}", file=sys.stderr)
     wrap = partial(as_traitor, name=adversary, replicas=tuple(sorted(loaded.replicas)))
@@ -149,6 +158,8 @@ def _announce(supervisor: Supervisor) -> None:
         print(f"  {node}  {supervisor.addresses[node]}  pid {process.pid}{note}")
     if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
         endpoints = str((supervisor.directory / CLUSTER_FILE).resolve())
+    elif supervisor.configs[0].tls is not None:
+        endpoints = str((supervisor.directory / CONNECTION_FILE).resolve())
     else:
         endpoints = ",".join(supervisor.addresses.values())
     print("Try, in another terminal:")

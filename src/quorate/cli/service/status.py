@@ -10,23 +10,29 @@ from quorate._util import terminal
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.errors import UsageError
-from quorate.service.api.errors import IncompatibleVersion, Unauthenticated
+from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenticated
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import survey_cluster
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.location import named_cluster
+from quorate.service.location import named_cluster, resolve_credentials
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
-    answers = asyncio.run(survey_cluster(replica_endpoints(endpoints), named_cluster(endpoints)))
+    answers = asyncio.run(
+        survey_cluster(
+            replica_endpoints(endpoints),
+            named_cluster(endpoints),
+            credentials=resolve_credentials(endpoints),
+        )
+    )
     # These replicas do answer, so "no answer" alone would mislead.
     errors = {
         str(it.error)
         for it in answers
-        if isinstance(it.error, UsageError | IncompatibleVersion | Unauthenticated)
+        if isinstance(it.error, UsageError | IncompatibleVersion | TlsError | Unauthenticated)
     }
     for error in sorted(errors):
         terminal.warn(f"quorate: {error}")

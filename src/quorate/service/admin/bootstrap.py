@@ -10,11 +10,12 @@ import socket
 from pathlib import Path
 from typing import NamedTuple
 
+from quorate._util.files import check_links
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
+from quorate.service.admin.provisioning import save_cluster
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
-    CLUSTER_FILE,
     DEFAULT_PORT,
     KEY_BYTES,
     PEER_PORT_OFFSET,
@@ -24,7 +25,6 @@ from quorate.service.config import (
     Replica,
     client_address,
     load_config,
-    save_config,
 )
 from quorate.service.server.replica import initial_state
 
@@ -44,10 +44,17 @@ class _Settings(NamedTuple):
     protocol: Protocol | None
     signed: bool
     port: int | None
+    secure: bool
 
 
 def prepare(
-    directory: Path, nodes: int, port: int | None, protocol: Protocol | None, signed: bool
+    directory: Path,
+    nodes: int,
+    port: int | None,
+    protocol: Protocol | None,
+    signed: bool,
+    *,
+    secure: bool = False,
 ) -> list[Path]:
     """Return the files of the replicas in a directory, and create them if there are none.
 
@@ -58,12 +65,13 @@ def prepare(
         UsageError: If the directory cannot be written, or its cluster has run with other settings.
     """
     try:
+        check_links(directory)
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
         # If the lock stays taken, another process runs the cluster, so the files exist.
         lock = lock_directory(directory)
     except OSError as error:
         raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
-    wanted = _Settings(nodes, protocol, signed, port)
+    wanted = _Settings(nodes, protocol, signed, port, secure)
     with lock:
         files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
         return _reuse(directory, files, wanted) if files else _create(directory, wanted)
@@ -79,6 +87,7 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings) -> list[Path]:
         protocol=config.protocol,
         signed=config.signed,
         port=first_port,
+        secure=config.tls is not None,
     )
     conflicts = [
         f"--{name} {actual}"
@@ -100,6 +109,7 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings) -> list[Path]:
         protocol=wanted.protocol or found.protocol,
         signed=wanted.signed or found.signed,
         port=wanted.port,
+        secure=wanted.secure or found.secure,
     )
     return _create(directory, merged)
 
@@ -112,13 +122,14 @@ def _create(directory: Path, settings: _Settings) -> list[Path]:
         )
     if settings.signed and settings.protocol != "pbft":
         raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
+    if settings.secure and settings.protocol == "pbft":
+        raise UsageError("pbft does not support TLS yet")
     members, secret_of = _new_cluster(settings)
     initial_state(members.of("n1", secret_of["n1"]))  # raises if the cluster is impossible
     files = {node: directory / f"{node}.toml" for node in secret_of}
     try:
-        save_config(members, directory / CLUSTER_FILE)
-        for node, file in files.items():
-            save_config(members.of(node, secret_of[node]), file)
+        configs = [members.of(node, secret) for node, secret in secret_of.items()]
+        save_cluster(directory, members, configs, secure=settings.secure)
     except OSError as error:
         for file in files.values():  # some of them alone would look like a whole cluster
             file.unlink(missing_ok=True)

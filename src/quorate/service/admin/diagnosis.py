@@ -7,7 +7,7 @@ from itertools import permutations
 
 import msgspec
 
-from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, Report, Role
 from quorate.service.client.rpc.admin import ReplicaStatus
 
@@ -18,6 +18,9 @@ CLIENTS_MIN = 900
 SALVAGE_ADVICE = (
     "if the disks are lost for good, save what is left: see --survivor in `quorate backup --help`"
 )
+CERTIFICATE_DAYS_MIN = 30
+CERTIFICATE_ADVICE = "run `quorate cert renew`, and copy each new file to its host"
+TLS_ADVICE = f"check the connection string; if a certificate has expired, {CERTIFICATE_ADVICE}"
 DIVERGENCE_ADVICE = (
     "a volume may have been rolled back, and the odd replica may hold writes that the others have "
     "lost. Stop it, save its data with `quorate backup FILE --survivor DIRECTORY`, and run "
@@ -44,8 +47,10 @@ def diagnose(
         answer.error for answer in answers if isinstance(answer.error, IncompatibleVersion)
     ]
     yield from (Finding(other.problem, other.advice) for other in mismatches)
-    answers = [answer for answer in answers if answer.error not in mismatches]
-    if mismatches and not answers:
+    refusals = [answer.error for answer in answers if isinstance(answer.error, TlsError)]
+    yield from (Finding(str(error), TLS_ADVICE) for error in refusals)
+    answers = [answer for answer in answers if answer.error not in (*mismatches, *refusals)]
+    if (mismatches or refusals) and not answers:
         return
     found = [answer.report for answer in answers if answer.report]
     # A replica may answer at two addresses, such as localhost and 127.0.0.1.
@@ -83,6 +88,14 @@ def diagnose(
     for report in reports:
         yield from _damage(report)
         yield from _resources(report)
+        yield from _certificate(report)
+
+
+def _certificate(report: Report) -> Iterator[Finding]:
+    days = (report.certificate_expires - report.clock) / 86_400
+    if report.certificate_expires and days < CERTIFICATE_DAYS_MIN:
+        when = "has expired" if days < 0 else f"expires in less than {int(days) + 1} days"
+        yield Finding(f"the certificate of {report.node} {when}", CERTIFICATE_ADVICE)
 
 
 def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:

@@ -10,6 +10,7 @@ from quorate.service.admin.diagnosis import BrokenLinks, Finding, diagnose
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Report, Status
 from quorate.service.client.rpc.admin import STATUS_TIMEOUT_S, send_request, status, survey_cluster
+from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 
 SCRUB_WAIT_S = 10.0
 """How long to wait for replicas that check their files. Later findings show in the next run."""
@@ -18,23 +19,27 @@ RECONNECT_S = 1.5
 """How long replicas that have just started may take to reach each other."""
 
 
-async def examine(endpoints: list[str], cluster: str = "") -> tuple[list[Finding], list[Report]]:
+async def examine(
+    endpoints: list[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
+) -> tuple[list[Finding], list[Report]]:
     """Return the problems of a cluster, and the status of each replica that answers."""
-    earlier = await survey_cluster(endpoints, cluster)
-    await asyncio.gather(*(_scrub(it.endpoint) for it in earlier if it.report and not it.via))
+    earlier = await survey_cluster(endpoints, cluster, credentials=credentials)
+    await asyncio.gather(
+        *(_scrub(it.endpoint, credentials) for it in earlier if it.report and not it.via)
+    )
     if any(isinstance(finding, BrokenLinks) for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)
-    answers = await survey_cluster(endpoints, cluster)
+    answers = await survey_cluster(endpoints, cluster, credentials=credentials)
     return list(diagnose(answers, earlier)), [it.report for it in answers if it.report]
 
 
-async def _scrub(endpoint: str) -> None:
+async def _scrub(endpoint: str, credentials: Credentials) -> None:
     """Let a replica check its files, and wait a while for that and for any repair."""
     deadline = time.monotonic() + SCRUB_WAIT_S
     with contextlib.suppress(RequestFailed):  # the next survey reports it
-        await send_request(endpoint, Status(scrub=True), STATUS_TIMEOUT_S)
+        await send_request(endpoint, Status(scrub=True), STATUS_TIMEOUT_S, credentials=credentials)
         while time.monotonic() < deadline:
-            scrub = (await status(endpoint)).scrub
+            scrub = (await status(endpoint, credentials=credentials)).scrub
             if not (scrub.running or scrub.damaged):
                 return
             await asyncio.sleep(POLL_INTERVAL_S)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import importlib
 import secrets
 from collections.abc import Sequence
 from pathlib import Path
@@ -10,30 +11,32 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
+from quorate.service.admin.provisioning import is_local, replicas_on, save_cluster
 from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import MemberAction, Reconfigure, Refused
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import (
     CLUSTER_FILE,
     KEY_BYTES,
-    PEER_PORT_OFFSET,
+    Config,
     Members,
     Replica,
-    address,
-    client_address,
-    save_config,
 )
+from quorate.service.connection_string import ConnectionString
 from quorate.service.server.folder_daemon import folder_config, kill_server
 
 TIMEOUT_S = 30.0
 
 
-async def grow(folder: Path, hosts: Sequence[str]) -> Members:
+async def grow(folder: Path, hosts: Sequence[str], *, insecure: bool = False) -> ConnectionString:
     """Turn a folder, which may be new, into a cluster with one replica on each host.
 
     Replica n1 keeps the folder's data, and the others copy it. Afterwards the folder holds the
     configuration files of all replicas. They may start in any order: n1 admits the others, and none
     of them votes before that. After a crash, call this again.
+
+    Unless it is `insecure` or on loopback, the cluster gets TLS and authentication. Returns root's
+    connection string.
 
     Raises:
         UsageError: If the folder or the hosts are not suitable.
@@ -42,21 +45,27 @@ async def grow(folder: Path, hosts: Sequence[str]) -> Members:
     folder = folder.absolute()
     _check_folder(folder)
     replicas = replicas_on(hosts)
+    if next(iter(replicas)) != "n1":
+        raise UsageError("the first replica keeps the folder's data, and so its name, n1")
+    secure = not (insecure or is_local(replicas))
+    if secure:  # fail for lack of the extra "server" before anything is changed
+        importlib.import_module("cryptography")
     while not (report := await status(str(folder), TIMEOUT_S)).members:  # it has just started
         await asyncio.sleep(0.05)
     for change in _changes(report.endpoints, replicas):
         answer = await send_request(str(folder), change, TIMEOUT_S)
         if isinstance(answer, Refused):
             raise UsageError(f"{change.action} {change.node}: {answer.message}")
-    members = Members(cluster=folder_config(folder).cluster, replicas=replicas)
+    members = Members(cluster=folder_config(folder).cluster, insecure=insecure, replicas=replicas)
     try:
-        _save_configs(members, folder, bootstrap=report.revision == 0)
+        configs = _configs(members, bootstrap=report.revision == 0)
+        connection = save_cluster(folder, members, configs, secure=secure)
     except OSError as error:
         raise UsageError(
             f"cannot write to {folder}: {error.strerror}; when this is fixed, run this again"
         ) from error
     kill_server(folder)
-    return members
+    return connection
 
 
 def _check_folder(folder: Path) -> None:
@@ -75,18 +84,6 @@ def _check_folder(folder: Path) -> None:
         )
 
 
-def replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
-    """Return the addresses of one replica on each host. Raises UsageError."""
-    replicas = {
-        f"n{number}": Replica(f"{host}:{port + PEER_PORT_OFFSET}", f"{host}:{port}")
-        for number, (host, port) in enumerate(map(client_address, hosts), 1)
-    }
-    used = [address(at) for replica in replicas.values() for at in (replica.peer, replica.client)]
-    if len(set(used)) < len(used):
-        raise UsageError("replicas on one host need different ports: host1:7001 host1:7002")
-    return replicas
-
-
 def _changes(endpoints: dict[str, str], replicas: dict[str, Replica]) -> list[Reconfigure]:
     """Return the changes that turn the present members into `replicas`. Replica n1 stays."""
     present = {(node, at) for node, at in endpoints.items() if node != "n1"}  # of an earlier call
@@ -99,12 +96,9 @@ def _changes(endpoints: dict[str, str], replicas: dict[str, Replica]) -> list[Re
     return removals + additions
 
 
-def _save_configs(members: Members, folder: Path, bootstrap: bool) -> None:
+def _configs(members: Members, bootstrap: bool) -> list[Config]:
     secret = secrets.token_hex(KEY_BYTES)
-    for node in members.replicas:
-        config = replace(members.of(node, secret), bootstrap=bootstrap)
-        if node == "n1":
-            config = replace(config, directory=members.cluster)
-        save_config(config, folder / f"{node}.toml")
-    # This file comes last: once it exists, no new process serves the folder.
-    save_config(members, folder / CLUSTER_FILE)
+    first, *others = (
+        replace(members.of(node, secret), bootstrap=bootstrap) for node in members.replicas
+    )
+    return [replace(first, directory=members.cluster), *others]

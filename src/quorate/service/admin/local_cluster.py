@@ -15,6 +15,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.supervisor import Supervisor
 from quorate.service.client.sync_client import Client
 from quorate.service.config import CLUSTER_FILE, Config, Protocol
+from quorate.service.connection_string import ConnectionString
 
 
 class LocalCluster:
@@ -34,6 +35,7 @@ class LocalCluster:
         protocol: "multi_paxos" or "pbft". None keeps the protocol of an existing cluster, and means
             "multi_paxos" for a new one.
         signed: With PBFT, whether messages carry signatures instead of MACs.
+        secure: Whether a new cluster has TLS and authentication, like one from `quorate init`.
         options: More arguments of `quorate serve`, by the name of the replica.
 
     Attributes:
@@ -60,11 +62,12 @@ class LocalCluster:
         *,
         protocol: Protocol | None = None,
         signed: bool = False,
+        secure: bool = False,
         options: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
         # Absolute, because the working directory may change; ~ is expanded as Client does.
         self.directory = Path(os.path.expanduser(directory)).absolute()
-        files = prepare(self.directory, nodes, port, protocol, signed)
+        files = prepare(self.directory, nodes, port, protocol, signed, secure=secure)
         self._supervisor = Supervisor(self.directory, files, options=options, record=record)
 
     def __enter__(self) -> Self:
@@ -82,6 +85,14 @@ class LocalCluster:
     def endpoints(self) -> list[str]:
         """The addresses to give to a client, as host:port."""
         return list(self.addresses.values())
+
+    @property
+    def connection_string(self) -> str:
+        """The value of QUORATE for this cluster. If that is secure, it has root's token."""
+        credentials = self._supervisor.credentials
+        return ConnectionString(
+            tuple(self.endpoints), self.configs[0].cluster, credentials
+        ).reveal()
 
     @property
     def addresses(self) -> dict[str, str]:
@@ -144,7 +155,7 @@ class LocalCluster:
             A new blocking client, which the caller closes.
         """
         needs_keys = self.configs[0].protocol == "pbft"
-        return Client(self.cluster_file if needs_keys else self.endpoints, timeout=timeout)
+        return Client(self.cluster_file if needs_keys else self.connection_string, timeout=timeout)
 
     def crash(self, node: str) -> None:
         """Crash a replica as `kill -9` does. It keeps its data, and `start` restarts it.

@@ -3,24 +3,49 @@
 from __future__ import annotations
 
 import contextlib
+import errno
 import itertools
 import os
-import tomllib
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from quorate._util.files import check_links
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk, open_directory
+from quorate.service.admin.provisioning import with_certificate
 from quorate.service.config import (
     CLUSTER_FILE,
-    Config,
+    Listen,
     Members,
     Replica,
     load_config,
     load_members,
+    read_config,
     save_config,
 )
+
+if TYPE_CHECKING:
+    from quorate.service.admin.certificates import Authority
+
+
+def authority_beside(template: Path) -> Authority | None:
+    """Return the CA of `quorate init` if it is next to a member's file. Raises UsageError."""
+    if read_config(template).tls is None:
+        return None
+    from quorate.service.admin.certificates import CA_KEY_FILE, Authority
+
+    return Authority.load(template.parent) if (template.parent / CA_KEY_FILE).exists() else None
+
+
+def check_data_directory(file: Path, directory: Path) -> None:
+    """Raise OSError if another user's file or link would lead root to a directory not theirs."""
+    check_links(directory)
+    if os.geteuid() != 0 or not directory.exists():
+        return
+    if file.stat().st_uid not in (0, directory.stat().st_uid):
+        raise PermissionError(errno.EACCES, f"it does not belong to the owner of {file}")
 
 
 def find_config_file(node: str, directory: Path) -> Path:
@@ -34,13 +59,25 @@ def find_config_file(node: str, directory: Path) -> Path:
     return usual
 
 
-def create_config_file(node: str, replicas: dict[str, Replica], template: Path) -> None:
-    """Write the file of a new member next to another member's, and list it in the files there."""
-    config = load_config(template)
+def create_config_file(
+    node: str, replicas: dict[str, Replica], template: Path, authority: Authority | None = None
+) -> None:
+    """Write the file of a new member next to another member's, and list it in the files there.
+
+    With an `authority`, the member also gets a certificate.
+    """
+    config = read_config(template)
     # With an outdated file, a member that loses its data would bootstrap a new cluster.
     for file in {template, *template.parent.glob("*.toml")}:
         add_replicas(config.cluster, replicas, file)
-    new = replace(config, node=node, directory=node, replicas=replicas)
+    new = replace(config, node=node, directory=node, replicas=replicas, listen=Listen())
+    if authority is not None:
+        try:
+            new = with_certificate(new, authority, template.parent)
+        except OSError as error:
+            raise UsageError(f"cannot write to {template.parent}: {error.strerror}") from error
+    elif new.tls is not None:
+        new = replace(new, tls=replace(new.tls, cert=f"{node}.pem", key=""))
     _save(new, template.with_name(f"{node}.toml"))
 
 
@@ -50,16 +87,12 @@ def add_replicas(cluster: str, replicas: dict[str, Replica], file: Path) -> None
     A node without data knows only the members in its file, and must find one that can admit it.
     """
     try:
-        known = load_members(file) if file.name == CLUSTER_FILE else load_config(file)
+        known = load_members(file) if file.name == CLUSTER_FILE else read_config(file)
     except UsageError:  # the file is something else
         return
     if known.cluster != cluster or replicas.keys() <= known.replicas.keys():
         return
-    changed = replace(known, replicas=replicas | known.replicas)
-    if isinstance(changed, Config):  # keep the directory as it was written, which may be relative
-        written = tomllib.loads(file.read_text(encoding="utf-8-sig"))
-        changed = replace(changed, directory=written["directory"])
-    _save(changed, file)
+    _save(replace(known, replicas=replicas | known.replicas), file)
 
 
 def move_data_aside(node: str, directory: Path) -> Path:

@@ -6,11 +6,19 @@ import asyncio
 import time
 
 from quorate.errors import UsageError
-from quorate.service.api.errors import Code, OutcomeUnknown, RequestFailed, Unavailable
+from quorate.service.api.errors import (
+    Code,
+    OutcomeUnknown,
+    RequestFailed,
+    TlsError,
+    Unauthenticated,
+    Unavailable,
+)
 from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, send_request, survey_cluster
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
-from quorate.service.location import named_cluster, resolve_endpoints
+from quorate.service.connection_string import NO_CREDENTIALS, Credentials
+from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
 
 CHANGE_TIMEOUT_S = 30.0
 LEADER_TIMEOUT_S = 10.0
@@ -19,22 +27,29 @@ POLL_INTERVAL_S = 1.0
 """The interval between checks for a new leader, while a change waits for the old one's answer."""
 
 
-async def reports_by_node(endpoints: list[str], cluster: str = "") -> dict[str, Report]:
+async def reports_by_node(
+    endpoints: list[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
+) -> dict[str, Report]:
     """Return the status of each replica that answers. Of two with one name, the leader counts.
 
     Raises UsageError as `_survey_one_cluster` does.
     """
-    reports = [it.report for it in await _survey_one_cluster(endpoints, cluster) if it.report]
+    reports = [
+        it.report for it in await _survey_one_cluster(endpoints, cluster, credentials) if it.report
+    ]
     return {report.node: report for report in sorted(reports, key=lambda it: it.leads)}
 
 
-async def _survey_one_cluster(endpoints: list[str], cluster: str) -> list[ReplicaStatus]:
+async def _survey_one_cluster(
+    endpoints: list[str], cluster: str, credentials: Credentials
+) -> list[ReplicaStatus]:
     """Return the answers of the replicas of `cluster`, or of the only cluster if that is "".
 
     Raises:
         UsageError: If only other clusters answer, or it is not clear which one is meant.
+        RequestFailed: If none accepts the credentials.
     """
-    answers = await survey_cluster(endpoints, cluster)
+    answers = await survey_cluster(endpoints, cluster, credentials=credentials)
     names = sorted({answer.report.cluster for answer in answers if answer.report})
     if len(names) > 1:
         raise UsageError(
@@ -42,7 +57,7 @@ async def _survey_one_cluster(endpoints: list[str], cluster: str) -> list[Replic
             f"or say which one you mean, as in {names[0]}@{endpoints[0]}"
         )
     for answer in answers:
-        if not names and isinstance(answer.error, WrongCluster):
+        if not names and isinstance(answer.error, WrongCluster | TlsError | Unauthenticated):
             raise answer.error
     return [answer for answer in answers if answer.report]
 
@@ -55,7 +70,12 @@ async def reconfigure(endpoints: str, request: Reconfigure) -> None:
         Unavailable: If there is no leader, or too few members answer. Nothing changes.
         OutcomeUnknown: If the change may have been made, or may yet be.
     """
-    change = _Change(resolve_endpoints(endpoints), named_cluster(endpoints), request)
+    change = _Change(
+        resolve_endpoints(endpoints),
+        named_cluster(endpoints),
+        resolve_credentials(endpoints),
+        request,
+    )
     try:
         await change.make()
     except (UsageError, RequestFailed) as error:
@@ -71,7 +91,10 @@ class _Change:
         is_in_doubt: Whether a leader has been asked, and has not ruled out that it takes effect.
     """
 
-    def __init__(self, endpoints: list[str], cluster: str, request: Reconfigure) -> None:
+    def __init__(
+        self, endpoints: list[str], cluster: str, credentials: Credentials, request: Reconfigure
+    ) -> None:
+        self._credentials = credentials
         self.is_in_doubt = False
         self._endpoints = endpoints
         self._cluster = cluster
@@ -88,7 +111,9 @@ class _Change:
     async def make(self) -> None:
         """Ask one leader after another. Raises as `reconfigure` does, for the last attempt."""
         deadline = time.monotonic() + LEADER_TIMEOUT_S
-        while answers := await _survey_one_cluster(self._endpoints, self._cluster):
+        while answers := await _survey_one_cluster(
+            self._endpoints, self._cluster, self._credentials
+        ):
             self._cluster = next(it.report.cluster for it in answers if it.report)
             if found := _find_leader(answers):
                 route, leader = found
@@ -123,7 +148,10 @@ class _Change:
         """Return the leader's reply, or None if it hangs and another replica has taken over."""
         asking = asyncio.ensure_future(self._ask(route))
         while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
-            match _find_leader(await survey_cluster(self._endpoints, self._cluster)):
+            answers = await survey_cluster(
+                self._endpoints, self._cluster, credentials=self._credentials
+            )
+            match _find_leader(answers):
                 case (_, current) if current.node != leader.node:
                     asking.cancel()
                     return None
@@ -137,6 +165,7 @@ class _Change:
                 CHANGE_TIMEOUT_S,
                 relay=bool(route.via),
                 pin=ClusterPin(cluster=self._cluster),
+                credentials=self._credentials,
             )
         except Unavailable as error:  # the request may have arrived nevertheless
             return Refused.of(self._request, OutcomeUnknown(str(error)))

@@ -20,12 +20,15 @@ from pathlib import Path
 from typing import Any, BinaryIO, ClassVar, TypeVar
 
 from quorate._util.clock import now, use_boot_clock
+from quorate._util.files import append_opener
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.service.api.folder_layout import DirectoryLock, lock_directory
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.config import Config, address, load_config
+from quorate.service.connection_string import Credentials
+from quorate.service.location import resolve_credentials
 
 log = logging.getLogger(__name__)
 T = TypeVar("T")
@@ -107,6 +110,11 @@ class Supervisor:
         listed = {node: at for config in self.configs for node, at in config.clients().items()}
         return listed | {config.node: config.clients()[config.node] for config in self.configs}
 
+    @property
+    def credentials(self) -> Credentials:
+        """Root's credentials, if the cluster is secured."""
+        return resolve_credentials(self.directory)
+
     def check_node(self, node: NodeId) -> None:
         """Raise UsageError if the cluster has no replica of this name."""
         if node not in self.addresses:
@@ -126,7 +134,7 @@ class Supervisor:
         for node in self.exited():
             _reap(self.processes.pop(node))
         missing = [config for config in self.configs if config.node not in self.processes]
-        foreign = [config.node for config in missing if _is_running(config)]
+        foreign = [config.node for config in missing if _is_running(config, self.credentials)]
         if len(foreign) == len(self.configs):
             raise self._already_running()
         for config in missing:
@@ -261,7 +269,7 @@ class Supervisor:
     def _open_log(self, node: NodeId) -> BinaryIO:
         path = self.directory / f"{node}.log"
         try:
-            return path.open("ab")
+            return open(path, "ab", opener=append_opener)
         except OSError as error:
             raise UsageError(f"cannot write to {path}: {error.strerror}") from error
 
@@ -276,7 +284,7 @@ class Supervisor:
             exited = self.exited()
             if 2 * len(exited) >= len(self.configs):  # the others are no majority
                 raise UsageError("; ".join(map(self.exit_reason, exited)))
-            reports = await collect_reports(addresses(), 1.0)
+            reports = await collect_reports(addresses(), 1.0, credentials=self.credentials)
             if leaders := [report for report in reports if report.leads]:
                 # A former leader that is cut off may not know yet that it was replaced.
                 return max(leaders, key=_ballot_round).node
@@ -297,7 +305,7 @@ class Supervisor:
             self._lock = None
 
 
-def _is_running(config: Config) -> bool:
+def _is_running(config: Config, credentials: Credentials) -> bool:
     """Return whether a replica already runs. Raises UsageError if its ports are not available."""
     replica = config.replicas[config.node]
     for endpoint in (replica.peer, replica.client):
@@ -311,7 +319,9 @@ def _is_running(config: Config) -> bool:
                 raise UsageError(
                     f"{config.node} cannot listen on {endpoint} here: {error.strerror}"
                 ) from error
-            reports = _run_in_thread(collect_reports([replica.client], 1.0))
+            reports = _run_in_thread(
+                collect_reports([replica.client], 1.0, credentials=credentials)
+            )
             if any((it.cluster, it.node) == (config.cluster, config.node) for it in reports):
                 return True
             raise UsageError(

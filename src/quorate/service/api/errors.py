@@ -13,6 +13,7 @@ ServiceError
         WrongStore
         Unauthenticated
         PermissionDenied
+        TlsError
     ResultTruncated         the write has happened
     OutcomeUnknown          the write may have happened
     LockLost
@@ -60,6 +61,7 @@ class Code(enum.IntEnum):
         UNKNOWN_USER: The command names a user that does not exist.
         UNKNOWN_ROLE: The command names a role that does not exist.
         AUTHENTICATION_OFF: The command is about users, but this store does not authenticate.
+        TLS_FAILED: No secure connection could be made. Nothing was sent.
     """
 
     NOT_LEADER = 1
@@ -86,6 +88,7 @@ class Code(enum.IntEnum):
     UNKNOWN_USER = 22
     UNKNOWN_ROLE = 23
     AUTHENTICATION_OFF = 24
+    TLS_FAILED = 25
 
 
 class ServiceError(QuorateError):
@@ -205,6 +208,12 @@ class PermissionDenied(RequestFailed):
     code = Code.PERMISSION_DENIED
 
 
+class TlsError(RequestFailed):
+    """No secure connection could be made: a certificate is not valid, or one side lacks TLS."""
+
+    code = Code.TLS_FAILED
+
+
 class ResultTruncated(ServiceError):
     """The write was applied, but items that it was to return are missing. Do not repeat it.
 
@@ -303,6 +312,7 @@ _CLASSES: dict[Code, type[ServiceError]] = {
         WrongStore,
         Unauthenticated,
         PermissionDenied,
+        TlsError,
     )
 }
 _MESSAGES = {

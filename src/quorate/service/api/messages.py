@@ -597,8 +597,9 @@ class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=Fals
 class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     """The first frame each way, which all versions can read. A replica adds the reading of its
     clock, whether it leads, and if not, the leader's address for clients. A client that cannot
-    reach the leader asks for a `relay`: the next frame that it gets is the leader's. A client's
-    `token` names its user."""
+    reach the leader asks for a `relay`: the replica confirms that, and both begin anew. A client's
+    `token` names its user. A replica with TLS answers a greeting in plain text with nothing but
+    the certificates of its CAs, `tls_cas`."""
 
     version: int = VERSION
     cluster: str = ""
@@ -608,6 +609,7 @@ class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     leader: str = ""
     relay: bool = False
     token: str = ""
+    tls_cas: list[bytes] = []
 
     def __repr__(self) -> str:
         return f"Hello(version={self.version}, cluster={self.cluster!r}, node={self.node!r})"
@@ -806,6 +808,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         linked: The members to which it is connected.
         digest: A checksum of its keys, values and users at the slot `applied`.
         scrub: The state of its files.
+        certificate_expires: When its certificate expires, in seconds since 1970; 0 without TLS.
     """
 
     node: str
@@ -831,6 +834,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     linked: list[str] = []
     digest: int = 0
     scrub: ScrubStatus = ScrubStatus()
+    certificate_expires: float = 0.0
 
     @property
     def leads(self) -> bool:

@@ -85,7 +85,8 @@ class AsyncClient:
     Args:
         endpoints: Where the service is. One of:
 
-            - the addresses of replicas, as a list or separated by commas: `"host1,host2:7001"`.
+            - the connection string from `quorate init`, or the path of a file that has it;
+            - addresses on loopback, as a list or separated by commas: `"host1,host2:7001"`.
               The name of the cluster may come first, as in `"orders@host1,host2"`; otherwise the
               client stays with the cluster that it reaches first;
             - the path of a `cluster.toml`, which a PBFT cluster requires;

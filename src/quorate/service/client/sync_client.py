@@ -52,7 +52,8 @@ class Client:
     Args:
         endpoints: Where the service is. One of:
 
-            - the addresses of replicas, as a list or separated by commas: `"host1,host2:7001"`;
+            - the connection string from `quorate init`, or the path of a file that has it;
+            - addresses on loopback, as a list or separated by commas: `"host1,host2:7001"`;
             - the path of a `cluster.toml`, which a PBFT cluster requires;
             - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
               machine is started on demand, and serves all clients that use the folder;

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+import os
 import shlex
 import signal
 import sys
@@ -19,14 +20,14 @@ from quorate.service.server.replica import Server
 
 
 def run_replica(
-    file: Path,
+    file: Path | None,
     record: Path | None = None,
     wrap_actor: Callable[[Actor], Actor] | None = None,
     with_parent: bool = False,
 ) -> None:
     """Run the replica that a TOML file describes until the process is told to end; see `serve`."""
     logging.basicConfig(format="%(asctime)s %(levelname)s %(name)s: %(message)s")
-    config = load_config(file)
+    config = load_config(file, os.environ)
     endpoint = config.replicas[config.node].client
 
     def ready() -> None:
@@ -36,7 +37,7 @@ def run_replica(
     try:
         run(serve(config, record, ready, wrap_actor, with_parent))
     except DataLost as error:
-        arguments = shlex.join((config.node, "--dir", str(file.parent)))
+        arguments = shlex.join((config.node, "--dir", str(file.parent) if file else "."))
         raise DataLost(error.problem, arguments) from error
 
 

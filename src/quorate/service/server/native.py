@@ -9,7 +9,7 @@ import asyncio
 import logging
 import time
 from collections import Counter
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 import msgspec
 
@@ -23,6 +23,9 @@ from quorate.service.server.auth import Principal
 from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 
+if TYPE_CHECKING:
+    from quorate.service.server.tls import ReplicaTls
+
 log = logging.getLogger(__name__)
 
 BUFFERED_BYTES_MAX = 256 << 20
@@ -30,6 +33,7 @@ BUFFERED_BYTES_MAX = 256 << 20
 MEMORY_CHECK_BYTES = 16 << 20
 """How many bytes go to and from clients between two checks of that limit."""
 WARN_EVERY_S = 60.0
+HANDSHAKE_S = 10.0
 
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 
@@ -42,14 +46,26 @@ class Connection(asyncio.Protocol):
         self._handler = handler
         self._connections = connections
         self._frames = messages.FrameReader()
+        self._handshake_timeout: asyncio.TimerHandle | None = None  # only with TLS
         self._transport: asyncio.Transport | None = None
         self._principal: Principal | None = None  # fixed by the first greeting or request
+
+    def secured(self, tls: ReplicaTls) -> asyncio.Protocol:
+        """The protocol that runs this connection over TLS. A slow handshake ends it."""
+        self._handshake_timeout = asyncio.get_running_loop().call_later(HANDSHAKE_S, self.abort)
+        return tls.secure_client(self, self._greet, self._connections.warn)
 
     # Events of the transport.
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
         self._connections.add(self)
+        if self._handshake_timeout is None:
+            self._greet()
+
+    def _greet(self) -> None:
+        if self._handshake_timeout is not None:
+            self._handshake_timeout.cancel()
         handler = self._handler
         self.send(
             messages.Hello(
@@ -63,6 +79,8 @@ class Connection(asyncio.Protocol):
 
     def connection_lost(self, error: Exception | None) -> None:
         self._transport = None
+        if self._handshake_timeout is not None:
+            self._handshake_timeout.cancel()
         self._connections.remove(self)
         self._handler.disconnected(self)
 

@@ -1,4 +1,8 @@
-"""Relays connections to the leader, for clients that cannot reach it."""
+"""Relays connections to the leader, for clients that cannot reach it.
+
+The bytes are passed on as they are. So the client's own TLS and credentials reach the leader, and
+the replica in between can neither read them nor act in the client's name.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate._util.net import connect_tcp
+from quorate.service.api import messages
 from quorate.service.config import Address
 
 CONNECT_TIMEOUT_S = 0.5
@@ -40,6 +45,14 @@ class _Forwarder(asyncio.Protocol):
         self._on_lost(error)
 
 
+class _Upstream(_Forwarder):
+    """The connection to the leader. It tells the client when to begin anew."""
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        if not self._other.is_closing():
+            self._other.write(messages.encode(messages.Hello(relay=True)))
+
+
 async def relay(
     client: asyncio.Transport, leader: Address, on_data: Callable[[], object] = lambda: None
 ) -> None:
@@ -48,7 +61,7 @@ async def relay(
     ended = asyncio.Event()
     try:
         upstream = await connect_tcp(
-            _Forwarder(client, lambda _: ended.set()), leader, CONNECT_TIMEOUT_S
+            _Upstream(client, lambda _: ended.set()), leader, CONNECT_TIMEOUT_S
         )
     except (OSError, UnicodeError, RuntimeError):
         client.close()

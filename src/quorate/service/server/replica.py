@@ -9,22 +9,27 @@ import os
 import time
 from collections.abc import Callable
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import msgspec
 
 from quorate._version import __version__
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import Actor
+from quorate.runtime.connections import no_tls
 from quorate.runtime.disk import Disk, free_bytes, open_directory
 from quorate.runtime.event_loop import listen
 from quorate.runtime.node import Node
 from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
-from quorate.service.config import Config, address, client_address
+from quorate.service.config import Config, address, needs_tls
 from quorate.service.replication.backend import Backend
 from quorate.service.replication.paxos import PaxosBackend
 from quorate.service.server.handler import Handler
 from quorate.service.server.native import Connection, Connections
+
+if TYPE_CHECKING:
+    from quorate.service.server.tls import ReplicaTls
 
 log = logging.getLogger(__name__)
 
@@ -66,8 +71,9 @@ class Server:
         wrap_actor: Callable[[Actor], Actor] | None = None,
     ) -> None:
         self.config = config
-        addresses = config.replicas[config.node]
-        self._host, self._port = client_address(addresses.client)  # a folder has no port
+        self._host, self._port = config.client_listener()  # a folder has no port
+        self.tls = load_tls(config) if self._port else None
+        self._reloading: asyncio.Task[None] | None = None
         self._listener: asyncio.Server | None = None
 
         credentials = backend_class(config).credentials(config)
@@ -89,7 +95,8 @@ class Server:
                     for name, replica in config.replicas.items()
                     if name != config.node
                 },
-                listen=address(addresses.peer) if self._port else None,
+                listen=config.peer_listener() if self._port else None,
+                secure=no_tls if self.tls is None else self.tls.secure_peer,
                 on_output=backend.on_output,
                 on_stop=on_stop,
                 record=record,
@@ -124,10 +131,13 @@ class Server:
         except StorageError:
             await self.node.stop()
             raise
+        if self.tls is not None:
+            self._reloading = asyncio.create_task(self.tls.keep_reloading())
 
     async def _listen(self) -> asyncio.Server:
-        def accept() -> Connection:
-            return Connection(self.handler, self.connections)
+        def accept() -> asyncio.Protocol:
+            connection = Connection(self.handler, self.connections)
+            return connection if self.tls is None else connection.secured(self.tls)
 
         if self._port:
             return await listen(accept, self._host, self._port)
@@ -138,6 +148,8 @@ class Server:
         """Leave the cluster. All acknowledged writes are on disk."""
         if self._listener is not None:
             self._listener.close()
+        if self._reloading is not None:
+            self._reloading.cancel()
         self.connections.close()
         await self.handler.stop()
         await self.backend.stop()
@@ -171,7 +183,29 @@ class Server:
             linked=sorted(transport.peers & transport.linked),
             digest=machine.digest,
             scrub=self.backend.scrub_status(),
+            certificate_expires=0.0 if self.tls is None else self.tls.expires,
         )
+
+
+def load_tls(config: Config) -> ReplicaTls | None:
+    """The certificate of a replica, if it has one. Raises UsageError if it needs one."""
+    if config.tls is not None:
+        if config.protocol == "pbft":
+            raise UsageError("pbft does not support [tls] yet: its links are only authenticated")
+        from quorate.service.server.tls import ReplicaTls  # it needs the extra "server"
+
+        return ReplicaTls(config.tls, address(config.replicas[config.node].peer)[0])
+    peers = [
+        address(replica.peer) for name, replica in config.replicas.items() if name != config.node
+    ]
+    for host, _ in (config.client_listener(), config.peer_listener(), *peers):
+        if needs_tls(host, insecure=config.insecure):
+            raise UsageError(
+                f"{host or '*'} is not a loopback address, so it needs TLS: make the cluster with "
+                "`quorate init`, or add [tls] to the configuration. If you trust the whole "
+                "network, write `insecure = true` as its first line"
+            )
+    return None
 
 
 def loopback_warning(config: Config, bound_to: str) -> str | None:

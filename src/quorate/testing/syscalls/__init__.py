@@ -52,6 +52,7 @@ def installed(simulation: Simulation, *hooks: ImportHook) -> Iterator[None]:
     random.seed(f"{simulation.queue.seed} programs")
     asyncgen_hooks = sys.get_asyncgen_hooks()
     environment = _Environment()
+    os.environ["QUORATE_INSECURE"] = "true"  # nobody listens on a simulated network
     logs = LogCapture(simulation)
     replacements = _Replacements(simulation)
     hooks += (environment.importing, logs.importing, replacements.importing)

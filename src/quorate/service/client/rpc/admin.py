@@ -17,6 +17,7 @@ from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
 from quorate.service.config import Address, client_address
+from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 
 STATUS_TIMEOUT_S = 2.0
 
@@ -41,23 +42,29 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
     uncertainty_s: float = 0.0
 
 
-async def status(endpoint: str, timeout_s: float = STATUS_TIMEOUT_S) -> messages.Report:
+async def status(
+    endpoint: str, timeout_s: float = STATUS_TIMEOUT_S, *, credentials: Credentials = NO_CREDENTIALS
+) -> messages.Report:
     """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
-    report = await send_request(endpoint, messages.Status(), timeout_s)
+    report = await send_request(endpoint, messages.Status(), timeout_s, credentials=credentials)
     if isinstance(report, messages.Refused):
         raise report.error()
     assert isinstance(report, messages.Report)
     return report
 
 
-async def collect_reports(endpoints: Iterable[str], timeout_s: float) -> list[messages.Report]:
+async def collect_reports(
+    endpoints: Iterable[str], timeout_s: float, *, credentials: Credentials = NO_CREDENTIALS
+) -> list[messages.Report]:
     """The status of each of these replicas that answers."""
-    asked = (status(endpoint, timeout_s) for endpoint in endpoints)
+    asked = (status(endpoint, timeout_s, credentials=credentials) for endpoint in endpoints)
     answers = await asyncio.gather(*asked, return_exceptions=True)
     return [answer for answer in answers if isinstance(answer, messages.Report)]
 
 
-async def survey_cluster(endpoints: Iterable[str], cluster: str = "") -> list[ReplicaStatus]:
+async def survey_cluster(
+    endpoints: Iterable[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
+) -> list[ReplicaStatus]:
     """The status of these replicas, and of all others that they know.
 
     If `cluster` is given, replicas of other clusters count as not answering. Raises UsageError if
@@ -67,7 +74,9 @@ async def survey_cluster(endpoints: Iterable[str], cluster: str = "") -> list[Re
     reports: list[messages.Report] = []
     unasked = list(endpoints)
     while unasked:
-        answers = await asyncio.gather(*(_probe(endpoint, cluster) for endpoint in unasked))
+        answers = await asyncio.gather(
+            *(_probe(endpoint, cluster, credentials) for endpoint in unasked)
+        )
         found |= {client_address(answer.endpoint): answer for answer in answers}
         reports = [answer.report for answer in found.values() if answer.report]
         # Do not ask a replica again under another address: containers have their own.
@@ -80,18 +89,20 @@ async def survey_cluster(endpoints: Iterable[str], cluster: str = "") -> list[Re
         }
         unasked = sorted(endpoint for endpoint in known if client_address(endpoint) not in found)
     if not any(report.leads for report in reports):
-        leader = await _leader_through([each.endpoint for each in found.values() if each.report])
+        leader = await _leader_through(
+            [each.endpoint for each in found.values() if each.report], credentials
+        )
         if leader is not None:
             former = found.get(client_address(leader.endpoint), leader)
             found[client_address(leader.endpoint)] = replace(leader, endpoint=former.endpoint)
     return list(found.values())
 
 
-async def _probe(endpoint: str, cluster: str) -> ReplicaStatus:
+async def _probe(endpoint: str, cluster: str, credentials: Credentials) -> ReplicaStatus:
     wall_time = time.time()
     began = time.monotonic()
     try:
-        report = await status(endpoint)
+        report = await status(endpoint, credentials=credentials)
     except (RequestFailed, UsageError) as error:
         return ReplicaStatus(endpoint, error=error)
     if cluster not in ("", report.cluster):
@@ -102,9 +113,12 @@ async def _probe(endpoint: str, cluster: str) -> ReplicaStatus:
     )
 
 
-async def _leader_through(others: Sequence[str]) -> ReplicaStatus | None:
+async def _leader_through(others: Sequence[str], credentials: Credentials) -> ReplicaStatus | None:
     """The answer of a leader that can be reached only through other replicas."""
-    asked = (send_request(via, messages.Status(), STATUS_TIMEOUT_S, relay=True) for via in others)
+    asked = (
+        send_request(via, messages.Status(), STATUS_TIMEOUT_S, relay=True, credentials=credentials)
+        for via in others
+    )
     answers = await asyncio.gather(*asked, return_exceptions=True)
     for via, report in zip(others, answers, strict=True):
         if isinstance(report, messages.Report) and report.leads:
@@ -120,6 +134,8 @@ async def send_request(
     timeout_s: float,
     relay: bool = False,
     pin: ClusterPin | None = None,
+    *,
+    credentials: Credentials = NO_CREDENTIALS,
 ) -> messages.Report | messages.Done | messages.Refused:
     """Send one request to one replica, and return its answer.
 
@@ -135,7 +151,7 @@ async def send_request(
             answer.set_result(message)
 
     try:
-        link = await connect(received, client_address(endpoint), timeout_s, False, pin)
+        link = await connect(received, client_address(endpoint), timeout_s, False, pin, credentials)
     except CONNECT_ERRORS as error:
         raise Unavailable(f"{endpoint} does not answer ({str(error) or 'timeout'})") from error
     try:

@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import random
 import socket
+import ssl
 from collections.abc import Callable
 from typing import Any, Protocol, cast
 
@@ -13,19 +14,22 @@ import msgspec
 
 from quorate._util.fork import cached_pid
 from quorate._util.net import connect_tcp, lenient_timeout
+from quorate._util.tls import TlsLayer
 from quorate._version import __version__
-from quorate.errors import BadMessage
+from quorate.errors import BadMessage, UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import IncompatibleVersion
-from quorate.service.client.rpc import folder_launcher
+from quorate.service.api.errors import IncompatibleVersion, TlsError
+from quorate.service.client.rpc import folder_launcher, trust
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.config import Address, client_address
-from quorate.service.location import resolve_endpoints
+from quorate.service.connection_string import NO_CREDENTIALS, Credentials
+from quorate.service.location import resolve_credentials, resolve_endpoints
 
 ANSWER_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
 """The errors of a failed attempt to connect. A host name that cannot be encoded raises
 UnicodeError, and a lookup raises RuntimeError if no thread can be started for it."""
+NOT_A_REPLICA = "the program that listens there is not a replica"
 
 _answers = msgspec.msgpack.Decoder(messages.FromServer)
 
@@ -60,9 +64,21 @@ Receiver = Callable[[Link, Any], None]
 
 
 class Connection(asyncio.Protocol):
-    """A Link over a socket to one replica."""
+    """A Link over a socket to one replica.
 
-    def __init__(self, receiver: Receiver) -> None:
+    Attributes:
+        tls_error: Why TLS has failed, if it has.
+    """
+
+    def __init__(
+        self,
+        receiver: Receiver,
+        credentials: Credentials = NO_CREDENTIALS,
+        address: Address = ("", 0),
+    ) -> None:
+        self.tls_error: TlsError | None = None
+        self._credentials = credentials
+        self._address = address
         self._receiver = receiver
         self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
@@ -76,7 +92,34 @@ class Connection(asyncio.Protocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
-        self._transport.write(messages.encode(messages.Hello()))
+        host, port = self._address
+        if port and not self._credentials.uses_tls:
+            peer = transport.get_extra_info("peername") or ("",)
+            try:
+                trust.check_plaintext(self._credentials, peer[0], f"{host}:{port}")
+            except TlsError as error:
+                self.tls_error = error
+                return self._transport.abort()
+        self.write(messages.Hello(token=self._credentials.token))
+
+    def secured(self, address: Address) -> asyncio.Protocol:
+        """The protocol for a transport that leads to `address`: this one, over TLS if needed."""
+        if not self._credentials.uses_tls:
+            return self
+        host, port = address
+
+        def on_error(error: ssl.SSLError) -> None:
+            self.tls_error = trust.failure(error, f"{host}:{port}")
+
+        name = trust.expected_name(self._credentials, host)
+        return TlsLayer(self, trust.client_context(self._credentials), name, on_error=on_error)
+
+    def _greet_leader(self) -> None:
+        """Begin anew, now that the replica relays. With TLS, it cannot read what it passes on."""
+        if self._transport is not None:
+            protocol = self.secured(client_address(self.hello.leader))
+            self._transport.set_protocol(protocol)
+            protocol.connection_made(self._transport)
 
     def data_received(self, data: bytes) -> None:
         self.heard_at = self._loop.time()
@@ -85,11 +128,13 @@ class Connection(asyncio.Protocol):
                 message = _answers.decode(body)
                 if type(message) is not messages.Hello:
                     self._receiver(self, message)
+                elif message.relay and self.hello.leader:
+                    self._greet_leader()
                 elif not self.greeted.done():
                     self.hello = message
                     self.hello_at = self.heard_at
                     self.greeted.set_result(True)
-        except (BadMessage, msgspec.DecodeError, UnicodeDecodeError):
+        except (BadMessage, msgspec.DecodeError, UnicodeDecodeError, UsageError, TlsError):
             self.close()
 
     def connection_lost(self, error: Exception | None) -> None:
@@ -140,6 +185,7 @@ async def connect(
     timeout_s: float,
     was_silent: bool = False,
     pin: ClusterPin | None = None,
+    credentials: Credentials = NO_CREDENTIALS,
 ) -> Connection:
     """Connect to a replica, and wait for its greeting.
 
@@ -150,35 +196,58 @@ async def connect(
         timeout_s: The time limit for connection and greeting.
         was_silent: Whether a process seems to serve the folder, but has stopped answering.
         pin: The cluster to which the replica must belong. None accepts any.
+        credentials: How the replica is verified, and how the client logs in.
 
     Raises:
         OSError: If it fails, or another of CONNECT_ERRORS.
         WrongCluster: If the replica belongs to another cluster.
+        TlsError: If the connection cannot be secured.
     """
     host, port = address
     if not port:
         # The folder may have grown into a cluster.
-        host, port = client_address(random.choice(resolve_endpoints(host)))
-        if not port:
+        folder = host
+        host, port = client_address(random.choice(resolve_endpoints(folder)))
+        if port:
+            credentials = resolve_credentials(folder)
+        else:
             await folder_launcher.ensure_server(host, was_silent)
-    link = Connection(receiver)
+    if port and trust.lacks_authority(credentials):
+        await _fetch_authorities(credentials, (host, port), timeout_s)
+    link = Connection(receiver, credentials, (host, port))
     loop = asyncio.get_running_loop()
     try:
         async with lenient_timeout(timeout_s):
             if port:
-                await connect_tcp(link, (host, port), timeout_s)
+                await connect_tcp(link.secured((host, port)), (host, port), timeout_s)
             else:
                 await loop.create_unix_connection(
                     lambda: link, sock=folder_launcher.open_socket(host)
                 )
             if not await link.greeted:
-                raise ConnectionResetError("the program that listens there is not a replica")
+                raise link.tls_error or ConnectionResetError(NOT_A_REPLICA)
+            if link.hello.tls_cas:
+                advice = trust.USE_CONNECTION_STRING
+                raise TlsError(f"the replica at {host}:{port} requires TLS: {advice}")
             if port and pin is not None:  # only a folder's own server listens at its socket
                 pin.check(f"{host}:{port}", link.hello.cluster)
     except BaseException:
         link.abort()
         raise
     return link
+
+
+async def _fetch_authorities(credentials: Credentials, address: Address, timeout_s: float) -> None:
+    """Ask a replica for its CAs, over a connection in plain text that carries no token."""
+    probe = Connection(lambda *_: None, Credentials(insecure=True), address)
+    try:
+        async with lenient_timeout(timeout_s):
+            await connect_tcp(probe, address, timeout_s)
+            if not await probe.greeted:
+                raise ConnectionResetError(NOT_A_REPLICA)
+    finally:
+        probe.abort()
+    trust.learn_authorities(credentials, probe.hello.tls_cas, "{}:{}".format(*address))
 
 
 def describe_failure(error: Exception, address: Address) -> str | None:

@@ -20,6 +20,7 @@ from quorate.service.api.errors import (
     Code,
     IncompatibleVersion,
     ServiceError,
+    TlsError,
     Unavailable,
     error_for,
 )
@@ -239,12 +240,12 @@ class Dispatcher:
         """End the session, and close the link."""
         self._session.leave(link)
 
-    def on_incompatible(self, error: IncompatibleVersion) -> None:
+    def on_incompatible(self, error: IncompatibleVersion | TlsError) -> None:
         """Fail pending calls at once. Watches that had an answer wait for another leader."""
         why = str(error)
-        self._session.expire(math.inf, why, IncompatibleVersion)
-        self._reads.fail_all(IncompatibleVersion, why)
-        self._watches.expire(math.inf, why, IncompatibleVersion)
+        self._session.expire(math.inf, why, type(error))
+        self._reads.fail_all(type(error), why)
+        self._watches.expire(math.inf, why, type(error))
 
     def on_message(self, link: Link, message: Any) -> None:
         """Handle a message that came over `link`."""

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
+
 from quorate.errors import UsageError
-from quorate.service.location import Where, named_cluster
+from quorate.service.connection_string import NO_CREDENTIALS, Credentials
+from quorate.service.location import Where, named_cluster, resolve_credentials
 
 
 class WrongCluster(UsageError):
@@ -30,6 +33,13 @@ class ClusterPin:
     def __init__(self, location: Where = (), cluster: str = "") -> None:
         self.cluster = cluster
         self._location = location
+        self._credentials = NO_CREDENTIALS
+
+    def credentials(self) -> Credentials:
+        """The credentials of the location. A file is read again, so its token can be replaced."""
+        with contextlib.suppress(UsageError):  # it is being replaced right now
+            self._credentials = resolve_credentials(self._location)
+        return self._credentials
 
     def check(self, endpoint: str, cluster: str) -> None:
         """Raise WrongCluster unless the replica at `endpoint`, of `cluster`, may be used."""

@@ -10,7 +10,7 @@ from typing import Any, Protocol
 
 from quorate._util.fork import cached_pid
 from quorate.errors import UsageError
-from quorate.service.api.errors import IncompatibleVersion
+from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.client.rpc.backoff import Backoff
 from quorate.service.client.rpc.connection import (
     CONNECT_ERRORS,
@@ -54,7 +54,7 @@ class Connector:
     hint: Address | None = None
 
     async def connect(self, receiver: Receiver) -> Link | None:
-        """Make one attempt. Returns None if it fails; raises IncompatibleVersion."""
+        """Make one attempt. Returns None if it fails; raises IncompatibleVersion or TlsError."""
         raise NotImplementedError
 
     def redirect(self, leader: str) -> None:
@@ -90,6 +90,7 @@ class LeaderSearch(Connector):
         self._timeout_s = CONNECT_S
         self._asked_at: dict[Address, float] = {}  # a time in the future means: avoid until then
         self._unreachable_until: dict[Address, float] = {}
+        self._tls_failed: set[Address] = set()  # since the last connection to any replica
 
     def redirect(self, leader: str) -> None:
         self.hint = client_address(leader) if leader else None
@@ -112,8 +113,19 @@ class LeaderSearch(Connector):
         self.hint = None
         self._current = address
         self._asked_at[address] = now
+        pin = self._pin
         try:
-            link = await connect(receiver, address, self._timeout_s, was_silent, self._pin)
+            link = await connect(
+                receiver, address, self._timeout_s, was_silent, pin, pin.credentials()
+            )
+        except TlsError as error:
+            self.problem = str(error)
+            self._tls_failed.add(address)
+            # One replica with a bad certificate must not fail calls that the others can serve.
+            if 2 * len(self._tls_failed) > len(self._addresses):
+                self._tls_failed.clear()
+                raise
+            return None
         except TimeoutError:
             self._timeout_s = min(2 * self._timeout_s, CONNECT_MAX_S)
             self.avoid()
@@ -122,6 +134,7 @@ class LeaderSearch(Connector):
             self._unreachable_until[address] = loop.time() + (RELAY_S if hint else 0.0)
             self.problem = describe_failure(error, address) or self.problem
             return None
+        self._tls_failed.clear()
         return await self._keep_if_leader(link, address, now)
 
     async def _keep_if_leader(
@@ -156,8 +169,8 @@ class LinkListener(Protocol):
     def on_message(self, link: Link, message: Any) -> None:
         """A message has arrived."""
 
-    def on_incompatible(self, error: IncompatibleVersion) -> None:
-        """The leader has another version."""
+    def on_incompatible(self, error: IncompatibleVersion | TlsError) -> None:
+        """The leader has another version, or TLS fails with most replicas."""
 
     def on_leaving(self, link: Link) -> None:
         """The keeper stops: say goodbye, and close the link."""
@@ -249,6 +262,6 @@ class LinkKeeper:
     async def _connect(self) -> Link | None:
         try:
             return await self._connector.connect(self._listener.on_message)
-        except IncompatibleVersion as error:
+        except (IncompatibleVersion, TlsError) as error:
             self._listener.on_incompatible(error)
             return None

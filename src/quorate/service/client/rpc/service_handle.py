@@ -30,7 +30,14 @@ from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.watch import Watch, WatchSpec
 from quorate.service.config import Members, client_address
-from quorate.service.location import Where, find_cluster, locate, resolve_endpoints
+from quorate.service.location import (
+    Location,
+    Where,
+    find_cluster,
+    locate,
+    resolve_credentials,
+    resolve_endpoints,
+)
 
 
 class ServiceHandle:
@@ -60,7 +67,7 @@ class ServiceHandle:
     def _locate(self, endpoints: Where | Members) -> None:
         """Find the replicas, and the way to reach them. Raises UsageError."""
         if isinstance(endpoints, Members):
-            where: str | list[str] = list(endpoints.clients().values())
+            where: Location = list(endpoints.clients().values())
             cluster: Members | None = endpoints
         else:
             where = locate(endpoints)
@@ -70,6 +77,7 @@ class ServiceHandle:
         addresses = [client_address(endpoint) for endpoint in self._endpoints]
         if not addresses:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
+        resolve_credentials(where)  # raises now if their file cannot be read
         self._pin = ClusterPin(where, cluster.cluster if cluster else "")
         if cluster is not None and cluster.protocol == "pbft":
             from quorate.service.client.rpc import pbft  # slow to import: it runs the protocol
@@ -79,7 +87,7 @@ class ServiceHandle:
         else:
             self.new_connector = partial(LeaderSearch, addresses, self._pin)
 
-    def location(self) -> str | list[str] | Members:
+    def location(self) -> Location | Members:
         """The `endpoints` with which a process in any directory reaches the same service."""
         if self._follows_environment:
             self._locate(None)
@@ -263,5 +271,7 @@ class ServiceHandle:
 
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970."""
-        reports = await collect_reports(self._endpoints, timeout)
+        reports = await collect_reports(
+            self._endpoints, timeout, credentials=self._pin.credentials()
+        )
         return [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]

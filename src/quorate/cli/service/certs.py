@@ -1,0 +1,80 @@
+"""Certificates: `quorate cert renew` and `quorate cert issue`."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate._util import terminal
+from quorate._util.files import write_file
+from quorate.cli.service.init import DEFAULT_DIRECTORY
+from quorate.errors import UsageError
+from quorate.service.admin.provisioning import checked_name, hosts_of
+from quorate.service.config import CLUSTER_FILE, load_config, load_members
+from quorate.service.connection_string import ConnectionString, Credentials
+
+Directory = Annotated[Path, typer.Option("--dir", help="The directory that `quorate init` wrote.")]
+Days = Annotated[int, typer.Option(min=1, max=3650, help="How many days it is valid.")]
+
+
+def renew_command(
+    nodes: Annotated[
+        list[str] | None,
+        typer.Argument(metavar="NODE…", help="The replicas; none: all.", show_default=False),
+    ] = None,
+    directory: Directory = DEFAULT_DIRECTORY,
+    days: Days = 730,
+    json: terminal.Json = False,
+) -> None:
+    """Issue new keys and certificates for replicas. Copy each file over the old one on its host.
+
+    A running replica loads the new file within seconds, and keeps its connections.
+    """
+    from quorate.service.admin.certificates import Authority  # --help needs no extra
+
+    authority = Authority.load(directory)
+    known = [file.stem for file in sorted(directory.glob("*.toml")) if file.name != CLUSTER_FILE]
+    configs = [load_config(directory / f"{checked_name(node)}.toml") for node in nodes or known]
+    files = {}
+    for config in configs:
+        file = files[config.node] = directory / f"{checked_name(config.node)}.pem"
+        hosts = hosts_of(config)
+        _write(file, authority.issue_replica(config.node, hosts, lifetime=timedelta(days)))
+        if not json:
+            print(f"{file} is valid for {days} days: copy it to {hosts[0]}")
+    if json:
+        terminal.print_json({node: str(file) for node, file in files.items()})
+
+
+def issue_command(
+    user: Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")],
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="The new PEM file.")],
+    directory: Directory = DEFAULT_DIRECTORY,
+    days: Days = 365,
+    json: terminal.Json = False,
+) -> None:
+    """Issue a client certificate, with which programs act as a user without a token.
+
+    This prints their connection string. The file also has the private key.
+    """
+    from quorate.service.admin.certificates import Authority
+
+    authority = Authority.load(directory)
+    members = load_members(directory / CLUSTER_FILE)
+    _write(file, authority.issue_client(user, lifetime=timedelta(days)))
+    credentials = Credentials(ca=(authority.fingerprint,), cert=str(file))
+    connection = ConnectionString(tuple(members.clients().values()), members.cluster, credentials)
+    if json:
+        terminal.print_json({"connection": connection.reveal(), "file": str(file)})
+    else:
+        print(connection.reveal())
+
+
+def _write(file: Path, pem: bytes) -> None:
+    try:
+        write_file(file, pem)
+    except OSError as error:
+        raise UsageError(f"cannot write {file}: {error.strerror}") from error

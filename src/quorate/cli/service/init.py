@@ -1,0 +1,63 @@
+"""`quorate init`: writes the files of a new cluster."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate._util import terminal
+from quorate.service.admin.provisioning import init_cluster
+from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, load_members
+from quorate.service.connection_string import ConnectionString
+from quorate.service.location import split_endpoints
+
+DEFAULT_DIRECTORY = Path("cluster")
+Insecure = Annotated[
+    bool, typer.Option("--insecure", help="No TLS and no tokens: trust the whole network.")
+]
+
+
+def init_command(
+    hosts: Annotated[list[str], typer.Argument(metavar="HOST…", help="The host of each replica.")],
+    directory: Annotated[
+        Path, typer.Option("--dir", help="The new directory for the files.")
+    ] = DEFAULT_DIRECTORY,
+    name: Annotated[
+        str, typer.Option(help="The name of the cluster.", show_default="a random one")
+    ] = "",
+    insecure: Insecure = False,
+    json: terminal.Json = False,
+) -> None:
+    """Write the configuration and certificates of a new cluster, and print its connection string.
+
+    Replicas listen on port 7001 for clients, and on 7101 for each other. With HOST:PORT, these are
+    PORT and PORT + 100. They are named n1, n2, and so on, unless you write NAME=HOST.
+    """
+    connection = init_cluster(
+        directory, split_endpoints(" ".join(hosts)), name=name, insecure=insecure
+    )
+    if json:
+        replicas = load_members(directory / CLUSTER_FILE).clients()
+        terminal.print_json({"connection": connection.reveal(), "replicas": replicas})
+    else:
+        print("Copy each replica's files to its host, and start it there:")
+        print_next_steps(directory, connection)
+
+
+def print_next_steps(directory: Path, connection: ConnectionString) -> None:
+    """Print the files and the command of each replica, and the connection string."""
+    replicas = load_members(directory / CLUSTER_FILE).clients()
+    is_secure = connection.credentials.uses_tls
+    for node, endpoint in replicas.items():
+        files = f"{shlex.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
+        print(f"  {endpoint}  {files}  quorate serve --config {node}.toml")
+    if len(replicas) == 2:
+        print("With two replicas, nothing works while one is down. With three, one may fail.")
+    print("Programs and commands find the cluster with:")
+    print(f"  export QUORATE={shlex.quote(connection.reveal())}")
+    if is_secure:
+        print(f"This is root's credential, and is also in {directory / CONNECTION_FILE}.")
+        print(f"Keep {directory} private: its ca.key issues and renews certificates.")

@@ -1,0 +1,159 @@
+"""A small certificate authority (CA) for one cluster."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterable
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
+
+from quorate._util import tls
+from quorate._util.files import read_file, write_file
+from quorate.errors import UsageError
+
+CA_FILE = "ca.pem"
+CA_KEY_FILE = "ca.key"
+CA_LIFETIME = timedelta(days=20 * 365)
+"""Long, because every connection string has the CA's fingerprint."""
+LIFETIME = timedelta(days=2 * 365)
+CLOCK_SKEW = timedelta(days=1)
+"""How much earlier than now a certificate begins, for hosts whose clocks are behind."""
+COMMON_NAME_BYTES_MAX = 64
+LOOPBACK = "localhost", "127.0.0.1", "::1"
+
+
+class Authority:
+    """A CA with its private key. It issues PEM files with a key, a certificate, and its own."""
+
+    def __init__(self, certificate: x509.Certificate, key: ec.EllipticCurvePrivateKey) -> None:
+        self._certificate = certificate
+        self._key = key
+
+    @classmethod
+    def create(cls, cluster: str) -> Authority:
+        """Create the CA of a new cluster."""
+        key = ec.generate_private_key(ec.SECP256R1())
+        name = _name(f"Quorate CA {cluster}")
+        certificate = (
+            _builder(name, key, CA_LIFETIME, is_ca=True)
+            .issuer_name(name)
+            .sign(key, hashes.SHA256())
+        )
+        return cls(certificate, key)
+
+    @classmethod
+    def load(cls, directory: Path) -> Authority:
+        """Load the CA that `save` has written. Raises UsageError."""
+        try:
+            key = serialization.load_pem_private_key(read_file(directory / CA_KEY_FILE), None)
+            certificate = x509.load_pem_x509_certificate(read_file(directory / CA_FILE))
+        except (OSError, ValueError, TypeError) as error:
+            why = error.strerror if isinstance(error, OSError) else "they are damaged"
+            raise UsageError(
+                f"cannot read {CA_FILE} and {CA_KEY_FILE} in {directory}: {why}. Certificates are "
+                "issued in the directory that `quorate init` has written"
+            ) from error
+        is_own = isinstance(key, ec.EllipticCurvePrivateKey)
+        if not is_own or key.public_key() != certificate.public_key():
+            raise UsageError(f"{directory / CA_KEY_FILE} is not the key that `quorate init` made")
+        assert isinstance(key, ec.EllipticCurvePrivateKey)
+        return cls(certificate, key)
+
+    def save(self, directory: Path) -> None:
+        """Write the certificate and the key. Raises OSError."""
+        write_file(directory / CA_KEY_FILE, _key_pem(self._key))
+        write_file(directory / CA_FILE, _pem(self._certificate), mode=0o644)
+
+    @property
+    def fingerprint(self) -> str:
+        """The value of `ca` in a connection string."""
+        return tls.fingerprint(self._certificate.public_bytes(serialization.Encoding.DER))
+
+    def issue_replica(
+        self, node: str, hosts: Iterable[str], *, lifetime: timedelta = LIFETIME
+    ) -> bytes:
+        """Issue the file of a replica, which both listens and dials. Raises UsageError."""
+        names = map(_alternative_name, dict.fromkeys((*hosts, *LOOPBACK, tls.REPLICA_NAME)))
+        usages = [ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH]
+        # No common name, because that would name a user.
+        subject = x509.Name([x509.NameAttribute(NameOID.ORGANIZATIONAL_UNIT_NAME, node)])
+        extensions = x509.ExtendedKeyUsage(usages), x509.SubjectAlternativeName(names)
+        return self._issue(subject, lifetime, extensions)
+
+    def issue_client(self, user: str, *, lifetime: timedelta = LIFETIME) -> bytes:
+        """Issue the file of a user, which no replica or server can use. Raises UsageError."""
+        if not 0 < len(user.encode()) <= COMMON_NAME_BYTES_MAX:
+            raise UsageError(f"a name in a certificate has 1 to {COMMON_NAME_BYTES_MAX} bytes")
+        usage = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.CLIENT_AUTH])
+        return self._issue(_name(user), lifetime, [usage])
+
+    def _issue(
+        self, subject: x509.Name, lifetime: timedelta, extensions: Iterable[x509.ExtensionType]
+    ) -> bytes:
+        key = ec.generate_private_key(ec.SECP256R1())
+        issuer = x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
+        builder = _builder(subject, key, lifetime, is_ca=False)
+        for extension in (issuer, *extensions):
+            builder = builder.add_extension(extension, critical=False)
+        signed = builder.issuer_name(self._certificate.subject).sign(self._key, hashes.SHA256())
+        return _key_pem(key) + _pem(signed) + _pem(self._certificate)
+
+
+def _builder(
+    subject: x509.Name, key: ec.EllipticCurvePrivateKey, lifetime: timedelta, *, is_ca: bool
+) -> x509.CertificateBuilder:
+    """The parts that all certificates have. Strict verification requires these extensions."""
+    now = datetime.now(UTC)
+    usage = x509.KeyUsage(
+        digital_signature=not is_ca,
+        key_cert_sign=is_ca,
+        crl_sign=is_ca,
+        content_commitment=False,
+        key_encipherment=False,
+        data_encipherment=False,
+        key_agreement=False,
+        encipher_only=False,
+        decipher_only=False,
+    )
+    return (
+        x509.CertificateBuilder()
+        .subject_name(subject)
+        .public_key(key.public_key())
+        .serial_number(x509.random_serial_number())
+        .not_valid_before(now - CLOCK_SKEW)
+        .not_valid_after(now + lifetime)
+        .add_extension(x509.BasicConstraints(is_ca, 0 if is_ca else None), critical=True)
+        .add_extension(usage, critical=True)
+        .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+    )
+
+
+def _name(text: str) -> x509.Name:
+    short = text.encode()[:COMMON_NAME_BYTES_MAX].decode(errors="ignore")
+    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, short)])
+
+
+def _alternative_name(host: str) -> x509.GeneralName:
+    try:
+        return x509.IPAddress(ipaddress.ip_address(host))
+    except ValueError:
+        pass
+    try:
+        return x509.DNSName(host.encode("idna").decode())
+    except UnicodeError as error:
+        raise UsageError(f"{host!r} is not a host name") from error
+
+
+def _pem(certificate: x509.Certificate) -> bytes:
+    return certificate.public_bytes(serialization.Encoding.PEM)
+
+
+def _key_pem(key: ec.EllipticCurvePrivateKey) -> bytes:
+    return key.private_bytes(
+        serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
+    )

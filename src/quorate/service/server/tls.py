@@ -1,0 +1,170 @@
+"""The certificate of a replica: it secures both kinds of link, and is reloaded when it changes."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+import ssl
+from collections.abc import Callable
+from pathlib import Path
+
+from cryptography import x509
+from cryptography.x509.oid import ExtendedKeyUsageOID
+
+from quorate._util import tls
+from quorate.errors import UsageError
+from quorate.service.api import messages
+from quorate.service.config import Tls
+
+log = logging.getLogger(__name__)
+
+RELOAD_S = 1.0
+"""The interval between checks for changed files."""
+
+
+class _Contexts:
+    """The contexts for one version of the files. Raises ValueError or OSError if it is unusable."""
+
+    def __init__(self, files: Tls, host: str) -> None:
+        own = _certificates(files.cert)
+        self.authorities = [der for der in _certificates(files.ca or files.cert) if _is_ca(der)]
+        if not own or not self.authorities:
+            raise ValueError(f"the certificate of the {'CA' if own else 'replica'} is missing")
+        self.for_clients = self._context(files, ssl.CERT_OPTIONAL, server_side=True)
+        self.for_peers = self._context(files, ssl.CERT_REQUIRED, server_side=True)
+        self.to_peers = self._context(files, ssl.CERT_REQUIRED, server_side=False)
+        self._rehearse(host)
+        chain = map(x509.load_der_x509_certificate, own)
+        self.expires = min(each.not_valid_after_utc for each in chain)
+
+    def _context(self, files: Tls, mode: ssl.VerifyMode, *, server_side: bool) -> ssl.SSLContext:
+        context = tls.new_context(server_side=server_side)
+        context.verify_mode = mode
+        context.load_verify_locations(cadata=b"".join(self.authorities))
+        try:
+            context.load_cert_chain(files.cert, files.key or None, password="")
+        except ssl.SSLError as error:
+            raise ValueError("its key is missing, encrypted, or that of another one") from error
+        return context
+
+    def _rehearse(self, host: str) -> None:
+        """Shake hands with itself, and so fail now for any reason that would make peers fail."""
+        there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
+        dialer = self.to_peers.wrap_bio(back, there, server_hostname=host)
+        listener = self.for_peers.wrap_bio(there, back, server_side=True)
+        try:
+            for side in (dialer, listener) * 3:
+                with contextlib.suppress(ssl.SSLWantReadError):
+                    side.do_handshake()
+        except ssl.SSLCertVerificationError as error:
+            raise ValueError(error.verify_message.rstrip(".")) from error
+
+
+class ReplicaTls:
+    """Puts TLS under the connections of a replica. Those that are open outlive a reload.
+
+    Args:
+        files: The table [tls].
+        host: The host by which peers know this replica.
+
+    Raises:
+        UsageError: If the files are unusable.
+    """
+
+    def __init__(self, files: Tls, host: str) -> None:
+        self._files = files
+        self._host = host
+        self._content = self._read()
+        self._contexts = self._load()
+
+    @property
+    def expires(self) -> float:
+        """When the certificate in use expires, or one of its CAs, in seconds since 1970."""
+        return self._contexts.expires.timestamp()
+
+    def secure_client(
+        self,
+        protocol: asyncio.Protocol,
+        on_secured: Callable[[], object],
+        warn: Callable[[str], object],
+    ) -> asyncio.Protocol:
+        """Secure a client's connection. One in plain text gets the CAs, and nothing else."""
+
+        def on_error(error: ssl.SSLError) -> None:
+            if not isinstance(error, tls.PlaintextError):  # that is how clients fetch the CA
+                warn(f"TLS with a client has failed: {tls.describe(error)}")
+
+        return tls.TlsLayer(
+            protocol,
+            self._contexts.for_clients,
+            None,
+            on_error=on_error,
+            on_secured=lambda _: on_secured(),
+            plaintext_reply=messages.encode(messages.Hello(tls_cas=self._contexts.authorities)),
+        )
+
+    def secure_peer(
+        self, protocol: asyncio.Protocol, dialled: str | None, reject: Callable[[str], None]
+    ) -> asyncio.Protocol:
+        """Secure a link to the host that is `dialled`, or with None, from a peer."""
+        return tls.TlsLayer(
+            protocol,
+            self._contexts.to_peers if dialled else self._contexts.for_peers,
+            dialled,
+            on_error=lambda error: reject(
+                f"a link to {dialled or 'a peer'}: {tls.describe(error)}"
+            ),
+            on_secured=_require_server_certificate,
+        )
+
+    async def keep_reloading(self) -> None:
+        """Reload the files whenever they change. If they are unusable, keep the former ones."""
+        logged = ""
+        while True:
+            await asyncio.sleep(RELOAD_S)
+            # Read before loading: a change during the load is then noticed in the next round.
+            if (content := self._read()) == self._content:
+                continue
+            try:
+                self._contexts = self._load()
+            except UsageError as error:  # try again: it may be that it is not valid yet
+                if logged != str(error):
+                    log.warning("%s; the former certificate stays in use", error)
+                logged = str(error)
+            else:
+                self._content = content
+                logged = ""
+                log.info("loaded a new certificate, valid until %s", self._contexts.expires.date())
+
+    def _read(self) -> list[bytes]:
+        names = self._files.cert, self._files.key, self._files.ca
+        try:
+            return [Path(name).read_bytes() for name in names if name]
+        except OSError:  # `_load` reports it
+            return []
+
+    def _load(self) -> _Contexts:
+        try:
+            return _Contexts(self._files, self._host)
+        except (OSError, ValueError) as error:
+            raise UsageError(f"cannot use the certificate {self._files.cert}: {error}") from error
+
+
+def _certificates(file: str) -> list[bytes]:
+    return tls.certificates_in(Path(file).read_text(encoding="ascii", errors="replace"))
+
+
+def _is_ca(der: bytes) -> bool:
+    extensions = x509.load_der_x509_certificate(der).extensions
+    return any(isinstance(it.value, x509.BasicConstraints) and it.value.ca for it in extensions)
+
+
+def _require_server_certificate(link: ssl.SSLObject) -> None:
+    """Refuse a user's certificate. To OpenSSL, a replica that dials is just another client."""
+    with contextlib.suppress(ValueError, x509.ExtensionNotFound):
+        certificate = x509.load_der_x509_certificate(link.getpeercert(binary_form=True) or b"")
+        usages = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
+        if ExtendedKeyUsageOID.SERVER_AUTH in usages:
+            return
+    raise ssl.SSLError("its certificate is not that of a replica")

@@ -1,0 +1,41 @@
+"""Connection strings, and that their tokens stay hidden."""
+
+from __future__ import annotations
+
+import pickle
+
+import pytest
+
+from quorate import AsyncClient
+from quorate.cli import run
+from quorate.errors import UsageError
+from quorate.service.client.async_client import channel_of
+from quorate.service.connection_string import ConnectionString
+
+TEXT = f"quorate://s3cret@127.0.0.1:1,[::1]:2/orders?ca=sha256:{'a' * 64}"
+
+
+def test_only_reveal_shows_the_token() -> None:
+    parsed = ConnectionString.parse(TEXT)
+    assert (parsed.cluster, parsed.credentials.token) == ("orders", "s3cret")
+    assert parsed.reveal() == TEXT
+    client = pickle.loads(pickle.dumps(AsyncClient(TEXT)))
+    assert channel_of(client).location() == parsed
+    shown = f"{parsed} {parsed!r} {parsed.credentials} {client!r} {channel_of(client).name}"
+    assert "s3cret" not in shown
+
+
+@pytest.mark.parametrize(
+    "text", [TEXT[:-1], f"{TEXT}&insecure", TEXT[10:], f"x{TEXT}", "quorate://s3cret@"]
+)
+def test_a_malformed_string_is_refused_without_its_token(text: str) -> None:
+    with pytest.raises(UsageError) as caught:
+        AsyncClient(text)
+    assert "s3cret" not in str(caught.value)
+
+
+def test_a_token_on_the_command_line_gets_a_warning(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["get", "key", "--endpoints", TEXT, "--timeout", "0.1"]) == 3
+    errors = capsys.readouterr().err
+    assert "other users can see" in errors
+    assert "s3cret" not in errors

@@ -1,0 +1,214 @@
+"""TLS on both kinds of link: who is let in, what the errors say, and renewal."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import socket
+import ssl
+import time
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+from msgspec.structs import replace
+
+from quorate import AsyncClient, Client, LocalCluster, TlsError, Unauthenticated
+from quorate._util import tls
+from quorate.cli import run
+from quorate.errors import UsageError
+from quorate.service.admin.certificates import Authority
+from quorate.service.admin.provisioning import init_cluster
+from quorate.service.api import messages
+from quorate.service.client.rpc.admin import collect_reports, send_request
+from quorate.service.config import Tls, address, load_config
+from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.server import native
+from quorate.service.server.main import serve
+from quorate.service.server.replica import load_tls
+from quorate.service.server.tls import ReplicaTls
+from quorate.testing import World, run_seed, start_service
+
+pytestmark = pytest.mark.slow
+EXPIRED = timedelta(hours=-1)
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
+    with LocalCluster(tmp_path_factory.mktemp("tls"), port=0, secure=True) as running:
+        yield running
+
+
+def credentials_of(cluster: LocalCluster) -> Credentials:
+    return ConnectionString.parse(cluster.connection_string).credentials
+
+
+def client_with(cluster: LocalCluster, **changes: Any) -> Client:
+    credentials = replace(credentials_of(cluster), **changes)
+    return Client(ConnectionString(tuple(cluster.endpoints), "", credentials), timeout=30)
+
+
+def eventually(holds: Callable[[], object]) -> None:
+    deadline = time.monotonic() + 60
+    while not holds():
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+
+
+def test_the_connection_string_is_enough_for_programs_and_commands(
+    cluster: LocalCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    value = bytes(range(256)) * 2000  # many records
+    with Client(cluster.directory / "connection", timeout=30) as client:
+        client.put("large", value)
+        assert [item.value for item in client.range(prefix="large")] == [value]
+    monkeypatch.setenv("QUORATE", cluster.connection_string)
+    for command in ("status", "member list", "member lead n2", f"backup {tmp_path}/b"):
+        assert run(command.split()) == 0, command
+
+
+def test_a_relayed_client_logs_in_at_the_leader(cluster: LocalCluster) -> None:
+    leader = cluster.leader()
+    follower = next(at for node, at in cluster.addresses.items() if node != leader)
+    request = send_request(
+        follower, messages.Status(), 30, relay=True, credentials=credentials_of(cluster)
+    )
+    report = asyncio.run(request)
+    assert isinstance(report, messages.Report)
+    assert report.node == leader
+
+
+def test_a_certificate_names_a_user_but_that_of_a_replica_does_not(
+    cluster: LocalCluster, tmp_path: Path
+) -> None:
+    file = str(tmp_path / "root.pem")
+    assert run(["cert", "issue", "root", file, "--dir", str(cluster.directory)]) == 0
+    own_ca = {"ca": (), "ca_file": str(cluster.directory / "ca.pem")}
+    with client_with(cluster, token="", cert=file, **own_ca) as client:
+        assert client.get("nothing") is None
+    replica = str(cluster.directory / "n1.pem")
+    with client_with(cluster, token="", cert=replica) as client, pytest.raises(Unauthenticated):
+        client.get("nothing")
+
+
+def test_each_mistake_of_a_client_has_its_own_error(cluster: LocalCluster, tmp_path: Path) -> None:
+    other = Authority.create("other")
+    other.save(tmp_path)
+    expired = tmp_path / "expired.pem"
+    expired.write_bytes(Authority.load(cluster.directory).issue_client("root", lifetime=EXPIRED))
+    mistakes: dict[str, dict[str, Any]] = {
+        "requires TLS": {"ca": ()},
+        "has another CA": {"ca": (other.fingerprint,)},
+        "its certificate is not valid": {"ca": (), "ca_file": str(tmp_path / "ca.pem")},
+        "certificate expired": {"cert": str(expired)},
+    }
+    for message, changes in mistakes.items():
+        with client_with(cluster, **changes) as client, pytest.raises(TlsError, match=message):
+            client.put("never", "written")
+
+
+def test_a_user_cannot_pass_for_a_peer(cluster: LocalCluster, tmp_path: Path) -> None:
+    file = tmp_path / "user.pem"
+    file.write_bytes(Authority.load(cluster.directory).issue_client("n2"))
+    context = tls.new_context(server_side=False)
+    context.load_verify_locations(cluster.directory / "ca.pem")
+    context.load_cert_chain(file)
+    raw = socket.create_connection(address(cluster.configs[0].replicas["n1"].peer), 30)
+    with (
+        context.wrap_socket(raw, server_hostname="127.0.0.1") as link,
+        contextlib.suppress(ssl.SSLError, ConnectionError),
+    ):
+        assert link.recv(1) == b""
+    assert "not that of a replica" in (cluster.directory / "n1.log").read_text()
+    with pytest.raises(UsageError, match="cannot use the certificate"):
+        ReplicaTls(Tls(str(file)), "127.0.0.1")
+
+
+def test_certificates_are_renewed_without_a_restart(
+    cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def days_left() -> list[int]:
+        asked = collect_reports(cluster.endpoints, 30, credentials=credentials_of(cluster))
+        return [round((it.certificate_expires - it.clock) / 86_400) for it in asyncio.run(asked)]
+
+    file = cluster.directory / "n1.pem"
+    file.write_bytes(file.read_bytes()[:600])
+    eventually(lambda: "former certificate stays" in (cluster.directory / "n1.log").read_text())
+    assert days_left() == [730] * 3
+    assert run(["cert", "renew", "--days", "10", "--dir", str(cluster.directory)]) == 0
+    eventually(lambda: days_left() == [10] * 3)
+    monkeypatch.setenv("QUORATE", cluster.connection_string)
+    assert run(["doctor"]) == 1
+    assert "the certificate of n1 expires" in capsys.readouterr().out
+
+
+def test_a_new_member_gets_a_certificate(
+    cluster: LocalCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("QUORATE", cluster.connection_string)
+    like = cluster.directory / "n1.toml"
+    add = ["member", "add", "n4", "--peer", "127.0.0.4:1", "--client", "127.0.0.4:2", "--like"]
+    assert run([*add, str(like)]) == 0
+    assert load_tls(load_config(like.with_name("n4.toml"))) is not None
+    assert 'cert = "n1.pem"' in like.read_text()
+    assert run(["member", "remove", "n4"]) == 0
+
+
+def test_a_replica_refuses_to_start_unprotected_or_with_a_bad_certificate(tmp_path: Path) -> None:
+    init_cluster(tmp_path, ["host1", "host2"])
+    config = load_config(tmp_path / "n1.toml")
+    with pytest.raises(UsageError, match="needs TLS"):
+        load_tls(replace(config, tls=None))
+    assert load_tls(replace(config, tls=None, insecure=True)) is None
+    with pytest.raises(UsageError, match="not valid for 'host1'"):
+        load_tls(replace(config, tls=Tls(str(tmp_path / "n2.pem"))))
+    expired = Authority.load(tmp_path).issue_replica("n1", ["host1"], lifetime=EXPIRED)
+    (tmp_path / "n1.pem").write_bytes(expired)
+    with pytest.raises(UsageError, match="has expired"):
+        load_tls(config)
+
+
+def test_a_client_uses_no_plain_text_beyond_loopback_unless_told_to(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    pin = Authority.create("other").fingerprint
+
+    async def program() -> None:
+        for where, message in (("n1", "needs TLS"), (f"n1?ca={pin}", "does not use TLS")):
+            async with AsyncClient(where) as client:
+                with pytest.raises(TlsError, match=message):
+                    await client.put("key", "value")
+        async with AsyncClient("n1,n2,n3?insecure") as client:
+            assert await client.get("key") is None
+
+    async def scenario(world: World) -> None:
+        start_service(world)
+        await asyncio.sleep(1)  # the replicas have started by then
+        with monkeypatch.context() as patch:
+            patch.delenv("QUORATE_INSECURE")
+            await world.host("client").run(program)
+
+    run_seed(scenario, 0)
+
+
+def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
+    connection = init_cluster(tmp_path, ["n1"])
+    config = load_config(tmp_path / "n1.toml")
+
+    async def program() -> float:
+        async with AsyncClient(connection) as client:
+            await client.put("key", "value")
+        began = time.monotonic()
+        reader, _ = await asyncio.open_connection("n1", 7001)
+        with contextlib.suppress(ConnectionError):
+            assert await asyncio.wait_for(reader.read(), 60) == b""
+        return time.monotonic() - began
+
+    async def scenario(world: World) -> float:
+        host = world.host("n1")
+        host.run(serve, replace(config, directory=str(host.directory / "data")))
+        return await world.host("client").run(program)
+
+    assert run_seed(scenario, 0).result == pytest.approx(native.HANDSHAKE_S, abs=1)
