@@ -29,7 +29,7 @@ from quorate.service.server import native
 from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
 from quorate.service.server.tls import ReplicaTls
-from quorate.testing import World, run_seed, start_service
+from quorate.testing import World, run_seed, simulate, start_service
 
 pytestmark = pytest.mark.slow
 EXPIRED = timedelta(hours=-1)
@@ -190,7 +190,7 @@ def test_a_client_uses_no_plain_text_beyond_loopback_unless_told_to(
             patch.delenv("QUORATE_INSECURE")
             await world.host("client").run(program)
 
-    run_seed(scenario, 0)
+    simulate(scenario, seeds=1)
 
 
 def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
