@@ -1,10 +1,12 @@
-"""Background tasks that belong to an object."""
+"""Background tasks that belong to an object, and the event loop that they need."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine
 from typing import Any
+
+from quorate.errors import UsageError
 
 
 class TaskSet:
@@ -27,3 +29,12 @@ class TaskSet:
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
+
+
+def require_asyncio() -> None:
+    """Raise UsageError unless an event loop of asyncio is running in this thread."""
+    if asyncio._get_running_loop() is None:
+        raise UsageError(
+            "this needs an event loop of asyncio: under trio, use quorate.Client, and call it "
+            "with `await trio.to_thread.run_sync(…)`"
+        ) from None

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 
 import msgspec
 
+from quorate._util.tasks import require_asyncio
 from quorate.service.api import messages
 from quorate.service.api.errors import ResultTruncated, Unavailable
 from quorate.service.api.items import Item, Items
@@ -43,7 +44,6 @@ from quorate.service.client.recipes.lock_queue import (
     list_queues,
 )
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
-from quorate.service.client.recipes.store import require_asyncio
 from quorate.service.client.recipes.transaction import (
     AsyncTransaction,
     Updater,

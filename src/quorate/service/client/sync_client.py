@@ -9,6 +9,7 @@ import inspect
 from collections.abc import AsyncIterator, Callable, Iterable
 from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
+from quorate._util.tasks import require_asyncio
 from quorate._util.threads import THREADS
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.items import Item, Items
@@ -22,7 +23,6 @@ from quorate.service.client.operations import Condition, HasLeaseId
 from quorate.service.client.recipes.jobs.status import JobStatus, RunRecord
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
-from quorate.service.client.recipes.store import require_asyncio
 from quorate.service.client.sync_jobs import BackgroundJobs
 from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import Lock

@@ -10,6 +10,7 @@ from collections.abc import Callable, Coroutine
 from types import TracebackType
 from typing import Any, ParamSpec, Self, TypeVar
 
+from quorate._util.tasks import require_asyncio
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost
 from quorate.service.api.values import Duration
@@ -22,7 +23,6 @@ from quorate.service.client.recipes.lock_ownership import (
     own_leases,
 )
 from quorate.service.client.recipes.lock_queue import Contender, is_locked
-from quorate.service.client.recipes.store import require_asyncio
 
 P = ParamSpec("P")
 T = TypeVar("T")

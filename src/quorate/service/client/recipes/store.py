@@ -10,7 +10,7 @@ import contextlib
 from collections.abc import AsyncIterator, Iterator, Mapping
 from typing import Protocol
 
-from quorate.errors import UsageError
+from quorate._util.tasks import require_asyncio
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.messages import Range
@@ -101,15 +101,6 @@ def watching(store: Store, start: bytes, end: bytes) -> Iterator[Watch]:
         yield watch
     finally:
         store.end_watch(watch)
-
-
-def require_asyncio() -> None:
-    """Raise UsageError unless an event loop of asyncio is running in this thread."""
-    if asyncio._get_running_loop() is None:
-        raise UsageError(
-            "this needs an event loop of asyncio: under trio, use quorate.Client, and call it "
-            "with `await trio.to_thread.run_sync(…)`"
-        ) from None
 
 
 @contextlib.asynccontextmanager

@@ -16,6 +16,7 @@ from typing import Any, Self
 import msgspec
 
 from quorate._util.fork import cached_pid, current_pid
+from quorate._util.tasks import require_asyncio
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, WrongStore
@@ -23,7 +24,6 @@ from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.users import Identity
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.recipes.store import require_asyncio
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
