@@ -208,6 +208,10 @@ class PermissionDenied(RequestFailed):
     code = Code.PERMISSION_DENIED
 
 
+ACCESS_ERRORS = Unauthenticated, PermissionDenied
+"""The refusals that last until an administrator acts, so that retrying only hides them."""
+
+
 class TlsError(RequestFailed):
     """No secure connection could be made: a certificate is not valid, or one side lacks TLS."""
 

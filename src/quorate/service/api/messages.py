@@ -10,6 +10,7 @@ import enum
 import re
 from collections.abc import Iterator
 from typing import Any
+from urllib.parse import quote
 
 import msgspec
 
@@ -58,6 +59,13 @@ NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/"
 """The prefixes that are followed by the quoted name of a lock, group or job."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""
+
+
+def lock_right_prefixes(name_prefix: str) -> list[bytes]:
+    """The prefixes of the keys of all locks, groups and jobs whose names begin like this."""
+    quoted = quote(name_prefix, safe="").encode()
+    scheduled_jobs = b"quorate/locks/cron%2F"  # the lock of such a job is named cron/NAME
+    return [namespace + quoted for namespace in (*NAMED_PREFIXES, scheduled_jobs)]
 
 
 class StrictStruct(

@@ -16,8 +16,8 @@ from quorate._util.tasks import TaskSet
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import (
+    ACCESS_ERRORS,
     InvalidArgument,
-    PermissionDenied,
     ServiceError,
     Unauthenticated,
 )
@@ -110,7 +110,7 @@ class Handler:
                     self._backend.read_snapshot(requester)
                 case messages.Reconfigure():
                     self._tasks.spawn(self._reconfigure(request, requester))
-        except (Unauthenticated, PermissionDenied) as error:
+        except ACCESS_ERRORS as error:
             self._deny(principal, request, requester, error)
         except ServiceError as error:
             self._refuse(request, requester, error)

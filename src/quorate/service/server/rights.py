@@ -5,7 +5,6 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Callable, Iterable
 from typing import Any
-from urllib.parse import quote
 
 from quorate.service.api import messages
 from quorate.service.api.errors import PermissionDenied
@@ -54,11 +53,7 @@ class Rights:
 
     def __init__(self, identity: Identity) -> None:
         self.identity = identity
-        named = [
-            namespace + quote(name, safe="").encode()
-            for name in identity.lock
-            for namespace in NAMED_PREFIXES
-        ]
+        named = [prefix for name in identity.lock for prefix in messages.lock_right_prefixes(name)]
         queues = [prefix for prefix in named if prefix.startswith(LEASED_PREFIXES)]
         records = [prefix for prefix in named if not prefix.startswith(LEASED_PREFIXES)]
         plain = [part for prefix in identity.write for part in _without_reserved(_span(prefix))]

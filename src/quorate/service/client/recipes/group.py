@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import logging
 from collections.abc import AsyncIterator
 from typing import Any
 
 import msgspec
 
-from quorate.service.api.errors import ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.store import Store
+
+log = logging.getLogger("quorate")
 
 NAMESPACE = "quorate/groups/"
 RETRY_S = 1.0
@@ -42,6 +45,9 @@ async def presence(store: Store, prefix: bytes, info: Any, ttl_s: float) -> Asyn
             await lease.end()  # otherwise this member might appear twice for a while
             try:
                 lease = await _join(store, prefix, value, ttl_s)
+            except ACCESS_ERRORS as error:
+                log.error("a group cannot be joined again: %s", error)
+                return
             except ServiceError:
                 await asyncio.sleep(RETRY_S)
 

@@ -7,17 +7,20 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import logging
 from collections.abc import Callable
 from urllib.parse import quote
 
 from quorate._util import clock
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
-from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api.errors import ACCESS_ERRORS, OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.messages import KEY_BYTES_MAX, sequential_key
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.recipes.store import Store, watching
+
+log = logging.getLogger("quorate")
 
 SAFE_SHARE = 0.9
 """The share of a lease that its holder relies on: clocks differ, and event loops run late."""
@@ -44,6 +47,15 @@ def key_prefix(namespace: str, name: str) -> bytes:
             f"{NAME_BYTES_MAX}; each byte that is no ASCII letter or digit counts as three"
         )
     return f"{namespace}{quoted}/".encode()
+
+
+async def _keep_alive(store: Store, lease_id: int) -> bool:
+    """Renew a lease. Returns False if it has ended, or this client may no longer renew it."""
+    try:
+        return await store.keep_alive(lease_id)
+    except ACCESS_ERRORS as error:
+        log.error("a lease cannot be renewed, and is given up: %s", error)
+        return False
 
 
 class Renewal:
@@ -112,7 +124,7 @@ class Renewal:
             asked_at = clock.now()
             with contextlib.suppress(ServiceError, TimeoutError):
                 async with asyncio.timeout(None if self._outlasts_outages else self.remaining_s):
-                    if not await self._store.keep_alive(self._lease_id):
+                    if not await _keep_alive(self._store, self._lease_id):
                         self._deadline = asked_at
                         return
                     self._deadline = asked_at + SAFE_SHARE * self._ttl_s
@@ -188,13 +200,18 @@ class LeasedKey:
             self._watcher = asyncio.create_task(self._expire_with_key())
 
     async def _expire_with_key(self) -> None:
-        with contextlib.suppress(ServiceError):  # the next renewal finds out, too
+        try:
             with watching(self._store, self.key, self.key + b"\0") as watch:
                 while any(event.item for event in (await watch.next()).events):
                     pass
             # Only the leader knows for certain; the snapshot of a watch may be out of date.
             if not await self._store.keep_alive(self.id):
                 self._expire()
+        except ACCESS_ERRORS as error:
+            log.error("a lock is given up: %s", error)
+            self._expire()
+        except ServiceError:
+            pass  # the next renewal finds out, too
 
     def _expire(self) -> None:
         self._stop()

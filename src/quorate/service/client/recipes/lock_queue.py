@@ -31,7 +31,11 @@ from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, prefix_end, seconds
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
-from quorate.service.client.recipes.store import Store, unavailable_after, watching
+from quorate.service.client.recipes.store import (
+    Store,
+    visible_snapshot,
+    watching,
+)
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
@@ -262,11 +266,8 @@ class Contender:
 
 
 async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
-    """All holders and waiters, sorted by lock and then in the order of its queue."""
-    start = NAMESPACE.encode()
-    with watching(store, start, prefix_end(start)) as watch:
-        async with unavailable_after(store, timeout):
-            snapshot = await watch.next()
+    """The holders and waiters that the user may see, by lock and in the order of its queue."""
+    snapshot = await visible_snapshot(store, NAMESPACE.encode(), timeout)
     items = [event.item for event in snapshot.events if event.item]
     entries = []
     ahead = Counter[str]()

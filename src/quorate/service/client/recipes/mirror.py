@@ -10,7 +10,7 @@ from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, 
 
 from quorate._util import clock
 from quorate._util.fork import cached_pid
-from quorate.service.api.errors import RequestFailed, ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
 from quorate.service.client.recipes.store import Store, unavailable_after
@@ -221,10 +221,14 @@ class _Follower(Generic[T]):
             self._tasks.pop().cancel()
 
     async def _follow(self) -> None:
-        with contextlib.suppress(ServiceError):  # the client was closed
+        try:
             while True:
                 self._decoder.apply(await self._watch.next())
                 await self._catch_up()
+        except ACCESS_ERRORS as error:
+            log.error("the mirror of %r is no longer updated: %s", self._label, error)
+        except ServiceError:
+            pass  # the client was closed
 
     async def _keep_confirming(self, following: asyncio.Task[None]) -> None:
         while not following.done():

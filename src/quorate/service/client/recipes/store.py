@@ -11,11 +11,11 @@ from collections.abc import AsyncIterator, Iterator, Mapping
 from typing import Protocol
 
 from quorate._util.tasks import require_asyncio
-from quorate.service.api.errors import Unavailable
-from quorate.service.api.items import Item
+from quorate.service.api.errors import PermissionDenied, Unavailable
+from quorate.service.api.items import Change, Item
 from quorate.service.api.messages import Range
 from quorate.service.api.results import RangeResult, WriteResult
-from quorate.service.api.values import seconds
+from quorate.service.api.values import prefix_end, seconds
 from quorate.service.client.rpc.watch import Watch, WatchSpec
 
 
@@ -50,6 +50,9 @@ class Store(Protocol):
 
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970."""
+
+    async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
+        """The longer prefixes, beginning with this one, whose keys the client's user may read."""
 
     # Keys and transactions.
 
@@ -112,3 +115,23 @@ async def unavailable_after(store: Store, timeout: float | None) -> AsyncIterato
             yield
     except TimeoutError:
         raise Unavailable(store.timeout_message) from None
+
+
+async def snapshot(store: Store, prefix: bytes, timeout: float | None) -> Change:
+    """All keys with a prefix, at one revision."""
+    with watching(store, prefix, prefix_end(prefix)) as watch:
+        async with unavailable_after(store, timeout):
+            return await watch.next()
+
+
+async def visible_snapshot(store: Store, prefix: bytes, timeout: float | None) -> Change:
+    """The keys with a prefix that the client's user may read. If these are not all, they may be of
+    several revisions."""
+    try:
+        return await snapshot(store, prefix, timeout)
+    except PermissionDenied:
+        prefixes = await store.readable_below(prefix, timeout)
+    parts = [await snapshot(store, each, timeout) for each in prefixes]
+    events = {event.key: event for part in parts for event in part.events}
+    revision = max((part.revision for part in parts), default=0)
+    return Change(revision, tuple(events[key] for key in sorted(events)), True, store.store_id)

@@ -269,6 +269,12 @@ class ServiceHandle:
         """The client's user and its rights."""
         return msgspec.convert(await self.read(messages.WhoAmI(), timeout), Identity)
 
+    async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
+        """The longer prefixes, beginning with this one, whose keys the client's user may read."""
+        me = await self.whoami(timeout)
+        named = (each for name in me.lock for each in messages.lock_right_prefixes(name))
+        return [each for each in (*me.read, *named) if each.startswith(prefix)]
+
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970."""
         reports = await collect_reports(

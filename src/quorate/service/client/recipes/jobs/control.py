@@ -10,7 +10,6 @@ from collections.abc import Callable, Mapping
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.items import Change
-from quorate.service.api.values import prefix_end
 from quorate.service.client.recipes.jobs.job_keys import (
     HISTORY_MAX,
     NAMESPACE,
@@ -21,7 +20,7 @@ from quorate.service.client.recipes.jobs.state import JobState, as_datetime
 from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunRecord
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
-from quorate.service.client.recipes.store import Store, unavailable_after, watching
+from quorate.service.client.recipes.store import Store, snapshot, visible_snapshot
 
 
 class JobControl:
@@ -32,8 +31,8 @@ class JobControl:
         self._timeout = timeout
 
     async def statuses(self) -> list[JobStatus]:
-        """All jobs, sorted by name."""
-        values = _values(await self._snapshot(NAMESPACE.encode()))
+        """The jobs that the user may see, sorted by name."""
+        values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
         folders = Counter(key[: key.rindex(b"/") + 1] for key in values)
@@ -49,7 +48,7 @@ class JobControl:
     async def records(self, job: str) -> list[RunRecord]:
         """The latest records of a job, newest first."""
         keys = JobKeys(self._store, job)
-        values = _values(await self._snapshot(keys.prefix))
+        values = _values(await snapshot(self._store, keys.prefix, self._timeout))
         if keys.state not in values:
             raise _unknown(job)
         return keys.records_in(values, HISTORY_MAX)
@@ -73,13 +72,13 @@ class JobControl:
         """Delete the state and the records of a job that has no worker."""
         keys = JobKeys(self._store, job)
         while True:
-            snapshot = await self._snapshot(keys.prefix)
-            items = {key: item for key, item, _ in snapshot.events if item}
+            found = await snapshot(self._store, keys.prefix, self._timeout)
+            items = {key: item for key, item, _ in found.events if item}
             if keys.state not in items:
                 raise _unknown(job)
             if any(key.startswith(keys.workers) for key in items):
                 raise UsageError(f"job {job!r} still has workers: stop them first, or pause it")
-            if await keys.delete(items[keys.state].mod_revision, snapshot.store_id):
+            if await keys.delete(items[keys.state].mod_revision, found.store_id):
                 return
 
     async def _update(self, job: str, change: Callable[[JobState, float], None]) -> None:
@@ -94,14 +93,9 @@ class JobControl:
         except TimeoutError:
             raise OutcomeUnknown(self._store.timeout_message) from None
 
-    async def _snapshot(self, prefix: bytes) -> Change:
-        with watching(self._store, prefix, prefix_end(prefix)) as watch:
-            async with unavailable_after(self._store, self._timeout):
-                return await watch.next()
 
-
-def _values(snapshot: Change) -> dict[bytes, bytes]:
-    return {key: item.value for key, item, _ in snapshot.events if item}
+def _values(found: Change) -> dict[bytes, bytes]:
+    return {key: item.value for key, item, _ in found.events if item}
 
 
 def _unknown(job: str) -> UsageError:

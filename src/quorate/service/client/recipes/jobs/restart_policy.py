@@ -7,7 +7,7 @@ import logging
 import random
 from collections.abc import Awaitable, Callable
 
-from quorate.service.api.errors import ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.rpc.backoff import Backoff
 
 log = logging.getLogger("quorate")
@@ -17,13 +17,15 @@ RETRY_MAX_S = 60.0
 
 
 async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
-    """Call `work` until it returns, with a pause after each failure."""
+    """Call `work` until it returns, with a pause after each failure. Raises ACCESS_ERRORS."""
     loop = asyncio.get_running_loop()
     backoff = Backoff(RETRY_S, RETRY_MAX_S)
     while True:
         began = loop.time()
         try:
             return await work()
+        except ACCESS_ERRORS:
+            raise
         except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
             raise_if_cancelled()
             if isinstance(error, ServiceError):  # not the fault of the work, so no backoff

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
-from quorate.service.api.errors import Unavailable
+from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.recipes.jobs.status import JobKind
 from quorate.service.client.recipes.store import Store
 
@@ -78,7 +78,8 @@ class TaskRunner:
     async def run(self) -> None:
         """Run until `stop` has ended. Cancelling it is a stop without a grace period.
 
-        Raises Unavailable when the client is closed.
+        Raises Unavailable when the client is closed, and Unauthenticated or PermissionDenied when
+        its user may not run one of the jobs.
         """
         closed = self._store.when_closed()
         if self._is_running:
@@ -88,10 +89,15 @@ class TaskRunner:
         stopped = self._stopped = asyncio.get_running_loop().create_future()
         try:
             self._workers = self._start_workers()
-            await asyncio.wait({closed, stopped}, return_when=asyncio.FIRST_COMPLETED)
+            denials = [worker.denial for worker in self._workers]
+            ends: list[asyncio.Future[Any]] = [closed, stopped, *denials]
+            await asyncio.wait(ends, return_when=asyncio.FIRST_COMPLETED)
             if not stopped.done():
+                for denial in denials:
+                    if denial.done():
+                        raise denial.result()
                 raise Unavailable("the client was closed", retryable=False)
-        except (asyncio.CancelledError, Unavailable):
+        except (asyncio.CancelledError, RequestFailed):
             await self._stop_workers(0)
             raise
         finally:

@@ -14,7 +14,7 @@ import socket
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Sequence
 from typing import Any, NamedTuple
 
-from quorate.service.api.errors import ServiceError
+from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.recipes.jobs.call import Call, Wrapper, accepts
 from quorate.service.client.recipes.jobs.job_keys import JobKeys
 from quorate.service.client.recipes.jobs.restart_policy import log, supervise
@@ -109,6 +109,7 @@ class Worker:
         keys: The job's keys.
         roster: The job's latest state.
         stopping: Set when `stop` begins.
+        denial: Gets the error as its result if the client's user may not run the job.
     """
 
     def __init__(self, spec: JobSpec, clock: WallClock, wrappers: Sequence[Wrapper]) -> None:
@@ -118,6 +119,7 @@ class Worker:
         self.keys = JobKeys(store, spec.name)
         self.roster = Roster(store, spec.name, spec.definition, spec.lock.ttl_s, clock)
         self.stopping = asyncio.Event()
+        self.denial: asyncio.Future[ServiceError] = asyncio.get_running_loop().create_future()
         self._wrappers = wrappers
         self._turn: Turn | None = None
 
@@ -134,9 +136,17 @@ class Worker:
 
         label = f"job {self.spec.name!r}"
         self._following = asyncio.create_task(
-            supervise(f"the watch of {label}", self.roster.follow)
+            self._supervise(f"the watch of {label}", self.roster.follow)
         )
-        self._working = asyncio.create_task(supervise(label, take_turns))
+        self._working = asyncio.create_task(self._supervise(label, take_turns))
+
+    async def _supervise(self, label: str, work: Callable[[], Awaitable[None]]) -> None:
+        try:
+            await supervise(label, work)
+        except ACCESS_ERRORS as error:
+            if not self.denial.done():
+                log.error("job %r may not run, so all jobs stop: %s", self.spec.name, error)
+                self.denial.set_result(error)
 
     async def stop(self, grace_s: float) -> None:
         """Start nothing new, and give a running function `grace_s` seconds to end.
