@@ -10,6 +10,7 @@ from typing import Annotated, Any
 
 import msgspec
 import typer
+from msgspec.structs import replace
 
 from quorate._util import terminal
 from quorate.cli.service.failures import NOT_FOUND, exit_on_service_error, fail
@@ -19,6 +20,8 @@ from quorate.service.api.users import Identity, Role
 from quorate.service.client.sync_client import Client
 from quorate.service.client.sync_users import Users
 from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.connection_string import ConnectionString
+from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
 
 UNITS_S = {"": 1, "s": 1, "m": 60, "h": 3_600, "d": 86_400}
 
@@ -149,10 +152,14 @@ def create_token_command(
     ttl_s = None if ttl is None else _parse_time(ttl)
     with _users(endpoints, timeout) as users:
         token = users.create_token(user, ttl=ttl_s)
+    # The administrator's own certificate, if there is one, is not passed on.
+    credentials = replace(resolve_credentials(endpoints), token=token.secret, cert="", key="")
+    addresses = tuple(resolve_endpoints(endpoints))
+    connection = ConnectionString(addresses, named_cluster(endpoints), credentials).reveal()
     if json:
-        terminal.print_json({"id": token.id, "token": token.secret})
+        terminal.print_json({"id": token.id, "token": token.secret, "connection": connection})
     else:
-        print(token.secret)
+        print(connection)
 
 
 def revoke_token_command(
