@@ -88,3 +88,18 @@ async def test_a_singleton_is_paused_resumed_and_triggered(world: World) -> None
         records = await operator.job_runs("mailer")
     assert [each.reason for each in records] == ["", "", "the job was paused"]
     assert {each.outcome for each in records} == {RunOutcome.DONE}
+
+
+@simulate(seeds=1)
+async def test_times_before_and_after_a_pause_are_not_skipped_in_one_record(world: World) -> None:
+    office = Office(world, lambda _: asyncio.sleep(7.5 * PERIOD_S * (len(office.started) == 1)))
+    office.hire("w1", catch_up=2)
+    await until(lambda: office.started)
+    await asyncio.sleep(1.2 * PERIOD_S)
+    for _ in range(2):  # each pause queues the time before it, and then skips one
+        await office.operator.pause_job("report")
+        await asyncio.sleep(PERIOD_S)
+        await office.operator.resume_job("report")
+        await asyncio.sleep(PERIOD_S)
+    await until(lambda: len(office.started) > 3)
+    assert_one_outcome_each(await office.records())

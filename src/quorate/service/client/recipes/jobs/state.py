@@ -12,7 +12,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 from datetime import UTC, datetime
-from itertools import islice
+from itertools import groupby, islice
 
 import msgspec
 
@@ -112,6 +112,7 @@ class Run(msgspec.Struct, omit_defaults=True):
     Attributes:
         scheduled: When it became due.
         trigger: Tells a run that an operator asked for from all others; otherwise empty.
+        streak_start: That of the job when the run was queued. Runs that share it are consecutive.
         started: When its first attempt started.
         attempts: How many attempts it has used. One is counted before it starts.
         attempt: The attempt that is running, or whose worker was lost.
@@ -120,6 +121,7 @@ class Run(msgspec.Struct, omit_defaults=True):
 
     scheduled: float
     trigger: str = ""
+    streak_start: float = 0.0
     started: float | None = None
     attempts: int = 0
     attempt: Attempt | None = None
@@ -232,7 +234,7 @@ class JobState(msgspec.Struct, omit_defaults=True):
             self.cursor = last_skipped
             self.streak_start = latest[0] if latest else last_skipped
         if latest:
-            self.runs += [Run(time) for time in latest]
+            self.runs += [Run(time, streak_start=self.streak_start) for time in latest]
             self.cursor = latest[-1]
             self._limit_backlog(keep, now)
 
@@ -249,9 +251,11 @@ class JobState(msgspec.Struct, omit_defaults=True):
         self._skip_runs(late, f"missed: it could not start within {limit_s:g} s", now)
 
     def _skip_runs(self, runs: list[Run], reason: str, now: float) -> None:
-        if runs:
-            self.runs = [run for run in self.runs if run not in runs]
-            self._skip([run.scheduled for run in runs], runs[-1].scheduled, reason, now)
+        self.runs = [run for run in self.runs if run not in runs]
+        # A record stands for consecutive times, so it must not span those that a pause has skipped.
+        for _, streak in groupby(runs, lambda run: run.streak_start):
+            times = [run.scheduled for run in streak]
+            self._skip(times, times[-1], reason, now)
 
     def _skip(self, times: Iterable[float], last: float, reason: str, now: float) -> None:
         counted = list(islice(times, COUNT_MAX))
