@@ -92,7 +92,10 @@ def _column_widths(
     headings: Sequence[str], columns: Sequence[Sequence[str]], room: int
 ) -> list[int] | None:
     """Return widths that add up to at most `room`, or None if the longest words do not fit."""
-    longest_cells = [max(map(len, column), default=0) for column in columns]
+    longest_cells = [
+        max((len(line) for cell in column for line in cell.splitlines()), default=0)
+        for column in columns
+    ]
     longest_words = [
         max((len(word) for cell in (heading, *column) for word in cell.split()), default=0)
         for heading, column in zip(headings, columns, strict=True)
