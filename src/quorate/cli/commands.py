@@ -103,9 +103,44 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "List the holders and waiters of locks, or break one.",
             ["quorate locks", "quorate locks --json", "quorate locks --break migrate"],
         ),
+        "worker": Command(
+            f"{SERVICE}.worker:worker_command",
+            "Run the jobs of a Python module.",
+            ["quorate worker app:client", "quorate worker shop.jobs:client --grace 60"],
+        ),
+        "jobs": Command(
+            f"{SERVICE}.jobs:jobs_command",
+            "List singletons and scheduled jobs.",
+            ["quorate jobs", "quorate jobs --json", "quorate jobs show nightly"],
+        ),
+        "jobs show": Command(
+            f"{SERVICE}.jobs:show_command",
+            "Show a job and its recent runs.",
+            ["quorate jobs show nightly", "quorate jobs show nightly --json"],
+        ),
+        "jobs trigger": Command(
+            f"{SERVICE}.jobs:trigger_command",
+            "Run a scheduled job now.",
+            ["quorate jobs trigger nightly"],
+        ),
+        "jobs pause": Command(
+            f"{SERVICE}.jobs:pause_command",
+            "Keep a job from running.",
+            ["quorate jobs pause nightly"],
+        ),
+        "jobs resume": Command(
+            f"{SERVICE}.jobs:resume_command",
+            "Let a paused job run again.",
+            ["quorate jobs resume nightly"],
+        ),
+        "jobs forget": Command(
+            f"{SERVICE}.jobs:forget_command",
+            "Remove the records of a retired job.",
+            ["quorate jobs forget nightly"],
+        ),
         "doctor": Command(
             f"{SERVICE}.doctor:doctor_command",
-            "Find out what is wrong with a cluster.",
+            "Find out what is wrong with a cluster or job.",
             ["quorate doctor --endpoints host1,host2,host3"],
         ),
         "init": Command(
@@ -331,7 +366,7 @@ GROUPS = {
     "token": "Create and revoke the tokens of users.",
     "bench": "Measure protocols in virtual time.",
 }
-"""The summary of each word that has subcommands."""
+"""The summary of each word that has subcommands, and is not a command itself."""
 
 HELP_FLAGS = ("-h", "--help")
 
@@ -353,7 +388,8 @@ def all_commands() -> dict[str, Command]:
 
 def split_command(words: list[str]) -> tuple[str, list[str]]:
     """Split a command line into the name of its command or group, and the arguments."""
-    length = 2 if words and words[0] in GROUPS else 1
+    is_subcommand = " ".join(words[:2]) in all_commands() or (words and words[0] in GROUPS)
+    length = 2 if is_subcommand else 1
     return " ".join(words[:length]), words[length:]
 
 

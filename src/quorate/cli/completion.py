@@ -68,13 +68,12 @@ def _candidates(words: list[str], incomplete: str) -> dict[str, str]:
         words = words[1:]
     name, arguments = split_command(words)
     summaries = {each: command.summary for each, command in all_commands().items()}
+    prefix = f"{' '.join(words)} "
+    subcommands = {n.removeprefix(prefix): s for n, s in summaries.items() if n.startswith(prefix)}
     if name in summaries:
-        return _argument_candidates(load(name), arguments, incomplete)
-    if name in GROUPS:
-        prefix = f"{name} "
-        return {n.removeprefix(prefix): s for n, s in summaries.items() if n.startswith(prefix)}
+        return subcommands | _argument_candidates(load(name), arguments, incomplete)
     if name:
-        return {}
+        return subcommands
     if incomplete.startswith("-"):
         return {flags.split()[-1]: description for flags, description in OPTIONS.items()}
     return {each: summary for each, summary in summaries.items() if " " not in each} | GROUPS

@@ -6,7 +6,7 @@ import asyncio
 
 from quorate._util import terminal
 from quorate.cli.service.options import Endpoints, replica_endpoints
-from quorate.service.admin.examination import examine
+from quorate.service.admin.examination import examine, examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.location import named_cluster, resolve_credentials
 
@@ -18,6 +18,8 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     or versions differ, full disks, clocks that disagree, certificates that expire soon, and a limit
     on open files that is too low. It also makes each replica read its files again, and repair
     damaged ones.
+
+    It names each job that keeps failing, hangs, or has no worker.
     """
     findings, answers = asyncio.run(
         examine(
@@ -26,6 +28,8 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
             credentials=resolve_credentials(endpoints),
         )
     )
+    if any(report.leads for report in answers):
+        findings += asyncio.run(examine_jobs(endpoints))
     if json:
         terminal.print_json(findings)
     elif findings:

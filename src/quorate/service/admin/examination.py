@@ -7,8 +7,10 @@ import contextlib
 import time
 
 from quorate.service.admin.diagnosis import BrokenLinks, Finding, diagnose
+from quorate.service.admin.job_diagnosis import diagnose_jobs
 from quorate.service.api.errors import RequestFailed
 from quorate.service.api.messages import Report, Status
+from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import STATUS_TIMEOUT_S, send_request, status, survey_cluster
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 
@@ -31,6 +33,15 @@ async def examine(
         await asyncio.sleep(RECONNECT_S)
     answers = await survey_cluster(endpoints, cluster, credentials=credentials)
     return list(diagnose(answers, earlier)), [it.report for it in answers if it.report]
+
+
+async def examine_jobs(store: str) -> list[Finding]:
+    """Return the problems of the jobs in a store, which is given as a client takes it."""
+    try:
+        async with AsyncClient(store) as client:
+            return list(diagnose_jobs(await client.jobs()))
+    except RequestFailed as error:
+        return [Finding(f"the jobs could not be checked: {error}", "try `quorate jobs`")]
 
 
 async def _scrub(endpoint: str, credentials: Credentials) -> None:

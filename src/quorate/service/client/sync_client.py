@@ -1285,3 +1285,8 @@ class Client:
             yield
         finally:
             await asyncio.get_running_loop().run_in_executor(THREADS, self.close)
+
+
+def async_client_of(client: Client) -> AsyncClient:
+    """The asyncio client behind a blocking one, which has its jobs."""
+    return client._client

@@ -1,0 +1,211 @@
+"""`quorate jobs` and its subcommands: see and steer singletons and scheduled jobs."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from typing import Annotated
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+import typer
+
+from quorate._util import terminal
+from quorate.cli.service.failures import exit_on_service_error
+from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
+from quorate.service.client.sync_client import Client
+from quorate.service.config import DEFAULT_FOLDER
+
+Name = Annotated[str, typer.Argument(help="The name of the job.")]
+
+
+def jobs_command(
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+) -> None:
+    """List singletons and scheduled jobs, with their state, next time and last result.
+
+    A job is listed once a worker has had it. Its times are in the time zone of its schedule. Errors
+    follow below the table.
+
+    For one job, there are the subcommands show, trigger, pause, resume and forget.
+    """
+    with _connect(endpoints, timeout) as client:
+        jobs = client.jobs()
+    if json:
+        terminal.print_json(jobs)
+        return
+    if not jobs:
+        terminal.say("There are no jobs: no worker has used this store yet.")
+        return
+    terminal.table(("job", "schedule", "state", "next", "last run"), map(_job_row, jobs))
+    for job in jobs:
+        if job.last_run and job.last_run.outcome is not RunOutcome.DONE:
+            print("\n" + terminal.wrapped(f"{job.name}: {job.last_run.reason}", "  "))
+
+
+def show_command(
+    name: Name,
+    limit: Annotated[int, typer.Option(min=1, help="How many records; 100 are kept.")] = 20,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Show a job and its recent runs, newest first.
+
+    Each scheduled time is done, has failed or was skipped. Times that were skipped together share
+    one line.
+    """
+    with _connect(endpoints, timeout) as client:
+        runs = client.job_runs(name)[:limit]
+        job = {each.name: each for each in client.jobs()}[name]
+    if json:
+        terminal.print_json({"job": job, "runs": runs})
+        return
+    facts = {
+        "job": job.name,
+        "schedule": _schedule(job),
+        "state": _state(job),
+        "since": _time(job.running_since, job.tz),
+        "next": _time(job.next_time, job.tz),
+        "workers": str(job.workers),
+        "lock": job.lock,
+    }
+    for label, fact in facts.items():
+        if fact:
+            terminal.entry(label, " ".join(fact.split()), max(map(len, facts)))
+    if runs:
+        print()
+        headings = ("scheduled", "outcome", "took", "attempts", "worker and reason")
+        terminal.table(headings, (_run_row(run, job.tz) for run in runs))
+
+
+def trigger_command(
+    name: Name,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Ask a worker to run a job now. This does not wait for the run.
+
+    A scheduled job gets an extra run, even while it is paused. A singleton starts again if it has
+    returned, or is waiting after a failure.
+    """
+    with _connect(endpoints, timeout) as client:
+        has_no_worker = any(job.name == name and not job.workers for job in client.jobs())
+        client.trigger_job(name)
+    _confirm(name, "triggered", json)
+    if has_no_worker:
+        terminal.warn("It has no worker, and will run when one starts.")
+
+
+def pause_command(
+    name: Name,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Pause a job in all workers until it is resumed, even across deployments.
+
+    A scheduled job finishes the attempt that is in progress, and its times are then recorded as
+    skipped. A singleton is told to stop.
+    """
+    with _connect(endpoints, timeout) as client:
+        client.pause_job(name)
+    _confirm(name, "paused", json)
+
+
+def resume_command(
+    name: Name,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Let a paused job run again. The times that passed meanwhile are not made up for."""
+    with _connect(endpoints, timeout) as client:
+        client.resume_job(name)
+    _confirm(name, "resumed", json)
+
+
+def forget_command(
+    name: Name,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Delete the state and the records of a job that has been removed from the program.
+
+    This is refused while the job has a worker.
+    """
+    with _connect(endpoints, timeout) as client:
+        client.forget_job(name)
+    _confirm(name, "forgotten", json)
+
+
+@contextlib.contextmanager
+def _connect(endpoints: str, timeout: float) -> Iterator[Client]:
+    require_store(endpoints)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+        yield client
+
+
+def _confirm(name: str, action: str, json: bool) -> None:
+    if json:
+        terminal.print_json({"job": name, action: True})
+    else:
+        terminal.say(f"Job {name!r} was {action}.")
+
+
+def _job_row(job: JobStatus) -> tuple[str, ...]:
+    last = ""
+    if job.last_run is not None:
+        streak = f" {job.failures}×" if job.failures > 1 else ""
+        is_failure = job.last_run.outcome is RunOutcome.FAILED
+        last = f"{job.last_run.outcome}{streak if is_failure else ''}\n{_ago(job.last_run.ended)}"
+    next_time = _time(job.next_time, job.tz).replace(" ", "\n")
+    return job.name, _schedule(job), _state(job), next_time, last
+
+
+def _run_row(run: RunRecord, tz: str) -> tuple[str, ...]:
+    scheduled = _time(run.scheduled, tz)
+    if run.triggered:
+        scheduled += "\n(triggered)"
+    if run.count > 1:
+        scheduled += f"\nand {run.count - 1:,} more"
+    took = _duration((run.ended - run.started).total_seconds()) if run.started else ""
+    details = f"{run.worker}\n{run.reason}".strip()
+    return scheduled, run.outcome, took, str(run.attempts or ""), details
+
+
+def _schedule(job: JobStatus) -> str:
+    return "singleton" if job.kind is JobKind.SINGLETON else f"{job.schedule}\n{job.tz}"
+
+
+def _state(job: JobStatus) -> str:
+    states = ["paused"] if job.paused else []
+    if job.running_since is not None:
+        states.append("overdue" if job.overdue else "running")
+    elif not job.workers:
+        states.append("no worker")
+    holder = f"\n{job.holder.host}:{job.holder.pid}" if job.holder else ""
+    return (", ".join(states) or "idle") + holder
+
+
+def _time(time: datetime | None, tz: str) -> str:
+    if time is None:
+        return ""
+    try:
+        return f"{time.astimezone(UTC if tz == 'UTC' else ZoneInfo(tz)):%Y-%m-%d %H:%M:%S}"
+    except ZoneInfoNotFoundError:  # the workers know a zone that this machine lacks
+        return f"{time:%Y-%m-%d %H:%M:%S} UTC"
+
+
+def _ago(time: datetime) -> str:
+    return f"{_duration((datetime.now(UTC) - time).total_seconds())} ago"
+
+
+def _duration(seconds: float) -> str:
+    for unit, size_s in (("d", 86_400), ("h", 3600), ("min", 60)):
+        if seconds >= 2 * size_s:
+            return f"{seconds // size_s:.0f}{unit}"
+    return f"{max(seconds, 0):.1f}s"

@@ -1,0 +1,97 @@
+"""`quorate worker`: runs the singletons and scheduled jobs of a module."""
+
+from __future__ import annotations
+
+import asyncio
+import importlib
+import logging
+import os
+import sys
+import traceback
+from typing import Annotated, Literal
+
+import typer
+
+from quorate.cli.service.failures import UNAVAILABLE, fail
+from quorate.errors import UsageError
+from quorate.service.api.errors import ServiceError
+from quorate.service.client.async_client import AsyncClient, runner_of
+from quorate.service.client.lifecycle import GRACE_S
+from quorate.service.client.sync_client import Client, async_client_of
+
+LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
+EXAMPLE = "for `client = quorate.Client()` in app.py, that is app:client"
+
+
+def worker_command(
+    target: Annotated[
+        str, typer.Argument(metavar="MODULE:CLIENT", help="The client that has the jobs.")
+    ],
+    grace: Annotated[
+        float, typer.Option(min=0, help="Seconds that running jobs get to finish after a signal.")
+    ] = GRACE_S,
+    log_level: Annotated[
+        Literal["debug", "info", "warning", "error"], typer.Option(help="The least that is logged.")
+    ] = "info",
+) -> int:
+    """Run the singletons and scheduled jobs of a Client or AsyncClient, until SIGTERM or Ctrl-C.
+
+    The module is looked for in the current directory first. Its client decides which store is
+    used. Start as many workers as you like: each job runs in one of them at a time.
+
+    Starts, ends and failures are logged on stderr, unless the module sets up logging itself.
+    """
+    client = _import_client(target)
+    if runner_of(async_client_of(client) if isinstance(client, Client) else client).is_empty:
+        raise UsageError(
+            f"{target} has no jobs: decorate a function with its `singleton`, `cron` or `every`, "
+            "or name the module that does"
+        )
+    logging.basicConfig(level=log_level.upper(), format=LOG_FORMAT)
+    try:
+        if isinstance(client, Client):
+            with client:
+                client.run(grace=grace)
+        else:
+            asyncio.run(_run(client, grace))
+    except UsageError:
+        raise
+    except ServiceError as error:
+        return fail(str(error), UNAVAILABLE)
+    return 0
+
+
+async def _run(client: AsyncClient, grace_s: float) -> None:
+    async with client:
+        await client.run(grace=grace_s)
+
+
+def _import_client(target: str) -> Client | AsyncClient:
+    """Return the client that MODULE:NAME stands for. Raises UsageError."""
+    module_name, _, name = target.partition(":")
+    words = [*module_name.split("."), name]
+    if module_name.endswith(".py") or not all(word.isidentifier() for word in words):
+        raise UsageError(f"{target!r} is not MODULE:CLIENT; {EXAMPLE}")
+    sys.path.insert(0, os.getcwd())
+    try:
+        module = importlib.import_module(module_name)
+    except Exception as error:
+        missing = error.name if isinstance(error, ModuleNotFoundError) else None
+        if f"{module_name}.".startswith(f"{missing}."):
+            raise UsageError(
+                f"there is no module {module_name!r} in {os.getcwd()} or among the installed "
+                "packages: start the worker in the directory of your project"
+            ) from None
+        traceback.print_exception(error)  # the mistake is in the user's code
+        raise UsageError(f"{module_name!r} cannot be imported: {error}") from None
+    clients = {
+        each: value
+        for each, value in vars(module).items()
+        if issubclass(type(value), Client | AsyncClient)  # isinstance would wake lazy proxies
+    }
+    if name not in clients:
+        found = " or ".join(f"{module_name}:{each}" for each in clients)
+        advice = f"try {found}" if found else "create one at the top level of the module"
+        raise UsageError(f"{target} is not a quorate.Client or AsyncClient: {advice}")
+    client: Client | AsyncClient = clients[name]
+    return client

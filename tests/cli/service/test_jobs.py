@@ -1,0 +1,113 @@
+"""`quorate jobs`, and what `quorate doctor` says about jobs, with a real worker and a folder."""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from cli.runner import Quorate
+from quorate.cli import BAD_ARGUMENTS
+from service.counting import HANG_S
+
+pytestmark = pytest.mark.slow
+
+WORKER = f"""
+import asyncio, sys, threading, quorate
+
+client = quorate.AsyncClient(timeout={HANG_S})
+
+@client.cron("17 3 29 2 *", tz="Asia/Kathmandu", attempts=1, ttl={HANG_S})
+def invoices_for_customers():
+    raise ConnectionError("the mail server is down")
+
+@client.cron("0 0 29 2 *", time_limit=0.01, ttl={HANG_S})
+def stuck():
+    threading.Event().wait()
+
+@client.singleton("mailer", ttl={HANG_S})
+async def mailer():
+    await asyncio.Event().wait()
+
+async def main():
+    async with client.lifespan(grace=0):
+        await client.jobs()  # this creates the store
+        print("ready", flush=True)
+        await asyncio.to_thread(sys.stdin.read)
+
+asyncio.run(main())
+"""
+INVOICES = "invoices_for_customers"
+
+
+@pytest.fixture
+def worker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[subprocess.Popen[bytes]]:
+    """A process with three jobs, which stops when its stdin is closed."""
+    monkeypatch.setenv("QUORATE", str(tmp_path / "store"))
+    pipe = subprocess.PIPE
+    with subprocess.Popen([sys.executable, "-c", WORKER], stdin=pipe, stdout=pipe) as process:
+        assert process.stdout is not None
+        assert process.stdout.readline().startswith(b"ready")
+        yield process
+
+
+def test_an_operator_sees_and_steers_jobs(
+    worker: subprocess.Popen[bytes], quorate: Quorate
+) -> None:
+    def jobs(*words: str) -> str:
+        code, out, err = quorate("jobs", *words, "--timeout", HANG_S)
+        assert code == 0, err
+        assert "--json" in words or max(map(len, out.splitlines())) <= 80
+        return out
+
+    def wait_for(name: str, condition: Callable[[dict[str, Any]], object]) -> None:
+        deadline = time.monotonic() + HANG_S
+        while not any(it["name"] == name and condition(it) for it in json.loads(jobs("--json"))):
+            assert time.monotonic() < deadline, jobs()
+            time.sleep(0.05)
+
+    def problems() -> list[str]:
+        return [finding["problem"] for finding in json.loads(quorate("doctor", "--json")[1])]
+
+    wait_for("mailer", lambda job: job["running_since"])
+    wait_for("stuck", lambda job: job["workers"])
+    wait_for(INVOICES, lambda job: job["workers"])
+    listed = jobs()
+    assert re.search(r"^mailer +singleton +running", listed, re.MULTILINE)
+    assert all(text in listed for text in ("-02-29", "03:17", "Kathmandu", f":{worker.pid}"))
+
+    jobs("trigger", INVOICES)
+    wait_for(INVOICES, lambda job: job["failures"] == 1)
+    assert f"{INVOICES}: ConnectionError: the mail server is down" in jobs()
+    assert problems() == []
+    jobs("trigger", INVOICES)
+    jobs("trigger", "stuck")
+    wait_for(INVOICES, lambda job: job["failures"] == 2)
+    wait_for("stuck", lambda job: job["overdue"])
+    failing, hanging = problems()
+    assert f"'{INVOICES}' has failed 2 times in a row: ConnectionError" in failing
+    assert re.search(f"'stuck' seems to hang.*:{worker.pid}", hanging)
+    assert jobs("show", INVOICES).count("(triggered)") == 2
+    (run,) = json.loads(jobs("show", INVOICES, "--limit", "1", "--json"))["runs"]
+    assert run["outcome"] == "failed"
+
+    assert json.loads(jobs("pause", "mailer", "--json")) == {"job": "mailer", "paused": True}
+    wait_for("mailer", lambda job: job["paused"] and not job["running_since"])
+    jobs("resume", "mailer")
+    wait_for("mailer", lambda job: job["running_since"])
+
+    for words, message in (("forget mailer", "still has workers"), ("show x", "no job named 'x'")):
+        code, _, err = quorate("jobs", *words.split(), "--timeout", HANG_S)
+        assert (code, message in err) == (BAD_ARGUMENTS, True), err
+    worker.communicate(timeout=HANG_S)
+    wait_for("mailer", lambda job: not job["workers"])
+    assert "job 'mailer' has no worker, so it does not run" in problems()
+    jobs("forget", "mailer")
+    assert "mailer" not in jobs()

@@ -1,0 +1,68 @@
+"""`quorate worker` in real processes."""
+
+from __future__ import annotations
+
+import re
+import sys
+from pathlib import Path
+
+import pytest
+
+from cli.runner import Quorate
+from cli.service.processes import Spawn, first_line
+from quorate.cli import BAD_ARGUMENTS
+from service.counting import HANG_S
+
+MODULE = """
+import time, quorate
+
+client = quorate.{kind}(timeout={patience})
+
+@client.singleton("mailer", ttl={patience})
+def mailer(run):
+    print("started", flush=True)
+    run.sleep(3600)
+    time.sleep(0.2)
+    print("tidied up", flush=True)
+"""
+
+
+@pytest.fixture(autouse=True)
+def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("QUORATE", str(tmp_path / "store"))
+    monkeypatch.setenv("PYTHONSAFEPATH", "1")  # like the script `quorate`, unlike `python -m`
+    monkeypatch.setattr(sys, "path", sys.path.copy())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["Client", "AsyncClient"])
+def test_a_worker_runs_jobs_logs_with_times_and_stops_in_order(kind: str, spawn: Spawn) -> None:
+    Path("app.py").write_text(MODULE.format(kind=kind, patience=HANG_S))
+    worker = spawn("worker", "app:client", "--grace", str(HANG_S))
+    assert first_line(worker) == "started"
+    worker.terminate()
+    out, log = worker.communicate(timeout=HANG_S)
+    assert (worker.returncode, out) == (0, "tidied up\n"), log
+    assert re.search(r"^\d{4}-\d\d-\d\d \d\d:\d\d:\S+ INFO .*'mailer': starting", log, re.MULTILINE)
+    assert "Traceback" not in log
+
+
+@pytest.mark.parametrize(
+    ("target", "message"),
+    [
+        ("jobless", "is not MODULE:CLIENT"),
+        ("jobless.py:q", "is not MODULE:CLIENT"),
+        ("absent.jobs:q", "there is no module 'absent.jobs'"),
+        ("broken:q", "'broken' cannot be imported: No module named 'absent'"),
+        ("jobless:client", "try jobless:q"),
+        ("jobless:q", "jobless:q has no jobs"),
+    ],
+)
+def test_a_wrong_target_is_explained(quorate: Quorate, target: str, message: str) -> None:
+    Path("jobless.py").write_text("import quorate\nq = quorate.AsyncClient()")
+    Path("broken.py").write_text("import absent")
+    code, _, err = quorate("worker", target)
+    sys.modules.pop("jobless", None)
+    assert code == BAD_ARGUMENTS
+    assert message in " ".join(err.split())
