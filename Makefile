@@ -48,7 +48,7 @@ nightly-rest: $(READY)
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
-	$(PY) -m benchmarks.campaigns simulated guards
+	$(PY) -m benchmarks.campaigns simulated guards jobs
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 

@@ -1,6 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
+       [jobs]
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ SEEDS = 100_000
 EACH = 10_000
 SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
+JOB_SEEDS = 1_000
 LINES_SEEDS = 20
 COVERAGE_SEEDS = (100, 1_000)
 NO_PROGRESS = ["--set", "unsafe_ms=5000", "--set", "heal_ms=1000"]
@@ -90,25 +92,39 @@ def simulated() -> dict[str, Any]:
     """Seeds of the shipped service on simulated hosts, and the lines of it that run."""
     rows = []
     for at_once in (1, 2):
-        parts = os.cpu_count() or 1
-        bounds = [SERVICE_SEEDS * part // parts for part in range(parts + 1)]
-        commands = [
-            ["tests/service/seeded_faults.py", str(first), str(end), str(at_once)]
-            for first, end in pairwise(bounds)
-        ]
-        rows.append(added(at_once, [json.loads(text) for text in beside_each_other(commands)]))
+        parts = in_parts("tests/service/seeded_faults.py", SERVICE_SEEDS, str(at_once))
+        rows.append({"at_once": at_once} | added(parts))
     [lines] = beside_each_other([["tests/service/lines.py", str(LINES_SEEDS)]])
     return {"machine": describe_machine(), "rows": rows, "lines": json.loads(lines)}
 
 
-def added(at_once: int, parts: list[dict[str, Any]]) -> dict[str, Any]:
+def jobs() -> dict[str, Any]:
+    """Seeds of a scheduled job under deployments and faults, and of each of its guards removed."""
+    row = added(in_parts("tests/service/seeded_jobs.py", JOB_SEEDS))
+    if row["failures"]:
+        raise SystemExit(f"{len(row['failures'])} seeds of jobs have failed")
+    [found] = beside_each_other([["tests/service/job_guards.py"]])
+    removed = [json.loads(line) for line in found.splitlines()]
+    return {"machine": describe_machine(), **row, "guards": removed}
+
+
+def in_parts(script: str, count: int, *arguments: str) -> list[dict[str, Any]]:
+    """Run the seeds of a script on all cores; returns the result of each part."""
+    parts = os.cpu_count() or 1
+    bounds = [count * part // parts for part in range(parts + 1)]
+    commands = [[script, str(first), str(end), *arguments] for first, end in pairwise(bounds)]
+    return [json.loads(text) for text in beside_each_other(commands)]
+
+
+def added(parts: list[dict[str, Any]]) -> dict[str, Any]:
     """The results of several parts of a campaign, added up in one row."""
-    row: dict[str, Any] = {"at_once": at_once}
-    for name in ("seeds", "operations", "virtual_seconds", "cpu_seconds", "failures"):
-        row[name] = sum((part[name] for part in parts[1:]), start=parts[0][name])
-    for name in ("struck", "done"):
-        counts = sum((Counter(part[name]) for part in parts), start=Counter[str]())
-        row[name] = dict(sorted(counts.items()))
+    row: dict[str, Any] = {}
+    for name, first in parts[0].items():
+        if isinstance(first, dict):
+            counts = sum((Counter(part[name]) for part in parts), start=Counter[str]())
+            row[name] = dict(sorted(counts.items()))
+        else:
+            row[name] = sum((part[name] for part in parts[1:]), start=first)
     return row
 
 
@@ -142,6 +158,7 @@ if __name__ == "__main__":
         "seeds": seeds,
         "simulated": simulated,
         "guards": guards,
+        "jobs": jobs,
         "traitors": traitors,
         "ablation": ablation,
         "coverage": coverage,

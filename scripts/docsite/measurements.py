@@ -195,6 +195,19 @@ def _faults() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
         ),
         "machine": found["machine"],
+    } | _jobs()
+
+
+def _jobs() -> Parts:
+    found = load_result("jobs")
+    return {
+        "job_seeds": found["seeds"],
+        "job_violations": len(found["failures"]),
+        "job_counts": table(("event", "times"), list(found["counts"].items())),
+        "job_guards": table(
+            ("guard removed", "property violated", "seeds"),
+            [(each["guard"], each["broken"], each["seeds"]) for each in found["guards"]],
+        ),
     }
 
 
