@@ -51,4 +51,4 @@ def test_importing_quorate_loads_nothing_else_of_it() -> None:
 
 def test_a_client_loads_no_kernel() -> None:
     loaded = modules_after("from quorate import AsyncClient, Client")
-    assert not {"quorate.kernel", "quorate.service.server", "numpy", "typer"} & loaded
+    assert not {"quorate.kernel", "quorate.service.server", "django", "numpy", "typer"} & loaded

@@ -23,6 +23,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "__main__": {"cli"},
     "_util": set(),
     "_version": set(),
+    "contrib": {"service.api", "service.client"},
     "errors": set(),
     "kernel": set(),
     "properties": {"kernel"},

@@ -1,0 +1,1 @@
+"""Integrations with frameworks. Each needs its framework, which Quorate does not install."""

@@ -1,0 +1,36 @@
+"""The configuration of the Django app, which prepares the project's jobs."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+
+from django.apps import AppConfig
+from django.db import connections
+from django.utils.module_loading import autodiscover_modules
+
+from quorate.contrib.django import client
+
+
+class QuorateConfig(AppConfig):
+    """Registers the jobs of all apps. They run only after `client.run()` or `client.start()`."""
+
+    name = "quorate.contrib.django"
+    label = "quorate"
+
+    def ready(self) -> None:
+        client.wrap_jobs(_closing_connections)
+        autodiscover_modules("jobs")
+
+
+@contextlib.contextmanager
+def _closing_connections() -> Iterator[None]:
+    """Close this thread's database connections after a job.
+
+    Django does so only for requests. `CONN_MAX_AGE` is ignored, because the next run may be hours
+    away, and in another thread or process.
+    """
+    try:
+        yield
+    finally:
+        connections.close_all()

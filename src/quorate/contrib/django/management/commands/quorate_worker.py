@@ -1,0 +1,43 @@
+"""`manage.py quorate_worker`: a process that runs the project's jobs."""
+
+from __future__ import annotations
+
+import logging
+from argparse import ArgumentParser
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError
+
+from quorate.contrib.django import client
+from quorate.errors import QuorateError
+from quorate.service.client.lifecycle import GRACE_S
+
+
+class Command(BaseCommand):
+    """Calls `client.run()`."""
+
+    help = (
+        "Run the jobs of all installed apps until SIGTERM or Ctrl-C. Start as many workers as you "
+        "like: each job runs in one of them at a time."
+    )
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument(
+            "--grace",
+            type=float,
+            default=GRACE_S,
+            metavar="SECONDS",
+            help="Time for running jobs to finish when the worker stops (default: %(default)g).",
+        )
+
+    def handle(self, *, grace: float, verbosity: int, **options: Any) -> None:
+        logger = logging.getLogger("quorate")
+        if verbosity > 0 and not logger.hasHandlers():  # otherwise LOGGING decides
+            handler = logging.StreamHandler()
+            handler.setFormatter(logging.Formatter("%(asctime)s %(levelname)s %(message)s"))
+            logger.addHandler(handler)
+            logger.setLevel(logging.INFO)
+        try:
+            client.run(grace=grace)
+        except QuorateError as error:
+            raise CommandError(error) from error

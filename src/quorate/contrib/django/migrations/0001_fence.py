@@ -1,0 +1,12 @@
+"""Creates the table that `quorate.fence` needs."""
+
+from django.db import migrations
+
+from quorate.service.client.fencing.database import CREATE_TABLE, TABLE
+
+
+class Migration(migrations.Migration):
+    """The table has no model, so that `flush` and `loaddata` cannot turn its tokens back."""
+
+    initial = True
+    operations = (migrations.RunSQL([CREATE_TABLE], [f"DROP TABLE {TABLE}"]),)

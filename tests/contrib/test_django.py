@@ -1,0 +1,102 @@
+"""The Django app. tests/frameworks runs a whole project with it."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from django.core.exceptions import ImproperlyConfigured
+
+from quorate.contrib.django import conf
+
+SETUP = """
+import django
+from django.conf import settings
+
+database = {"ENGINE": "django.db.backends.sqlite3", "NAME": "db", "CONN_MAX_AGE": None}
+settings.configure(
+    INSTALLED_APPS=["quorate.contrib.django"],
+    DATABASES={"default": database},
+    QUORATE={"ENDPOINTS": "./store", "TIMEOUT": 60},
+)
+django.setup()
+"""
+
+
+def run_with_django(program: str, folder: Path) -> list[str]:
+    """Return the lines that a program prints. A process can set up Django only once."""
+    environment = {**os.environ, "QUORATE": "./overridden-by-the-setting"}
+    command = [sys.executable, "-c", SETUP + program]
+    ran = subprocess.run(
+        command, cwd=folder, env=environment, capture_output=True, text=True, timeout=120
+    )
+    assert ran.returncode == 0, ran.stderr
+    return ran.stdout.splitlines()
+
+
+@pytest.mark.parametrize(
+    ("setting", "message"),
+    [
+        ("host1,host2", "must be a dict"),
+        ({"endpoints": "host1"}, "unknown key 'endpoints'; use ENDPOINTS, "),
+        ({"ENDPOINTS": "host1:port"}, "QUORATE is invalid: .*host1:port"),
+    ],
+)
+def test_a_wrong_setting_is_explained(
+    setting: object, message: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(conf, "settings", SimpleNamespace(QUORATE=setting))
+    with pytest.raises(ImproperlyConfigured, match=message):
+        conf.create_client()
+
+
+MIGRATIONS = """
+from django.core.management import call_command
+from django.db import connection
+
+for target in ("0001", "zero", "0001"):
+    call_command("migrate", "quorate", target, verbosity=0)
+    print("quorate_fence" in connection.introspection.table_names())
+"""
+
+
+@pytest.mark.slow
+def test_the_migration_creates_and_drops_the_table_of_the_fence(tmp_path: Path) -> None:
+    assert run_with_django(MIGRATIONS, tmp_path) == ["True", "False", "True"]
+
+
+JOBS = """
+import queue
+from django.db import connections
+from quorate.contrib.django import client
+
+used = queue.Queue()
+
+def query():
+    connections["default"].cursor().execute("SELECT 1")
+    used.put(connections["default"])
+
+@client.singleton("returns")
+def returns():
+    query()
+
+@client.singleton("raises")
+def raises():
+    query()
+    raise RuntimeError
+
+client.start()
+wrappers = [used.get(), used.get()]
+client.close()
+print([wrapper.connection for wrapper in wrappers])
+"""
+
+
+@pytest.mark.slow
+def test_connections_are_closed_when_a_job_returns_or_raises(tmp_path: Path) -> None:
+    assert run_with_django(JOBS, tmp_path) == ["[None, None]"]
+    assert {path.name for path in tmp_path.iterdir()} == {"db", "store"}
