@@ -1,0 +1,4 @@
+def post_worker_init(worker):
+    from quorate.contrib.django import client
+
+    client.start()
