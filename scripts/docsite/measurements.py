@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from importlib import import_module
+from itertools import product
 from typing import Any
 
 import msgspec
@@ -26,6 +27,7 @@ def pages() -> dict[str, str]:
     parts = {
         "speed": _speed(),
         "locks": _locks(),
+        "hand-over": _hand_over(),
         "service-under-faults": _faults(),
         "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
         "checkers": _checkers(),
@@ -172,6 +174,17 @@ def _locks() -> Parts:
         "trouble": of_systems(trouble, "never"),
         "cost": of_systems(cost, "–"),
     }
+
+
+def _hand_over() -> Parts:
+    found = load_result("hand-over")
+    columns = list(product(("after_signal_s", "after_end_s"), ("median", "max")))
+    rows = [
+        (f"`{row['server']}`", *(f"{row[time][statistic]:.2f}" for time, statistic in columns))
+        for row in found["rows"]
+    ]
+    headings = ("", "after SIGTERM: median", "max", "without a worker: median", "max")
+    return {**found, "table": table(headings, rows)}
 
 
 def _faults() -> Parts:
