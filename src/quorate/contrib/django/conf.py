@@ -17,7 +17,7 @@ def create_client() -> Client:
     options = getattr(settings, "QUORATE", {})
     if not isinstance(options, Mapping):
         raise ImproperlyConfigured(
-            'the setting QUORATE must be a dict, such as {"ENDPOINTS": "host1,host2,host3"}'
+            'the setting QUORATE must be a dict, such as {"ENDPOINTS": "./.quorate"}'
         )
     known = [name.upper() for name in inspect.signature(Client).parameters]
     for key in options:
