@@ -23,7 +23,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "__main__": {"cli"},
     "_util": set(),
     "_version": set(),
-    "contrib": {"service.api", "service.client"},
+    "contrib": {"service.api", "service.client", "service.transactions"},
     "errors": set(),
     "kernel": set(),
     "properties": {"kernel"},
@@ -43,6 +43,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
     "service.client.sql": set(),
+    "service.transactions": {*API, "service.client"},
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.store", "service.replication"},
