@@ -106,4 +106,4 @@ def decode_statuses(values: Iterable[bytes]) -> list[Status]:
 async def read_statuses(store: Store, timeout: float | None = None) -> list[Status]:
     """All records that the client's user may read, ordered by name."""
     snapshot = await visible_snapshot(store, STATUS_PREFIX, timeout)
-    return decode_statuses(event.value for event in snapshot.events if event.value)
+    return decode_statuses(event.item.value for event in snapshot.events if event.item)
