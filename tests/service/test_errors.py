@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pickle
 from pathlib import Path
+from typing import Any
 
 import pytest
 from msgspec.structs import replace
@@ -14,7 +15,8 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
 from quorate.service.config import load_config
-from quorate.service.replication import proposals
+from quorate.service.replication import paxos
+from quorate.service.replication.proposals import Proposals
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate, start_service
 
@@ -50,7 +52,10 @@ async def test_a_full_store_needs_a_person(world: World) -> None:
 
 
 def test_an_overload_may_pass(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(proposals, "QUEUED_BYTES_MAX", -1)
+    def without_room(*arguments: Any) -> Proposals:
+        return Proposals(*arguments[:-1], queued_bytes_max=-1)
+
+    monkeypatch.setattr(paxos, "Proposals", without_room)
 
     async def scenario(world: World) -> None:
         async with AsyncClient(start_service(world, NAMES), timeout=1) as client:

@@ -20,7 +20,8 @@ class GroupCommit:
     """Holds back messages and outputs until the stable fields that they depend on are durable.
 
     `prepare` returns the work of one sync. `on_synced` is called after each, with the effects that
-    may now leave, in order; `on_error` is called instead if it fails.
+    may now leave, in order; `on_error` is called instead if it fails. `on_timed` gets the
+    duration of each, in seconds.
     """
 
     def __init__(
@@ -28,11 +29,13 @@ class GroupCommit:
         prepare: Callable[[], Work],
         on_synced: Callable[[list[Outgoing]], None],
         on_error: Callable[[BaseException], None],
+        on_timed: Callable[[float], None],
     ) -> None:
         self.unsynced = False  # whether stable fields have changed since the last sync began
         self._prepare = prepare
         self._on_synced = on_synced
         self._on_error = on_error
+        self._on_timed = on_timed
         self._syncing: list[Outgoing] | None = None  # waits for the running sync; None: none runs
         self._held: list[Outgoing] = []  # waits for the next sync
         self._average_s = 0.0  # the duration of recent syncs
@@ -67,7 +70,9 @@ class GroupCommit:
             self._ended(began, None)
 
     def _ended(self, began: float, error: BaseException | None) -> None:
-        self._average_s += (time.perf_counter() - began - self._average_s) / 8
+        took_s = time.perf_counter() - began
+        self._average_s += (took_s - self._average_s) / 8
+        self._on_timed(took_s)
         if error is None:
             self.resume()
         else:

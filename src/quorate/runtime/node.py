@@ -92,6 +92,7 @@ class Node:
         secure: Puts TLS under each connection. By default, nothing is encrypted.
         host_messages: The types of the messages that hosts send each other by `tell`.
         on_message: Called with the peer and each message from that peer's host.
+        on_sync: Called after each sync of the log, with its duration in seconds.
 
     Attributes:
         actor: The current state of the actor.
@@ -147,6 +148,7 @@ class Node:
         secure: Securer = no_tls,
         host_messages: tuple[type, ...] = (),
         on_message: Callable[[NodeId, Message], None] = _nothing,
+        on_sync: Callable[[float], None] = _nothing,
     ) -> None:
         self.actor = initial
         self.transport = Transport(
@@ -170,7 +172,9 @@ class Node:
         self._directory = directory
         self._disk = disk
         self._opened_wal: Wal | NoWal | None = None
-        self._commit = GroupCommit(lambda: self._wal.prepare_sync(), self._drain, self._fail)
+        self._commit = GroupCommit(
+            lambda: self._wal.prepare_sync(), self._drain, self._fail, on_sync
+        )
         self._compaction: asyncio.Task[None] | None = None
         self._record = record
         self._recorder: TraceWriter | None = None

@@ -15,6 +15,10 @@ cert = "n1.pem"
 
 [listen]                           # see `Listen`
 client = "*"
+http = "*"
+
+[timing]                           # see `Timing`, and likewise `Limits` and `Log`
+election_timeout = 1.0
 
 [auth]                             # clients must prove who they are
 root_token_hash = "…"              # of the first token of the user root; the same on every replica
@@ -54,6 +58,8 @@ from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 DEFAULT_PORT = 7001
 PEER_PORT_OFFSET = 100
 """The usual distance from a replica's port for clients to its port for the other replicas."""
+HTTP_PORT_OFFSET = 200
+"""Likewise, to its port for metrics and probes."""
 DEFAULT_FOLDER = "./.quorate"
 CLUSTER_FILE = "cluster.toml"
 CONNECTION_FILE = "connection"
@@ -61,6 +67,8 @@ CONNECTION_FILE = "connection"
 ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
+HEARTBEATS_PER_ELECTION_MIN = 5
+"""A leader counts as late after half an election timeout. One lost heartbeat must not do that."""
 
 HOST = re.compile(
     r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
@@ -71,6 +79,7 @@ ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
 Address = tuple[str, int]
 """Host and port; or the path of a folder that is used instead of a cluster, and 0."""
 Protocol = Literal["multi_paxos", "pbft"]
+LogFormat = Literal["text", "json"]
 
 
 class Replica(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -105,10 +114,58 @@ class Listen(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The table [listen]: where the replica binds, if not at the addresses that others use.
 
     Each is a host, which keeps the port, or host:port. The host * stands for all interfaces.
+
+    Attributes:
+        peer: For the other replicas.
+        client: For clients.
+        http: For /metrics, /livez and /readyz, which are not served if it is empty. Its usual port
+            is HTTP_PORT_OFFSET above the one for clients.
     """
 
     peer: str = ""
     client: str = ""
+    http: str = ""
+
+
+class Timing(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [timing] of Multi-Paxos, in seconds. It should be the same on every replica.
+
+    Attributes:
+        heartbeat_interval: The time between two heartbeats of the leader.
+        election_timeout: The least time without a heartbeat before a follower seeks election.
+    """
+
+    heartbeat_interval: Annotated[float, msgspec.Meta(ge=0.005, le=10)] = 0.05
+    election_timeout: Annotated[float, msgspec.Meta(le=60)] = 0.3
+
+    def __post_init__(self) -> None:
+        least = round(HEARTBEATS_PER_ELECTION_MIN * self.heartbeat_interval, 3)
+        if self.election_timeout < least:
+            raise ValueError(
+                f"election_timeout must be at least {HEARTBEATS_PER_ELECTION_MIN} times "
+                f"heartbeat_interval: {least:g} seconds"
+            )
+
+
+class Limits(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [limits]: what all clients together may cost this replica.
+
+    Attributes:
+        connections: The most connections. The limit of open files may allow fewer.
+        buffered_bytes: The memory for incomplete requests, and for answers not yet read.
+        queued_write_bytes: The memory for writes that wait to be proposed.
+    """
+
+    connections: Annotated[int, msgspec.Meta(ge=8)] = 65_536
+    buffered_bytes: Annotated[int, msgspec.Meta(ge=16 << 20)] = 256 << 20
+    queued_write_bytes: Annotated[int, msgspec.Meta(ge=1 << 20)] = 64 << 20
+
+
+class Log(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [log]: how the replica writes to stderr."""
+
+    format: LogFormat = "text"
+    level: Literal["debug", "info", "warning", "error"] = "info"
 
 
 class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=True):
@@ -144,6 +201,9 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     listen: Listen = Listen()
     tls: Tls | None = None
     auth: Auth | None = None
+    timing: Timing = Timing()
+    limits: Limits = Limits()
+    log: Log = Log()
 
     def __repr__(self) -> str:
         return f"Config(cluster={self.cluster!r}, node={self.node!r})"  # without the secret
@@ -155,6 +215,13 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     def client_listener(self) -> Address:
         """The address to bind for clients, likewise."""
         return _listener(self.listen.client, client_address(self.replicas[self.node].client))
+
+    def http_listener(self) -> Address | None:
+        """The address to bind for metrics and probes, likewise; None if they are not served."""
+        if not self.listen.http:
+            return None
+        host, port = self.client_listener()
+        return _listener(self.listen.http, (host, port + HTTP_PORT_OFFSET))
 
 
 ConfigT = TypeVar("ConfigT", bound=Members)
@@ -238,6 +305,8 @@ def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
         raise UsageError(f"{source}: node {config.node!r} is not among the replicas")
     if config.protocol == "pbft" and config.auth is not None:  # its clients bypass the handler
         raise UsageError(f"{source}: pbft has no users yet: remove the table [auth]")
+    if config.protocol == "pbft" and config.timing != Timing():
+        raise UsageError(f"{source}: pbft has no heartbeats: remove the table [timing]")
     if config.protocol == "pbft":
         _check_key(source, "the secret", config.secret)
     elif len(config.secret) < SECRET_MIN:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from quorate._util.histogram import Histogram
 from quorate.service.replication.batching import Batcher
 
 
 def test_a_round_waits_briefly_for_as_many_requests_as_before() -> None:
-    batcher = Batcher()
+    batcher = Batcher(Histogram())
     assert batcher.delay_s(0.0, 1) == 0
     batcher.begin(0.0)
     batcher.end(0.002, answered=2, waiting=1)
@@ -21,7 +22,7 @@ def stalled(batcher: Batcher, now: float) -> bool:
 
 
 def test_a_round_stalls_if_it_takes_much_longer_than_usual() -> None:
-    batcher = Batcher()
+    batcher = Batcher(Histogram())
     assert not stalled(batcher, 100.0)
     batcher.begin(100.0)
     assert not stalled(batcher, 100.2)
@@ -34,7 +35,7 @@ def test_a_round_stalls_if_it_takes_much_longer_than_usual() -> None:
 
 
 def test_a_stuck_round_is_reported_at_intervals() -> None:
-    batcher = Batcher()
+    batcher = Batcher(Histogram())
     batcher.begin(100.0)
     assert [now for now in range(100, 110) if batcher.report_stuck(now)] == [103, 106, 109]
     batcher.end(110.0, answered=1, waiting=0)

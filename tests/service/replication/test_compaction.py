@@ -15,6 +15,7 @@ from quorate.kernel import Ballot, Message
 from quorate.protocols.multi_paxos import Truncate, Vote
 from quorate.service.replication import compaction
 from quorate.service.replication.compaction import Compactor
+from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.quota import DiskQuota
 from quorate.service.replication.snapshots import (
     FetchRecord,
@@ -26,7 +27,7 @@ from service.replication.stores import saved, store_at
 
 
 def compactor_of(store: StateMachine, snapshots: SnapshotStore, node: Any) -> Compactor:
-    return Compactor("n1", node, store, snapshots, DiskQuota(node, store, snapshots))
+    return Compactor("n1", node, store, snapshots, DiskQuota(node, store, snapshots), EventLog())
 
 
 async def apply(compactor: Compactor, value_bytes: int) -> None:

@@ -25,6 +25,7 @@ from quorate.service.api.messages import MemberAction, Reconfigure, Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Replica, load_config
+from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.membership import Membership
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
 from service.cluster import free_port
@@ -188,7 +189,7 @@ def everybody_answers() -> Any:
 def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPatch) -> None:
     """A client that was told that the change may still happen asks again, and gets the file."""
     node = fake_node()
-    membership = Membership(config_of(), node, everybody_answers())
+    membership = Membership(config_of(), node, everybody_answers(), EventLog())
     members = Member("n1", "a disk"), Member("n2", "", False, "h:3 h:4")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, members)))
 
@@ -207,7 +208,7 @@ def test_the_answer_to_a_change_of_members_is_true(monkeypatch: pytest.MonkeyPat
 def test_a_member_that_returns_at_another_address_is_reached_there() -> None:
     """The files of the other replicas still have the old address."""
     node = fake_node()
-    membership = Membership(config_of("n2"), node, everybody_answers())
+    membership = Membership(config_of("n2"), node, everybody_answers(), EventLog())
     first = Member("n1", "a disk", True, "0.0.0.0:1 0.0.0.0:2")
     membership.adopt(value_of(reconfigurable_paxos.Members(2, (first,))))
 

@@ -11,6 +11,7 @@ from quorate import Code, Overloaded
 from quorate.service.api import messages
 from quorate.service.replication import proposals
 from quorate.service.replication.proposals import Proposals
+from quorate.service.replication.statistics import Statistics
 from quorate.service.store.log_entry import EntryKind, Stamp
 from service.fakes import (
     FakeClient,
@@ -27,7 +28,9 @@ class Leader:
     def __init__(self) -> None:
         self.node = FakeNode()
         self.client = FakeClient()
-        self.proposals = Proposals(self.node.submitted.append, lambda: (0, Stamp()), lambda: False)
+        self.proposals = Proposals(
+            self.node.submitted.append, lambda: (0, Stamp()), lambda: False, Statistics(), 64 << 20
+        )
 
     def propose(self, *writes: messages.Write) -> None:
         for write in writes:

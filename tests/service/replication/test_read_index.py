@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 from unittest import mock
 
+from quorate._util.histogram import Histogram
 from quorate.service.api import messages
 from quorate.service.replication.read_index import PendingReads
 from service.fakes import (
@@ -15,7 +16,7 @@ QUERY = messages.Query(1, [messages.Get(b"key")])
 
 
 def test_a_read_does_not_use_an_index_that_was_requested_before_it_arrived() -> None:
-    reads = PendingReads(lambda _: None)
+    reads = PendingReads(lambda _: None, Histogram())
     early = FakeClient()
     late = FakeClient()
     serve = mock.Mock()
@@ -35,7 +36,7 @@ def test_a_disconnecting_client_does_not_cause_a_scan_of_all_reads() -> None:
         def __iter__(self) -> Any:
             raise AssertionError("went through the reads of all clients")
 
-    reads = PendingReads(lambda _: None)
+    reads = PendingReads(lambda _: None, Histogram())
     reads._queued = Crowd()
     clients = [FakeClient(), FakeClient()]
     for client in clients:

@@ -12,6 +12,7 @@ from unittest import mock
 
 import pytest
 
+from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.snapshots import (
     FetchRecord,
 )
@@ -55,7 +56,7 @@ def test_a_state_is_fetched_through_a_bad_link(
                 loop.call_later(late_s, transfer.on_message, peer, source.serve(request))
 
         node: Any = SimpleNamespace(tell=tell, submit=lambda *_: restored.set())
-        transfer = StateTransfer("n1", node, store, here, store.install)
+        transfer = StateTransfer("n1", node, store, here, store.install, EventLog())
         transfer.fetch("n2", 3)
         await restored.wait()
 
@@ -72,7 +73,7 @@ def test_a_state_that_does_not_fit_on_disk_is_not_fetched_again_at_once() -> Non
         restored = asyncio.Event()
         node: Any = SimpleNamespace(submit=lambda *_: restored.set())
         snapshots = mock.Mock(fetch=mock.AsyncMock(side_effect=OSError(errno.ENOSPC, "no room")))
-        StateTransfer("n1", node, StateMachine(), snapshots, mock.Mock()).fetch("n2", 5)
+        StateTransfer("n1", node, StateMachine(), snapshots, mock.Mock(), EventLog()).fetch("n2", 5)
         await restored.wait()
         return loop.time() - began
 

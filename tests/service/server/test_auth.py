@@ -14,6 +14,7 @@ import pytest
 from quorate import Code, Role, User
 from quorate.service.api import messages as m
 from quorate.service.api.tokens import token_id
+from quorate.service.replication import event_log
 from quorate.service.server.auth import ANONYMOUS, Authenticator, Principal
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Users
@@ -214,13 +215,14 @@ def test_refused_logins_are_logged_at_a_bounded_rate_without_the_token(
 ) -> None:
     async def body() -> None:
         replica = await SecuredReplica(tmp_path).start()
-        with mock.patch("quorate.service.server.auth.LOG_INTERVAL_S", 1e9):
-            replica.handler._auth._logged_s = -1e9  # type: ignore[union-attr]
+        with mock.patch.object(event_log, "INTERVAL_S", 1e9):
             await replica.ask(Principal.of(token="hunter2", address="10.0.0.9"), INFO)
             for _ in range(50):
                 await replica.ask(ANONYMOUS, m.Status())
 
     asyncio.run(body())
-    [line] = [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
+    lines = [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
+    assert len(lines) == event_log.BURST
+    line = lines[0]
     assert line.startswith("refused a login from 10.0.0.9: this cluster has no token with the id")
     assert "hunter2" not in line

@@ -11,6 +11,7 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.api.messages import MemberAction
+from quorate.service.replication.event_log import EventLog
 from quorate.service.server import native
 from quorate.service.server.native import Connection, Connections
 
@@ -36,7 +37,7 @@ DEEP = b"\0\0\0\x0a\x97\xa1w\1\1\1\0\x90\x91\x90"  # a write, and more
 )
 def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) -> None:
     transport = mock.Mock()
-    connection = Connection(fake_handler(), Connections(limit=10))
+    connection = Connection(fake_handler(), Connections(10, 256 << 20, EventLog()))
     connection.connection_made(transport)
     connection.data_received(frame)
     (answer,) = messages.FrameReader().feed(transport.write.call_args.args[0])
@@ -47,9 +48,8 @@ def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) ->
 def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(native, "BUFFERED_BYTES_MAX", 10_000)
     monkeypatch.setattr(native, "MEMORY_CHECK_BYTES", 1)
-    connections = Connections(limit=10)
+    connections = Connections(10, 10_000, EventLog())
     transports = []
     for sent, unread in ((100, 0), (5_000, 0), (100, 5_500)):
         transport = mock.Mock()
@@ -64,7 +64,7 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
 def test_no_answers_are_encoded_for_a_client_that_was_disconnected() -> None:
     """A thousand short writes in one entry of the log may each repeat a result of megabytes."""
     transport = mock.Mock()
-    connection = Connection(fake_handler(), Connections(limit=10))
+    connection = Connection(fake_handler(), Connections(10, 256 << 20, EventLog()))
     connection.connection_made(transport)
     connection.abort()
     connection.send(messages.Pong())
@@ -77,7 +77,7 @@ def test_a_client_that_reads_nothing_can_still_be_disconnected() -> None:
     async def main() -> None:
         handler = fake_handler()
         handler.cluster = "x" * (8 << 20)  # a greeting that no socket's buffer holds
-        connections = Connections(limit=1)
+        connections = Connections(1, 256 << 20, EventLog())
         loop = asyncio.get_running_loop()
         server = await loop.create_server(lambda: Connection(handler, connections), "127.0.0.1", 0)
         async with server:

@@ -33,8 +33,9 @@ def init_command(
 ) -> None:
     """Write the configuration and certificates of a new cluster, and print its connection string.
 
-    Replicas listen on port 7001 for clients, and on 7101 for each other. With HOST:PORT, these are
-    PORT and PORT + 100. They are named n1, n2, and so on, unless you write NAME=HOST.
+    Replicas listen on port 7001 for clients, on 7101 for each other, and on 7201 for metrics and
+    probes. With HOST:PORT, these are PORT, PORT + 100 and PORT + 200. They are named n1, n2, and so
+    on, unless you write NAME=HOST.
     """
     connection = init_cluster(
         directory, split_endpoints(" ".join(hosts)), name=name, insecure=insecure

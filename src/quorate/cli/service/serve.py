@@ -20,8 +20,15 @@ from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.supervisor import Supervisor
-from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, Protocol, load_config
-from quorate.service.server.main import run_replica
+from quorate.service.config import (
+    CLUSTER_FILE,
+    CONNECTION_FILE,
+    Config,
+    LogFormat,
+    Protocol,
+    load_config,
+)
+from quorate.service.server.main import MISSING_HTTP_PACKAGES, can_serve_http, run_replica
 
 ALLOW_BYZANTINE = "--allow-byzantine"
 AllowByzantine = Annotated[bool, typer.Option(ALLOW_BYZANTINE, help="Required with --adversary.")]
@@ -70,7 +77,7 @@ def up_command(
         _check_adversary(strategy, allow_byzantine)
         options[node] = ("--adversary", strategy, ALLOW_BYZANTINE)
     directory = Path(os.path.expanduser(directory)).absolute()
-    files = prepare(directory, nodes or 0, port, protocol, signed)
+    files = prepare(directory, nodes or 0, port, protocol, signed, http=True)
     supervisor = Supervisor(directory, files, options=options)
     try:
         supervisor.spawn()
@@ -85,6 +92,10 @@ def serve_command(
     config: Annotated[
         Path | None,
         typer.Option(metavar="FILE", envvar="QUORATE_CONFIG", help="The replica's TOML file."),
+    ] = None,
+    log_format: Annotated[
+        LogFormat | None,
+        typer.Option(help="How to write the log.", show_default="as in the file, or text"),
     ] = None,
     record: Annotated[
         Path | None, typer.Option(metavar="FILE", help="Record every step in this new file.")
@@ -106,13 +117,13 @@ def serve_command(
     if config is None and "QUORATE_NODE" not in os.environ:
         raise UsageError("name the replica's file with --config; `quorate init` writes one")
     if not adversary:
-        run_replica(config, record, with_parent=with_parent)
+        run_replica(config, record, with_parent=with_parent, log_format=log_format)
         return
     loaded = load_config(config, os.environ)
     _check_adversary(adversary, allow_byzantine)
     print(f"{loaded.node} is a traitor: {adversary}", file=sys.stderr)
     wrap = partial(as_traitor, name=adversary, replicas=tuple(sorted(loaded.replicas)))
-    run_replica(config, record, wrap, with_parent)
+    run_replica(config, record, wrap, with_parent, log_format)
 
 
 def as_traitor(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor:
@@ -156,6 +167,7 @@ def _announce(supervisor: Supervisor) -> None:
     for node, process in supervisor.processes.items():
         note = "  a traitor" if node in supervisor.options else ""
         print(f"  {node}  {supervisor.addresses[node]}  pid {process.pid}{note}")
+    _announce_metrics(supervisor.configs[0])
     if supervisor.configs[0].protocol == "pbft":  # its clients need the public keys
         endpoints = str((supervisor.directory / CLUSTER_FILE).resolve())
     elif supervisor.configs[0].tls is not None:
@@ -167,6 +179,16 @@ def _announce(supervisor: Supervisor) -> None:
     for arguments in ("put colour green", "get colour", "status"):
         print(f"  {_program_name()} {arguments}")
     print("Ctrl-C stops it; the same command resumes it.", flush=True)
+
+
+def _announce_metrics(config: Config) -> None:
+    if (address := config.http_listener()) is None:
+        return
+    if can_serve_http():
+        host, port = address
+        print(f"Metrics of {config.node}: http://{host or 'localhost'}:{port}/metrics")
+    else:
+        print(f"Note: {MISSING_HTTP_PACKAGES}")
 
 
 def _program_name() -> str:

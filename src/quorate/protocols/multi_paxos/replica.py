@@ -30,8 +30,9 @@ from quorate.protocols.multi_paxos.messages import (
     Vote,
 )
 
-HEARTBEAT_MS = (50, 50)
-ELECTION_MS = (300, 600)
+HEARTBEAT_MS = 50
+ELECTION_MS = 300
+"""The shortest election timeout. Each is drawn from up to twice as much."""
 BACKOFF_MAX = 8
 """The largest factor by which failed elections stretch the election timeout."""
 LEARN_MAX = 256
@@ -124,9 +125,8 @@ class Replica(Actor):
 
     def reset_election_timer(self, ctx: Context) -> None:
         """Wait longer after each failed election, so that competing candidates drift apart."""
-        factor = min(1 + self.attempts, BACKOFF_MAX)
-        shortest, longest = ELECTION_MS
-        ctx.set_timer("election", (shortest * factor, longest * factor))
+        shortest = ELECTION_MS * min(1 + self.attempts, BACKOFF_MAX)
+        ctx.set_timer("election", (shortest, 2 * shortest))
 
     def follow(self, ctx: Context, leader: NodeId) -> None:
         """Become a follower of `leader`, or of nobody if that is ""."""
@@ -326,9 +326,13 @@ class Replica(Actor):
 
     # Heartbeats.
 
+    def reset_heartbeat_timer(self, ctx: Context) -> None:
+        """Schedule the next heartbeat."""
+        ctx.set_timer("heartbeat", (HEARTBEAT_MS, HEARTBEAT_MS))
+
     def send_heartbeat(self, ctx: Context) -> None:
         """Send a heartbeat, and resend the first undecided value."""
-        ctx.set_timer("heartbeat", HEARTBEAT_MS)
+        self.reset_heartbeat_timer(ctx)
         ctx.broadcast(self.others, Heartbeat(self.promised, self.decided, self.probe))
         if self.in_flight:
             self.resend(ctx, self.in_flight[0])

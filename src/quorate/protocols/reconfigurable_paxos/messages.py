@@ -163,6 +163,12 @@ class MembersChanged(Output, frozen=True):
     members: bytes
 
 
+class Following(Output, frozen=True):
+    """Tells a host that its replica now follows `leader`, or nobody if that is ""."""
+
+    leader: NodeId
+
+
 class SnapshotNeeded(Output, frozen=True):
     """The part of the log that this replica lacks is truncated. Its host must fetch a snapshot from
     `source`, up to `slot` or later, and then send `SnapshotRestored`."""

@@ -29,11 +29,12 @@ from quorate.protocols.multi_paxos import (
     Snapshot,
     Truncate,
 )
-from quorate.protocols.multi_paxos.replica import BACKOFF_MAX, ELECTION_MS, NO_OP
+from quorate.protocols.multi_paxos.replica import BACKOFF_MAX, ELECTION_MS, HEARTBEAT_MS, NO_OP
 from quorate.protocols.reconfigurable_paxos.messages import (
     AddLearner,
     Begin,
     CheckProgress,
+    Following,
     Greet,
     Member,
     Members,
@@ -81,6 +82,8 @@ class Replica(multi_paxos.Replica):
     address: str = ""  # tells other hosts how to reach this node
     configured: frozenset[NodeId] = frozenset()
     may_bootstrap: bool = True  # False if the cluster is known to exist
+    heartbeat_ms: int = HEARTBEAT_MS
+    election_ms: int = ELECTION_MS
 
     # Which disk this is, and whether it may vote.
     disk: Stable[str] = ""
@@ -458,8 +461,11 @@ class Replica(multi_paxos.Replica):
     def reset_election_timer(self, ctx: Context) -> None:
         factor = 1 + min(self.attempts + self.backoff, BACKOFF_MAX)
         parts = 2 if self.leader else 1  # after the first half, the leader counts as late
-        shortest, longest = ELECTION_MS
-        ctx.set_timer("election", (shortest * factor // parts, longest * factor // parts))
+        shortest = self.election_ms * factor // parts
+        ctx.set_timer("election", (shortest, 2 * shortest))
+
+    def reset_heartbeat_timer(self, ctx: Context) -> None:
+        ctx.set_timer("heartbeat", (self.heartbeat_ms, self.heartbeat_ms))
 
     def leader_in_touch(self) -> None:
         """Note that the leader is in touch. If it was late, wait longer from now on."""
@@ -475,6 +481,8 @@ class Replica(multi_paxos.Replica):
             # The new leader may be quicker than the last, unless elections have failed.
             backoff = self.backoff + failed_elections if failed_elections else self.backoff // 2
             self.backoff = min(backoff, self.backoff_max)
+        if self.served and leader != self.leader:
+            ctx.output(Following(leader))
         super().follow(ctx, leader)
 
     def campaign(self, ctx: Context) -> None:

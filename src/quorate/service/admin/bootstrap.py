@@ -7,13 +7,14 @@ import logging
 import secrets
 import shlex
 import socket
+from collections.abc import Container
 from pathlib import Path
 from typing import NamedTuple
 
 from quorate._util.files import check_links
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
-from quorate.service.admin.provisioning import save_cluster
+from quorate.service.admin.provisioning import save_cluster, with_http
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
     DEFAULT_PORT,
@@ -23,6 +24,7 @@ from quorate.service.config import (
     Members,
     Protocol,
     Replica,
+    address,
     client_address,
     load_config,
 )
@@ -55,11 +57,12 @@ def prepare(
     signed: bool,
     *,
     secure: bool = False,
+    http: bool = False,
 ) -> list[Path]:
     """Return the files of the replicas in a directory, and create them if there are none.
 
-    The arguments are those of `LocalCluster`. A cluster with other settings is replaced only if it
-    has never run.
+    The arguments are those of `LocalCluster`. With `http`, new replicas serve metrics and probes.
+    A cluster with other settings is replaced only if it has never run.
 
     Raises:
         UsageError: If the directory cannot be written, or its cluster has run with other settings.
@@ -74,10 +77,10 @@ def prepare(
     wanted = _Settings(nodes, protocol, signed, port, secure)
     with lock:
         files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
-        return _reuse(directory, files, wanted) if files else _create(directory, wanted)
+        return _reuse(directory, files, wanted, http) if files else _create(directory, wanted, http)
 
 
-def _reuse(directory: Path, files: list[Path], wanted: _Settings) -> list[Path]:
+def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) -> list[Path]:
     valid = [file for file in files if _is_valid(file)]
     config = load_config((valid or files)[0])
     sizes = (len(files), len(config.replicas))  # a file may be missing or outdated
@@ -111,10 +114,10 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings) -> list[Path]:
         port=wanted.port,
         secure=wanted.secure or found.secure,
     )
-    return _create(directory, merged)
+    return _create(directory, merged, http)
 
 
-def _create(directory: Path, settings: _Settings) -> list[Path]:
+def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
     if data_directories(directory) or missing_data(directory):
         raise UsageError(
             f"programs use {directory} without a cluster: `quorate grow "
@@ -127,8 +130,13 @@ def _create(directory: Path, settings: _Settings) -> list[Path]:
     members, secret_of = _new_cluster(settings)
     initial_state(members.of("n1", secret_of["n1"]))  # raises if the cluster is impossible
     files = {node: directory / f"{node}.toml" for node in secret_of}
+    configs = [members.of(node, secret) for node, secret in secret_of.items()]
+    if http and settings.port == 0:
+        taken = {address(at)[1] for it in members.replicas.values() for at in (it.peer, it.client)}
+        configs = list(map(with_http, configs, _free_ports(len(configs), taken)))
+    elif http:
+        configs = list(map(with_http, configs))
     try:
-        configs = [members.of(node, secret) for node, secret in secret_of.items()]
         save_cluster(directory, members, configs, secure=settings.secure)
     except OSError as error:
         for file in files.values():  # some of them alone would look like a whole cluster
@@ -188,11 +196,13 @@ def _choose_ports(count: int, first: int | None) -> list[tuple[int, int]]:
     return [(port + PEER_PORT_OFFSET, port) for port in range(first, first + count)]
 
 
-def _free_ports(count: int) -> list[int]:
+def _free_ports(count: int, taken: Container[int] = ()) -> list[int]:
     with contextlib.ExitStack() as probes:  # they stay bound, so that the ports differ
         ports: list[int] = []
         while len(ports) < count:
             port = secrets.choice(FREE_PORTS)
+            if port in taken:
+                continue
             probe = probes.enter_context(socket.socket())
             with contextlib.suppress(OSError):
                 probe.bind((HOST, port))

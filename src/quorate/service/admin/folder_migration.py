@@ -11,7 +11,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
-from quorate.service.admin.provisioning import is_local, replicas_on, save_cluster
+from quorate.service.admin.provisioning import is_local, replicas_on, save_cluster, with_http
 from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import MemberAction, Reconfigure, Refused
 from quorate.service.client.rpc.admin import send_request, status
@@ -99,6 +99,7 @@ def _changes(endpoints: dict[str, str], replicas: dict[str, Replica]) -> list[Re
 def _configs(members: Members, bootstrap: bool) -> list[Config]:
     secret = secrets.token_hex(KEY_BYTES)
     first, *others = (
-        replace(members.of(node, secret), bootstrap=bootstrap) for node in members.replicas
+        replace(with_http(members.of(node, secret)), bootstrap=bootstrap)
+        for node in members.replicas
     )
     return [replace(first, directory=members.cluster), *others]

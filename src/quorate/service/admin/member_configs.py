@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from quorate._util.files import check_links
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk, open_directory
-from quorate.service.admin.provisioning import with_certificate
+from quorate.service.admin.provisioning import with_certificate, with_http
 from quorate.service.config import (
     CLUSTER_FILE,
     Listen,
@@ -71,6 +71,8 @@ def create_config_file(
     for file in {template, *template.parent.glob("*.toml")}:
         add_replicas(config.cluster, replicas, file)
     new = replace(config, node=node, directory=node, replicas=replicas, listen=Listen())
+    if config.listen.http:
+        new = with_http(new)
     if authority is not None:
         try:
             new = with_certificate(new, authority, template.parent)

@@ -17,6 +17,7 @@ from quorate.service.config import (
     ALL_INTERFACES,
     CLUSTER_FILE,
     CONNECTION_FILE,
+    HTTP_PORT_OFFSET,
     KEY_BYTES,
     PEER_PORT_OFFSET,
     Auth,
@@ -54,7 +55,7 @@ def init_cluster(
         replicas=replicas_on(hosts),
     )
     secret = secrets.token_hex(KEY_BYTES)
-    configs = [members.of(node, secret) for node in members.replicas]
+    configs = [with_http(members.of(node, secret)) for node in members.replicas]
     try:
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
         if any(path.name != "lost+found" for path in directory.iterdir()):
@@ -101,8 +102,18 @@ def with_certificate(config: Config, authority: Authority, directory: Path) -> C
     hosts = hosts_of(config)
     write_file(directory / file, authority.issue_replica(config.node, hosts))
     # A host's name may stand for an address that it does not have, as behind NAT, or for loopback.
-    listen = Listen() if all(map(is_loopback, hosts)) else Listen(ALL_INTERFACES, ALL_INTERFACES)
+    listen = config.listen
+    if not all(map(is_loopback, hosts)):
+        listen = Listen(ALL_INTERFACES, ALL_INTERFACES, listen.http and ALL_INTERFACES)
     return replace(config, tls=Tls(file), listen=listen)
+
+
+def with_http(config: Config, port: int | None = None) -> Config:
+    """Return a configuration that serves metrics and probes on the host for clients."""
+    host, _, client_port = config.replicas[config.node].client.rpartition(":")
+    http = f"{host}:{port or int(client_port) + HTTP_PORT_OFFSET}"
+    address(http)  # raises UsageError if the port is too high
+    return replace(config, listen=replace(config.listen, http=http))
 
 
 def hosts_of(config: Config) -> list[str]:

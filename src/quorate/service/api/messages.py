@@ -791,6 +791,46 @@ class ScrubStatus(msgspec.Struct, frozen=True, gc=False):
     repaired: list[str] = []
 
 
+class EventKind(enum.StrEnum):
+    """What an Event is about."""
+
+    ELECTION = "election"
+    MEMBERS = "members"
+    SNAPSHOT = "snapshot"
+    DISK = "disk"
+    """A slow disk, or a snapshot that could not be written."""
+    LOGIN = "login"
+    """A refused login."""
+    CLIENT = "client"
+    """A client that was disconnected: it broke the protocol, or a limit was reached."""
+
+
+class Event(msgspec.Struct, frozen=True, gc=False):
+    """A line of a replica's log.
+
+    Attributes:
+        time: When it happened, in seconds since 1970 on the replica's clock.
+        kind: What it is about.
+        text: What happened, for people.
+    """
+
+    time: float
+    kind: EventKind
+    text: str
+
+
+class Latency(msgspec.Struct, frozen=True, gc=False):
+    """Durations since a replica started. The differences between two reports give a recent mean.
+
+    Attributes:
+        count: How many were measured.
+        sum_s: Their sum, in seconds.
+    """
+
+    count: int = 0
+    sum_s: float = 0.0
+
+
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     """The answer to Status.
 
@@ -819,6 +859,11 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         digest: A checksum of its keys, values and users at the slot `applied`.
         scrub: The state of its files.
         certificate_expires: When its certificate expires, in seconds since 1970; 0 without TLS.
+        writes: How many commands it has accepted from clients since it started.
+        reads: How many reads.
+        write_latency: The times from proposing writes until they were applied.
+        read_latency: The times to confirm its leadership for reads.
+        events: Its recent events, oldest first. Only administrators see refused logins.
     """
 
     node: str
@@ -845,6 +890,11 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     digest: int = 0
     scrub: ScrubStatus = ScrubStatus()
     certificate_expires: float = 0.0
+    writes: int = 0
+    reads: int = 0
+    write_latency: Latency = Latency()
+    read_latency: Latency = Latency()
+    events: list[Event] = []
 
     @property
     def leads(self) -> bool:

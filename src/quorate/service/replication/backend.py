@@ -18,11 +18,15 @@ from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, Unsupported, error_for
 from quorate.service.config import Config
+from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.statistics import Statistics
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
 GUESTS_MAX = 8
 """How many members that a replica does not know yet may connect to it."""
+SLOW_FSYNC_S = 0.5
+"""An fsync that takes longer is logged."""
 
 
 class ProtocolStatus(msgspec.Struct, frozen=True):
@@ -77,6 +81,8 @@ class Backend(abc.ABC):
             node reports.
 
     Attributes:
+        events: What operators are told.
+        statistics: What the replica has done.
         on_users_changed: Called when the store's users have changed, before any later change is
             sent to a client.
     """
@@ -87,6 +93,9 @@ class Backend(abc.ABC):
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         self.config = config
         self.machine = StateMachine()
+        self.events = EventLog()
+        self.statistics = Statistics()
+        self._noted_leader: NodeId = ""
         self.on_users_changed: Callable[[], None] = lambda: None
         self.node = make_node(self)
 
@@ -159,6 +168,27 @@ class Backend(abc.ABC):
     def on_message(self, peer: NodeId, message: Message) -> None:  # noqa: B027
         """Handle one of `host_messages`, from the backend of another replica."""
 
+    def on_sync(self, duration_s: float) -> None:
+        """Note how long a sync of the log took."""
+        self.statistics.fsyncs.observe(duration_s)
+        if duration_s > SLOW_FSYNC_S:
+            text = f"slow disk: an fsync of the log took {duration_s:.2f} s"
+            self.events.warn(messages.EventKind.DISK, text)
+
+    def note_leader(self, leader: NodeId) -> None:
+        """Tell operators if this is another leader than before. "" stands for none."""
+        if leader == self._noted_leader:
+            return
+        if leader:
+            self.statistics.leader_changes += 1
+            text = f"{leader} is the leader now"
+        elif self._noted_leader == self.config.node:
+            text = f"{self._noted_leader} has stepped down as the leader"
+        else:
+            text = f"lost the leader {self._noted_leader}"
+        self._noted_leader = leader
+        self.events.record(messages.EventKind.ELECTION, text)
+
     def submit(self, message: Message) -> None:
         """Send a message to the protocol's replica on this node."""
         self.node.submit(self.config.node, message)
@@ -173,6 +203,23 @@ class Backend(abc.ABC):
     def warning(self) -> str | None:
         """An urgent warning for operators."""
         return None
+
+    @property
+    def pending_writes(self) -> int:
+        """How many batches of writes wait for a decision."""
+        return 0
+
+    @property
+    def watches(self) -> int:
+        """How many watches are open."""
+        return 0
+
+    def unready_reason(self) -> str | None:
+        """Why the cluster cannot count on this replica at the moment, or None if it can."""
+        status = self.status()
+        if status.role is messages.Role.JOINING:
+            return "this replica has no vote: it has not joined the cluster yet, or was removed"
+        return None if status.leader else "this replica knows no leader"
 
     def scrub_status(self) -> messages.ScrubStatus:
         """What the checks of the files have found."""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from quorate._util.histogram import Histogram
+
 DELAY_S_MIN = 0.001
 DELAY_S_MAX = 0.002
 """The bounds of the time for which a round waits for more requests."""
@@ -20,13 +22,17 @@ class Batcher:
     its end. So a round begins only when as many requests as last time have arrived, or after about
     as long as the last round took. All times are in seconds, on the caller's clock.
 
+    Args:
+        latency: Gets the duration of each round, once for each request in it.
+
     Attributes:
         stalled: Whether the round takes so much longer than usual that the other replicas may have
             a new leader, because the disk is stuck or the links are cut. Set by `check`.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, latency: Histogram) -> None:
         self.stalled = False
+        self._latency = latency
         self._began: float | None = None  # None between rounds
         self._usual_s = 0.0  # a moving average of the duration
         self._expected = 0  # how many requests the next round waits for
@@ -42,6 +48,7 @@ class Batcher:
         took_s = 0.0 if self._began is None else now - self._began
         self._began = None
         self.stalled = False
+        self._latency.observe(took_s, answered)
         self._usual_s += (took_s - self._usual_s) / 4
         self._expected = answered + waiting
         self._wait_until = now + min(max(took_s, DELAY_S_MIN), DELAY_S_MAX)

@@ -9,16 +9,17 @@ delay.
 from __future__ import annotations
 
 import logging
+import time
 
 from quorate._util.tasks import TaskSet
 from quorate.kernel import NodeId
 from quorate.protocols import multi_paxos
 from quorate.runtime import Node
+from quorate.service.api.messages import EventKind
+from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.quota import DiskQuota
 from quorate.service.replication.snapshots import SnapshotStore, snapshot_bytes
 from quorate.service.store.state_machine import StateMachine
-
-log = logging.getLogger(__name__)
 
 LOG_BYTES_MIN = 4 << 20
 """How much the log grows between two snapshots, however small the store is."""
@@ -43,12 +44,14 @@ class Compactor:
         machine: StateMachine,
         snapshots: SnapshotStore,
         quota: DiskQuota,
+        events: EventLog,
     ) -> None:
         self._me = me
         self._node = node
         self._machine = machine
         self._snapshots = snapshots
         self._quota = quota
+        self._events = events
         self._tasks = TaskSet()
         self._saving = False
         self._logged_bytes = 0  # since the latest snapshot began
@@ -110,11 +113,14 @@ class Compactor:
 
     async def _save(self) -> None:
         """Write a snapshot, then truncate the log up to it."""
+        began = time.monotonic()
         try:
             slot, members = await self._snapshots.save(self._machine, self._is_urgent)
         except OSError as error:
-            log.error("%s cannot write a snapshot: %s", self._me, error)
+            self._events.record(EventKind.DISK, f"cannot write a snapshot: {error}", logging.ERROR)
         else:
+            text = f"wrote a snapshot of slot {slot} in {time.monotonic() - began:.2f} s"
+            self._events.record(EventKind.SNAPSHOT, text)
             if members:  # otherwise the log is still needed, because only it has the members
                 self._node.submit(self._me, multi_paxos.Truncate(slot, members))
                 self._node.compact()

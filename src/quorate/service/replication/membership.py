@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import logging
 import re
 import time
 from collections.abc import Callable
@@ -14,12 +13,11 @@ from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.reconfigurable_paxos import Member
 from quorate.runtime import Node
 from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavailable
-from quorate.service.api.messages import MemberAction, MemberRole, Reconfigure
+from quorate.service.api.messages import EventKind, MemberAction, MemberRole, Reconfigure
 from quorate.service.config import Config, Replica, address
 from quorate.service.replication.backend import not_leader
+from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.roll_call import RollCall
-
-log = logging.getLogger(__name__)
 
 CHANGE_TIMEOUT_S = 20.0
 RESUBMIT_S = 0.2
@@ -38,7 +36,8 @@ class Membership:
     need its own way to reach the others.
     """
 
-    def __init__(self, config: Config, node: Node, roll_call: RollCall) -> None:
+    def __init__(self, config: Config, node: Node, roll_call: RollCall, events: EventLog) -> None:
+        self._events = events
         self._config = config
         self._node = node
         self._roll_call = roll_call
@@ -55,8 +54,11 @@ class Membership:
         self._members = members
         self._node.transport.set_peers({name: address(at) for name, at in self.peers().items()})
         self._changed.set()
+        listed = ", ".join(f"{name} ({role.value})" for name, role in self.roles().items())
         if removed:
-            log.warning("%s has been removed from the cluster", me)
+            self._events.warn(EventKind.MEMBERS, f"{me} has been removed from the cluster")
+        else:
+            self._events.record(EventKind.MEMBERS, f"the members are {listed}")
 
     def _addresses(self, member: Member) -> Replica:
         configured = self._config.replicas.get(member.name)

@@ -59,22 +59,29 @@ class PaxosBackend(Backend):
         me = config.node
         machine = self.machine
         node = self.node
+        events = self.events
 
         # Every replica needs these parts.
         self._snapshots = SnapshotStore(Path(config.directory))
         self._quota = DiskQuota(node, machine, self._snapshots)
-        self._compactor = Compactor(me, node, machine, self._snapshots, self._quota)
+        self._compactor = Compactor(me, node, machine, self._snapshots, self._quota, events)
         self._scrubber = Scrubber(node, self._snapshots, self._compactor)
-        self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install)
+        self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install, events)
         self._streams = SnapshotStreams(machine)
         self._corruption = CorruptionDetector(me, node)
         self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
         self._roll_call = RollCall(me, node, lambda: self.replica.ready)
-        self._membership = Membership(config, node, self._roll_call)
+        self._membership = Membership(config, node, self._roll_call, events)
 
         # These work only while it leads.
-        self._proposals = Proposals(self.submit, self._lease_clock.read, self._is_restored_copy)
-        self._reads = PendingReads(self.submit)
+        self._proposals = Proposals(
+            self.submit,
+            self._lease_clock.read,
+            self._is_restored_copy,
+            self.statistics,
+            config.limits.queued_write_bytes,
+        )
+        self._reads = PendingReads(self.submit, self.statistics.read_latency)
         self._answers = AnswerQueue(machine)
         self._watchers = Watchers(machine)
 
@@ -96,6 +103,8 @@ class PaxosBackend(Backend):
             address=f"{me.peer} {me.client}",
             configured=frozenset(config.replicas),
             may_bootstrap=config.bootstrap,
+            heartbeat_ms=round(config.timing.heartbeat_interval * 1000),
+            election_ms=round(config.timing.election_timeout * 1000),
             served=True,
         )
 
@@ -168,6 +177,19 @@ class PaxosBackend(Backend):
     @property
     def warning(self) -> str | None:
         return self._corruption.warning
+
+    @property
+    def pending_writes(self) -> int:
+        return self._proposals.pending
+
+    @property
+    def watches(self) -> int:
+        return self._watchers.count
+
+    def unready_reason(self) -> str | None:
+        if self.replica.fetching:
+            return "this replica is fetching a snapshot to catch up"
+        return super().unready_reason()
 
     def scrub_status(self) -> messages.ScrubStatus:
         return self._scrubber.status()
@@ -340,13 +362,16 @@ class PaxosBackend(Backend):
                 self._reads.confirm(output.tag, output.slot)
                 self._release_reads()
             case multi_paxos.Leading():
+                self.note_leader(self.config.node)
                 self._lease_clock.start()
                 self._proposals.propose_store_id()
             case multi_paxos.SteppedDown():
                 self._abort_requests()
                 # The rounds of this term will never end, and must not count as stalled later.
-                self._proposals.batcher = Batcher()
-                self._reads.batcher = Batcher()
+                self._proposals.batcher = Batcher(self.statistics.write_latency)
+                self._reads.batcher = Batcher(self.statistics.read_latency)
+            case reconfigurable_paxos.Following():
+                self.note_leader(output.leader)
             case reconfigurable_paxos.MembersChanged():
                 if output.slot > self.machine.slot or not self.machine.members:
                     self.machine.members = output.members

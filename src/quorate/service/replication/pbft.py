@@ -86,6 +86,7 @@ class PbftBackend(Backend):
 
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
+            self.note_leader(self.status().leader)
             results = tuple([self.execute(operation) for operation in output.operations])
             self.machine.slot = output.seq
             checkpoint = self.machine.to_bytes() if output.due else b""

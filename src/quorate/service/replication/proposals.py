@@ -24,10 +24,10 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import Refused, Result, Write, Written
 from quorate.service.replication.backend import Requester, clock_ms, not_leader
 from quorate.service.replication.batching import Batcher
+from quorate.service.replication.statistics import Statistics
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp, encode_entry, new_origin
 from quorate.service.store.users import Caller
 
-QUEUED_BYTES_MAX = 64 << 20
 COMMAND_BYTES = 100
 """The time to apply a command, whatever its size, as the number of bytes sent in that time. It
 counts towards the size of an entry, because replicas do not answer while they apply one."""
@@ -51,6 +51,8 @@ class Proposals:
         read_clock: The store's time for a new entry, and how it was measured.
         is_restored_copy: Whether the store was restored from a copy, whose original may be in use.
             It then gets a new id before anything is written.
+        statistics: Counts the writes that fail, and times the others.
+        queued_bytes_max: Beyond this, writes are refused.
 
     Attributes:
         batcher: Times the entries.
@@ -62,12 +64,16 @@ class Proposals:
         submit: Callable[[Message], None],
         read_clock: Callable[[], tuple[int, Stamp]],
         is_restored_copy: Callable[[], bool],
+        statistics: Statistics,
+        queued_bytes_max: int,
     ) -> None:
-        self.batcher = Batcher()
+        self.batcher = Batcher(statistics.write_latency)
         self.in_flight = False
         self._submit = submit
         self._read_clock = read_clock
         self._is_restored_copy = is_restored_copy
+        self._statistics = statistics
+        self._queued_bytes_max = queued_bytes_max
         self._changed_store_id = False
         self._origin = new_origin()
         self._number = 0  # of the latest entry of writes, or tick
@@ -82,11 +88,16 @@ class Proposals:
         """Whether there are writes to propose, and no entry is in flight."""
         return bool(self._queue) and not self.in_flight
 
+    @property
+    def pending(self) -> int:
+        """How many batches of writes are queued or in flight."""
+        return len(self._queue) + len(self._proposed)
+
     def admit(self, write: Write) -> None:
         """Raise RequestFailed if a write has expired, or too many are queued."""
         if _has_expired(write):
             raise _deadline_exceeded()
-        if self._queued_bytes > QUEUED_BYTES_MAX:
+        if self._queued_bytes > self._queued_bytes_max:
             raise Overloaded("too many writes are waiting")
 
     def add(
@@ -184,6 +195,7 @@ class Proposals:
 
     def abort(self, leader: str) -> None:
         """Refuse all writes, and refer their clients to the address `leader`."""
+        self._statistics.failed_writes += self.pending
         # Another leader may still decide what this one has proposed.
         unknown = OutcomeUnknown("the leader stepped down")
         for pending in self._proposed:

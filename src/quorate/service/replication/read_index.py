@@ -11,6 +11,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
+from quorate._util.histogram import Histogram
 from quorate.kernel import Message
 from quorate.protocols import multi_paxos
 from quorate.service.api.messages import Query, Refused, Watch
@@ -28,13 +29,14 @@ class PendingReads:
 
     Args:
         submit: Sends a message to the protocol's replica.
+        latency: Gets the durations of the rounds.
 
     Attributes:
         batcher: Times the rounds. It counts clients, not reads.
     """
 
-    def __init__(self, submit: Callable[[Message], None]) -> None:
-        self.batcher = Batcher()
+    def __init__(self, submit: Callable[[Message], None], latency: Histogram) -> None:
+        self.batcher = Batcher(latency)
         self._submit = submit
         self._queued: _ByClient = {}
         self._in_flight: _ByClient = {}

@@ -13,10 +13,10 @@ from quorate.errors import QuorateError
 from quorate.kernel import Message, NodeId
 from quorate.protocols import reconfigurable_paxos
 from quorate.runtime import Node
+from quorate.service.api.messages import EventKind
+from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
 from quorate.service.store.state_machine import StateMachine
-
-log = logging.getLogger(__name__)
 
 RETRY_S = 2.0
 """How long to wait for a record before asking again."""
@@ -35,6 +35,7 @@ class StateTransfer:
         machine: Its store.
         snapshots: Its snapshots.
         install: Called with a fetched state that is newer than the store.
+        events: Is told of each transfer.
     """
 
     def __init__(
@@ -44,12 +45,14 @@ class StateTransfer:
         machine: StateMachine,
         snapshots: SnapshotStore,
         install: Callable[[StateMachine], None],
+        events: EventLog,
     ) -> None:
         self._me = me
         self._node = node
         self._machine = machine
         self._snapshots = snapshots
         self._install = install
+        self._events = events
         self._tasks = TaskSet()
         self._awaited: dict[NodeId, tuple[FetchRecord, asyncio.Future[Record]]] = {}
 
@@ -59,6 +62,7 @@ class StateTransfer:
 
     def fetch(self, source: NodeId, slot: int) -> None:
         """Begin to fetch a snapshot of at least `slot` from another replica."""
+        self._events.record(EventKind.SNAPSHOT, f"fetching a snapshot from {source} to catch up")
         self._tasks.spawn(self._fetch(source, slot, time.monotonic()))
 
     async def _fetch(self, source: NodeId, slot: int, began: float) -> None:
@@ -66,8 +70,11 @@ class StateTransfer:
             fetched = await self._snapshots.fetch(partial(self._request, source, began), slot)
             if fetched is not None and fetched.slot > self._machine.slot:
                 self._install(fetched)
+                text = f"installed a snapshot of slot {self._machine.slot} from {source}"
+                self._events.record(EventKind.SNAPSHOT, text)
         except (OSError, QuorateError) as error:
-            log.error("%s cannot save the state that it fetches: %s", self._me, error)
+            text = f"cannot save the snapshot from {source}: {error}"
+            self._events.record(EventKind.DISK, text, logging.ERROR)
             await asyncio.sleep(RETRY_S)  # otherwise it would fail again at once
         finally:
             # The protocol waits for this even after a failure, and then asks again.

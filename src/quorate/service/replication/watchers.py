@@ -85,6 +85,11 @@ class Watchers:
         self._catch_up_timer: asyncio.TimerHandle | None = None
         self._progress_timer: asyncio.TimerHandle | None = None
 
+    @property
+    def count(self) -> int:
+        """How many watches there are."""
+        return sum(map(len, self._watches.values()))
+
     def add(self, requester: Requester, request: messages.Watch) -> None:
         """Send a snapshot or the changes since a revision, and then new ones as they happen."""
         self.remove(requester, request.id)

@@ -28,8 +28,6 @@ log = logging.getLogger(__name__)
 
 EXPIRY_CHECK_S = 1.0
 """How long a connection may outlive its token."""
-LOG_INTERVAL_S = 10.0
-"""The least time between two lines about refused logins."""
 
 
 class Principal(msgspec.Struct, frozen=True):
@@ -82,8 +80,6 @@ class Authenticator:
         self._cache: dict[str, Access] = {}  # by user
         self._clients: dict[Client, tuple[Principal, Identity]] = {}
         self._expiry_check: asyncio.TimerHandle | None = None
-        self._logged_s = -LOG_INTERVAL_S
-        self._unlogged = 0
         backend.on_users_changed = self._on_users_changed
 
     def authenticate(self, principal: Principal) -> Access:
@@ -156,17 +152,10 @@ class Authenticator:
         self._backend.write(requester, write, messages.encode_body(write), REPLICA)
 
     def log_refusal(self, principal: Principal, error: ServiceError) -> None:
-        """Log a refused login, or only count it if another was logged a moment ago."""
-        if not isinstance(error, Unauthenticated):
-            return
-        now = time.monotonic()
-        if now < self._logged_s + LOG_INTERVAL_S:
-            self._unlogged += 1
-            return
-        more = f" ({self._unlogged} more since the last one)" if self._unlogged else ""
-        log.warning("refused a login from %s: %s%s", principal.address or "a client", error, more)
-        self._logged_s = now
-        self._unlogged = 0
+        """Log a refused login. A user who only lacks a right is not logged."""
+        if isinstance(error, Unauthenticated):
+            text = f"refused a login from {principal.address or 'a client'}: {error}"
+            self._backend.events.warn(messages.EventKind.LOGIN, text)
 
     # Open connections.
 

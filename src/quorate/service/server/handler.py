@@ -30,17 +30,18 @@ class Handler:
 
     Args:
         backend: Orders and executes the requests.
-        report: Returns the answer to a Status request.
+        report: Returns the answer to a Status request, given whether an administrator asks.
 
     Attributes:
         cluster: The name of the cluster.
         node: The name of this replica.
     """
 
-    def __init__(self, backend: Backend, report: Callable[[], messages.Report]) -> None:
+    def __init__(self, backend: Backend, report: Callable[[bool], messages.Report]) -> None:
         self.cluster = backend.config.cluster
         self.node = backend.config.node
         self._backend = backend
+        self._statistics = backend.statistics
         self._report = report
         auth = backend.config.auth
         self._auth = None if auth is None else Authenticator(backend, auth)
@@ -92,10 +93,12 @@ class Handler:
                     encoded = encoded or messages.encode_body(request)
                     caller = None if access is None else access.caller
                     self._backend.write(requester, request, encoded, caller)
+                    self._statistics.writes += len(request.commands)
                 case messages.Query():
                     if access is not None:
                         request = _asked_by(access.caller.user, request)
                     self._backend.query(requester, request)
+                    self._statistics.reads += len(request.reads)
                 case messages.Watch():
                     self._backend.watch(requester, request)
                 case messages.Unwatch():
@@ -103,7 +106,7 @@ class Handler:
                 case messages.Status():
                     if request.scrub:
                         self._backend.scrub()
-                    requester.send(self._report())
+                    requester.send(self._report(access is None or access.rights.identity.admin))
                 case messages.ReadSnapshot():
                     if access is not None and not self.leads:  # it may have missed a revocation
                         raise not_leader()
@@ -136,7 +139,7 @@ class Handler:
             refusal = messages.Refused.of(request, error)
             self._auth.confirm(principal, error, partial(self._send_refusal, refusal, client))
         elif self._auth.is_new_root(principal):  # a new cluster may not have a leader yet
-            client.send(self._report())
+            client.send(self._report(True))
         else:  # each replica answers for itself, by what it knows
             self._auth.log_refusal(principal, error)
             self._refuse(request, client, error)

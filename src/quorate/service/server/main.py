@@ -10,13 +10,22 @@ import shlex
 import signal
 import sys
 from collections.abc import Callable
+from importlib.util import find_spec
 from pathlib import Path
+
+from msgspec.structs import replace
 
 from quorate.errors import DataLost
 from quorate.kernel import Actor
 from quorate.runtime.event_loop import run
-from quorate.service.config import Config, load_config
+from quorate.service.config import Address, Config, LogFormat, load_config
+from quorate.service.server.log_format import configure_logging
 from quorate.service.server.replica import Server
+
+log = logging.getLogger(__name__)
+
+HTTP_PACKAGES = "aiohttp", "prometheus_client"
+MISSING_HTTP_PACKAGES = "metrics and probes need an extra: pip install 'quorate[server]'"
 
 
 def run_replica(
@@ -24,10 +33,11 @@ def run_replica(
     record: Path | None = None,
     wrap_actor: Callable[[Actor], Actor] | None = None,
     with_parent: bool = False,
+    log_format: LogFormat | None = None,
 ) -> None:
     """Run the replica that a TOML file describes until the process is told to end; see `serve`."""
-    logging.basicConfig(format="%(asctime)s %(levelname)s %(name)s: %(message)s")
     config = load_config(file, os.environ)
+    configure_logging(replace(config.log, format=log_format or config.log.format), config.node)
     endpoint = config.replicas[config.node].client
 
     def ready() -> None:
@@ -70,14 +80,34 @@ async def serve(
                 ended.set_exception(error)
 
     server = Server(config, on_stop, record, wrap_actor)
+    http = _http_port(server, config.http_listener())  # its imports would stall a running replica
     await server.start()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, on_stop, None)
     if with_parent:
         loop.add_reader(sys.stdin.fileno(), on_stop, None)  # readable only at its end
-    if ready is not None:
-        ready()
     try:
-        await ended
+        async with http:
+            if ready is not None:
+                ready()
+            await ended
     finally:
         await server.stop()
+
+
+def can_serve_http() -> bool:
+    """Whether the packages for /metrics and the probes are installed."""
+    return all(map(find_spec, HTTP_PACKAGES))
+
+
+def _http_port(
+    server: Server, address: Address | None
+) -> contextlib.AbstractAsyncContextManager[None]:
+    if address is None:
+        return contextlib.nullcontext()
+    if not can_serve_http():
+        log.warning(MISSING_HTTP_PACKAGES)
+        return contextlib.nullcontext()
+    from quorate.service.server.http import serving
+
+    return serving(server, address)

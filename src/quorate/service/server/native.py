@@ -6,9 +6,6 @@ It deals with frames, greetings, pings and relaying, and limits what connections
 from __future__ import annotations
 
 import asyncio
-import logging
-import time
-from collections import Counter
 from typing import TYPE_CHECKING, Any, cast
 
 import msgspec
@@ -19,6 +16,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
 from quorate.service.config import Address, client_address
 from quorate.service.replication.backend import clock_ms
+from quorate.service.replication.event_log import EventLog
 from quorate.service.server.auth import Principal
 from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
@@ -26,13 +24,8 @@ from quorate.service.server.relay import relay
 if TYPE_CHECKING:
     from quorate.service.server.tls import ReplicaTls
 
-log = logging.getLogger(__name__)
-
-BUFFERED_BYTES_MAX = 256 << 20
-"""The most memory for all clients together: incomplete requests, and answers not yet read."""
 MEMORY_CHECK_BYTES = 16 << 20
-"""How many bytes go to and from clients between two checks of that limit."""
-WARN_EVERY_S = 60.0
+"""How many bytes go to and from clients between two checks of the memory that they use."""
 HANDSHAKE_S = 10.0
 
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
@@ -183,17 +176,22 @@ class Connection(asyncio.Protocol):
 class Connections:
     """All client connections of a replica. Idle or greedy ones must not get in the others' way.
 
+    Args:
+        buffered_bytes_max: The most memory for all clients together: incomplete requests, and
+            answers not yet read.
+        events: Is told of clients that are disconnected.
+
     Attributes:
         limit: The most sockets for clients. A relayed connection needs two.
     """
 
-    def __init__(self, limit: int) -> None:
+    def __init__(self, limit: int, buffered_bytes_max: int, events: EventLog) -> None:
         self.limit = limit
+        self._buffered_bytes_max = buffered_bytes_max
+        self._events = events
         self._open: dict[Connection, None] = {}  # the one that has been silent longest first
         self._relays = TaskSet()
         self._traffic_bytes = 0  # since the memory was last checked
-        self._warned_at: dict[str, float] = {}
-        self._suppressed: Counter[str] = Counter()
 
     def __len__(self) -> int:
         return len(self._open)
@@ -238,20 +236,12 @@ class Connections:
             return
         self._traffic_bytes = 0
         buffered = {connection: connection.buffered_bytes for connection in self._open}
-        while sum(buffered.values()) > BUFFERED_BYTES_MAX:
+        while sum(buffered.values()) > self._buffered_bytes_max:
             largest = max(buffered, key=buffered.__getitem__)
             del buffered[largest]
             self.warn("clients use too much memory: the connection that uses most is closed")
             largest.abort()
 
     def warn(self, text: str) -> None:
-        """Log a warning that clients can cause, at most once a minute."""
-        now = time.monotonic()
-        if now - self._warned_at.get(text, -WARN_EVERY_S) < WARN_EVERY_S:
-            self._suppressed[text] += 1
-            return
-        self._warned_at[text] = now
-        if suppressed := self._suppressed.pop(text, 0):
-            log.warning("%s (%d more since the last one)", text, suppressed)
-        else:
-            log.warning("%s", text)
+        """Log a warning that clients can cause, at a bounded rate."""
+        self._events.warn(messages.EventKind.CLIENT, text)

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from quorate._util.histogram import Histogram
 from quorate._version import __version__
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import Actor
@@ -80,7 +81,6 @@ class Server:
         files = raise_file_limit()
         spare_files = files - min(RESERVED_FILES, files // 2)
         guests = min(credentials.limits.guests, spare_files // 2)  # they need files, too
-        self.connections = Connections(limit=spare_files - guests)
 
         def make_node(backend: Backend) -> Node:
             actor = backend.initial_state(config)
@@ -102,11 +102,17 @@ class Server:
                 record=record,
                 host_messages=backend.host_messages,
                 on_message=backend.on_message,
+                on_sync=backend.on_sync,
             )
 
         self.backend = backend_class(config)(config, make_node)
         self.node = self.backend.node
-        self.handler = Handler(self.backend, self._report)
+        self.handler = Handler(self.backend, self.report)
+        self.connections = Connections(
+            min(config.limits.connections, spare_files - guests),
+            config.limits.buffered_bytes,
+            self.backend.events,
+        )
 
     async def start(self) -> None:
         """Recover, join the cluster, and listen for clients."""
@@ -155,7 +161,9 @@ class Server:
         await self.backend.stop()
         await self.node.stop()
 
-    def _report(self) -> messages.Report:
+    def report(self, for_admin: bool = False) -> messages.Report:
+        """The state of the replica. Only an administrator is told of refused logins."""
+        statistics = self.backend.statistics
         status = self.backend.status()
         machine = self.backend.machine
         transport = self.node.transport
@@ -184,7 +192,20 @@ class Server:
             digest=machine.digest,
             scrub=self.backend.scrub_status(),
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
+            writes=statistics.writes,
+            reads=statistics.reads,
+            write_latency=_latency(statistics.write_latency),
+            read_latency=_latency(statistics.read_latency),
+            events=[
+                event
+                for event in self.backend.events.recent()
+                if for_admin or event.kind is not messages.EventKind.LOGIN
+            ],
         )
+
+
+def _latency(histogram: Histogram) -> messages.Latency:
+    return messages.Latency(histogram.count, histogram.sum_s)
 
 
 def load_tls(config: Config) -> ReplicaTls | None:

@@ -1,0 +1,76 @@
+"""The HTTP port of a replica: /metrics, /livez and /readyz.
+
+It has neither TLS nor authentication, so that any probe can use it. It therefore changes nothing,
+and shows only numbers and the names of the replicas. It runs in the replica's event loop, so a
+replica that hangs does not answer.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+from collections.abc import AsyncIterator
+
+from aiohttp import web
+from prometheus_client.exposition import choose_encoder
+
+from quorate.runtime.event_loop import listen
+from quorate.service.config import Address
+from quorate.service.server.metrics import registry_of
+from quorate.service.server.replica import Server
+
+log = logging.getLogger(__name__)
+
+CONNECTIONS_MAX = 32
+"""Beyond these, the oldest are closed: the replica needs its file descriptors for its data."""
+SHUTDOWN_S = 0.1
+
+
+def application(server: Server) -> web.Application:
+    """The pages of a running replica."""
+    registry = registry_of(server)
+
+    async def metrics(request: web.Request) -> web.Response:
+        encode, content_type = choose_encoder(request.headers.get("Accept", ""))
+        return web.Response(body=encode(registry), headers={"Content-Type": content_type})
+
+    async def livez(request: web.Request) -> web.Response:
+        return web.Response(text="ok\n")
+
+    async def readyz(request: web.Request) -> web.Response:
+        if reason := server.backend.unready_reason():
+            return web.Response(text=f"{reason}\n", status=503)
+        return web.Response(text="ok\n")
+
+    app = web.Application()
+    app.add_routes(
+        [web.get("/metrics", metrics), web.get("/livez", livez), web.get("/readyz", readyz)]
+    )
+    return app
+
+
+@contextlib.asynccontextmanager
+async def serving(server: Server, address: Address) -> AsyncIterator[None]:
+    """Serve the pages during the block. A port that is taken is logged, and stops no replica."""
+    # aiohttp logs a traceback for each malformed request, which anybody can send.
+    silent = logging.Logger(__name__, logging.CRITICAL)
+    runner = web.AppRunner(
+        application(server), access_log=None, logger=silent, shutdown_timeout=SHUTDOWN_S
+    )
+    await runner.setup()
+
+    def accept() -> asyncio.BaseProtocol:
+        assert runner.server is not None
+        for oldest in runner.server.connections[:-CONNECTIONS_MAX]:
+            if oldest.transport is not None:
+                oldest.transport.abort()
+        return runner.server()
+
+    async with contextlib.AsyncExitStack() as stack:
+        stack.push_async_callback(runner.cleanup)
+        try:
+            stack.callback((await listen(accept, *address)).close)
+        except OSError as error:
+            log.error("no metrics are served: %s; change `http` in [listen]", error)
+        yield

@@ -1,0 +1,56 @@
+"""The lines that a replica's process writes to stderr, as text or JSON."""
+
+from __future__ import annotations
+
+import logging
+from datetime import UTC, datetime
+
+import msgspec
+
+from quorate.service.config import Log
+
+
+def configure_logging(settings: Log, node: str) -> None:
+    """Send the log to stderr. Other libraries log only their warnings and errors."""
+    handler = logging.StreamHandler()
+    handler.setFormatter(JsonFormatter(node) if settings.format == "json" else TextFormatter(node))
+    logging.basicConfig(handlers=[handler])
+    logging.getLogger("quorate").setLevel(settings.level.upper())
+
+
+class TextFormatter(logging.Formatter):
+    """Lines for people: time, level, replica and message."""
+
+    def __init__(self, node: str) -> None:
+        super().__init__()
+        self._node = node
+
+    def format(self, record: logging.LogRecord) -> str:
+        return f"{_time_of(record)} {record.levelname} {self._node}: {super().format(record)}"
+
+
+class JsonFormatter(logging.Formatter):
+    """One JSON object in each line."""
+
+    def __init__(self, node: str) -> None:
+        super().__init__()
+        self._node = node
+
+    def format(self, record: logging.LogRecord) -> str:
+        fields = {
+            "time": _time_of(record),
+            "level": record.levelname.lower(),
+            "node": self._node,
+            "logger": record.name,
+            "message": record.getMessage(),
+        }
+        if event := getattr(record, "event", None):
+            fields["event"] = event
+        if record.exc_info:
+            fields["exception"] = self.formatException(record.exc_info)
+        return msgspec.json.encode(fields).decode()
+
+
+def _time_of(record: logging.LogRecord) -> str:
+    moment = datetime.fromtimestamp(record.created, UTC)
+    return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")

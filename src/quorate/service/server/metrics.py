@@ -1,0 +1,188 @@
+"""The metrics of a replica for Prometheus, named like those of etcd where both have them.
+
+They are read from the replica's own counters at each scrape, so no request pays for them. Labels
+come from fixed sets and from the names of members: no metric reveals a key, a user or a token.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from itertools import accumulate
+
+from prometheus_client import CollectorRegistry, PlatformCollector, ProcessCollector
+from prometheus_client.core import (
+    CounterMetricFamily,
+    GaugeMetricFamily,
+    HistogramMetricFamily,
+    Metric,
+)
+from prometheus_client.registry import Collector
+
+from quorate._util.histogram import BOUNDS_S, Histogram
+from quorate.service.api.messages import EventKind, MemberRole, Report
+from quorate.service.server.replica import Server
+
+PREFIX = "quorate_"
+
+
+def registry_of(server: Server) -> CollectorRegistry:
+    """A registry with the metrics of a replica and of its process."""
+    registry = CollectorRegistry()
+    registry.register(ReplicaCollector(server))
+    ProcessCollector(registry=registry)
+    PlatformCollector(registry=registry)
+    return registry
+
+
+class ReplicaCollector(Collector):
+    """Reads the metrics of a running replica. It must be called in the replica's event loop."""
+
+    def __init__(self, server: Server) -> None:
+        self._server = server
+        self._backend = server.backend
+        self._statistics = server.backend.statistics
+        self._events = server.backend.events
+
+    def collect(self) -> Iterator[Metric]:
+        report = self._server.report()
+        yield from self._membership(report)
+        yield from self._requests(report)
+        yield from self._store(report)
+        yield from self._disk(report)
+        yield from self._network(report)
+
+    def _membership(self, report: Report) -> Iterator[Metric]:
+        labels = {"cluster_name": report.cluster, "replica": report.node, "version": report.version}
+        info = GaugeMetricFamily(
+            PREFIX + "server_info", "Always 1; its labels name the replica.", labels=list(labels)
+        )
+        info.add_metric(list(labels.values()), 1)
+        yield info
+        yield _gauge("server_has_leader", "Whether it knows a leader.", bool(report.leader))
+        yield _gauge("server_is_leader", "Whether it is the leader.", report.leads)
+        yield _gauge(
+            "server_is_learner",
+            "Whether it is a member without a vote.",
+            report.members.get(report.node) is MemberRole.LEARNER,
+        )
+        yield _gauge(
+            "server_voters",
+            "The members that have a vote.",
+            sum(role is MemberRole.VOTER for role in report.members.values()),
+        )
+        yield _counter(
+            "server_leader_changes_seen_total",
+            "The leaders that it has seen, including the first.",
+            self._statistics.leader_changes,
+        )
+        yield _counters(
+            "server_events_total",
+            "Events, including those left out of the log.",
+            "kind",
+            {kind.value: self._events.count(kind) for kind in EventKind},
+        )
+
+    def _requests(self, report: Report) -> Iterator[Metric]:
+        statistics = self._statistics
+        yield _counter(
+            "server_proposals_committed_total", "Log entries known to be decided.", report.decided
+        )
+        yield _counter("server_proposals_applied_total", "Log entries applied.", report.applied)
+        yield _gauge(
+            "server_proposals_pending",
+            "Batches of writes that wait for a decision.",
+            self._backend.pending_writes,
+        )
+        yield _counter(
+            "server_proposals_failed_total",
+            "Batches of writes given up as it lost the lead.",
+            statistics.failed_writes,
+        )
+        yield _counters(
+            "server_requests_total",
+            "Reads and writes accepted from clients.",
+            "type",
+            {"read": report.reads, "write": report.writes},
+        )
+        yield _histogram(
+            "server_write_duration_seconds",
+            "The time from proposing writes to applying them.",
+            statistics.write_latency,
+        )
+        yield _histogram(
+            "server_read_duration_seconds",
+            "The time to confirm the leadership for reads.",
+            statistics.read_latency,
+        )
+        yield _counter(
+            "auth_refused_logins_total",
+            "Requests refused for a missing or invalid credential.",
+            self._events.count(EventKind.LOGIN),
+        )
+
+    def _store(self, report: Report) -> Iterator[Metric]:
+        machine = self._backend.machine
+        yield _gauge("store_size_bytes", "Memory for keys, values and leases.", machine.used_bytes)
+        yield _gauge("store_quota_bytes", "The limit of that memory.", machine.quota_bytes)
+        yield _gauge("store_keys", "Keys, including those of locks and jobs.", report.keys)
+        yield _gauge("store_leases", "Leases.", len(machine.leases))
+        yield _gauge("store_watchers", "Open watches.", self._backend.watches)
+        yield _gauge("store_revision", "The revision of the store.", report.revision)
+        yield _gauge(
+            "store_diverged", "Whether the stores of the replicas differ.", bool(report.warning)
+        )
+
+    def _disk(self, report: Report) -> Iterator[Metric]:
+        yield _histogram(
+            "disk_wal_fsync_duration_seconds",
+            "The time to write and fsync the log.",
+            self._statistics.fsyncs,
+        )
+        yield _gauge("disk_wal_size_bytes", "The size of the log.", self._server.node.log_bytes)
+        yield _gauge("disk_free_bytes", "Free space for its data.", report.disk_free)
+        yield _gauge(
+            "disk_damaged_files",
+            "Files that are damaged, or were in the last hour.",
+            len(report.scrub.damaged) + len(report.scrub.repaired),
+        )
+
+    def _network(self, report: Report) -> Iterator[Metric]:
+        yield _gauge("network_client_connections", "Connected clients.", report.clients)
+        yield _gauge("network_client_connections_max", "Their limit.", report.clients_max)
+        peers = GaugeMetricFamily(
+            PREFIX + "network_active_peers", "Whether it is linked to a member.", labels=["peer"]
+        )
+        for peer in sorted(report.members.keys() - {report.node}):
+            peers.add_metric([peer], peer in report.linked)
+        yield peers
+        yield _counters(
+            "network_peer_sent_messages_total", "Messages sent to replicas.", "type", report.sent
+        )
+        expiry = GaugeMetricFamily(
+            PREFIX + "tls_certificate_expiry_timestamp_seconds",
+            "When its certificate or a CA expires. Absent without TLS.",
+        )
+        if report.certificate_expires:
+            expiry.add_metric([], report.certificate_expires)
+        yield expiry
+
+
+def _gauge(name: str, description: str, value: float) -> Metric:
+    return GaugeMetricFamily(PREFIX + name, description, value)
+
+
+def _counter(name: str, description: str, value: float) -> Metric:
+    return CounterMetricFamily(PREFIX + name, description, value)
+
+
+def _counters(name: str, description: str, label: str, values: Mapping[str, int]) -> Metric:
+    family = CounterMetricFamily(PREFIX + name, description, labels=[label])
+    for key, value in sorted(values.items()):
+        family.add_metric([key], value)
+    return family
+
+
+def _histogram(name: str, description: str, histogram: Histogram) -> Metric:
+    bounds = [*map(str, BOUNDS_S), "+Inf"]
+    buckets = list(zip(bounds, accumulate(histogram.counts), strict=True))
+    return HistogramMetricFamily(PREFIX + name, description, buckets, histogram.sum_s)
