@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import contextlib
 import sys
-import threading
-import webbrowser
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from quorate._util import terminal
+from quorate._util import local_page, terminal
 from quorate.errors import UsageError
 from quorate.kernel import Header, messages_of
 from quorate.workbench import display
@@ -80,8 +78,8 @@ def play_command(
             print(server.url)
             terminal.warn("The playground is open at this address. Ctrl-C ends it.")
         sys.stdout.flush()
-        if not no_browser:  # some browsers do not return until they are closed
-            threading.Thread(target=webbrowser.open, args=(server.url,), daemon=True).start()
+        if not no_browser:
+            local_page.open_in_browser(server.url)
         server.serve_forever()
     return 0
 

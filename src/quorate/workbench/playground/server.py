@@ -7,24 +7,19 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
+from quorate._util import local_page
 from quorate.workbench.playground.api import Playground
 from quorate.workbench.playground.links import RUN_MAX_BYTES
 
 STATIC = Path(__file__).with_name("static")
-TYPES = {
-    ".html": "text/html",
-    ".css": "text/css",
-    ".js": "text/javascript",
-    ".svg": "image/svg+xml",
-}
 
 
 class PlaygroundServer(ThreadingHTTPServer):
     """An HTTP server on 127.0.0.1. Port 0 picks a free one."""
 
     def __init__(self, playground: Playground, port: int = 0) -> None:
-        super().__init__(("127.0.0.1", port), _Handler)
-        self.url = f"http://127.0.0.1:{self.server_port}/"
+        super().__init__((local_page.HOST, port), _Handler)
+        self.url = f"http://{local_page.HOST}:{self.server_port}/"
         self._playground = playground
         self._lock = threading.Lock()
 
@@ -38,14 +33,13 @@ class _Handler(BaseHTTPRequestHandler):
     server: PlaygroundServer
 
     def do_GET(self) -> None:
-        files = {f"/{file.name}": file for file in STATIC.iterdir() if file.suffix in TYPES}
-        file = files.get("/index.html" if self.path == "/" else self.path)
+        file = local_page.find_file(STATIC, self.path.removeprefix("/"))
         if not self._is_from_the_page():
             self.send_error(HTTPStatus.FORBIDDEN)
         elif file is None:
             self.send_error(HTTPStatus.NOT_FOUND)
         else:
-            self._reply(TYPES[file.suffix], file.read_bytes())
+            self._reply(local_page.CONTENT_TYPES[file.suffix], file.read_bytes())
 
     def do_POST(self) -> None:
         length = self.headers.get("Content-Length", "")
@@ -60,19 +54,14 @@ class _Handler(BaseHTTPRequestHandler):
             self._reply("application/json", self.server.call(self.rfile.read(int(length))))
 
     def _is_from_the_page(self) -> bool:
-        """False for scripts of other sites, also if their name resolves to 127.0.0.1."""
-        host = self.headers.get("Host", "")
-        own = f"http://{host}"
-        is_loopback = host.partition(":")[0] in ("127.0.0.1", "localhost")
-        return is_loopback and self.headers.get("Origin", own) == own
+        return local_page.is_same_origin(self.headers.get("Host", ""), self.headers.get("Origin"))
 
     def _reply(self, content_type: str, body: bytes) -> None:
         self.send_response(HTTPStatus.OK)
         self.send_header("Content-Type", f"{content_type}; charset=utf-8")
         self.send_header("Content-Length", str(len(body)))
-        self.send_header("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'")
-        self.send_header("X-Content-Type-Options", "nosniff")
-        self.send_header("Cache-Control", "no-cache")
+        for name, value in local_page.HEADERS.items():
+            self.send_header(name, value)
         self.end_headers()
         self.wfile.write(body)
 

@@ -1,0 +1,64 @@
+"""The rules for a page that is served on the loopback interface, and a way to open it."""
+
+from __future__ import annotations
+
+import contextlib
+import html
+import tempfile
+import threading
+import webbrowser
+from collections.abc import Iterator
+from pathlib import Path
+
+HOST = "127.0.0.1"
+CONTENT_TYPES = {
+    ".html": "text/html",
+    ".css": "text/css",
+    ".js": "text/javascript",
+    ".svg": "image/svg+xml",
+}
+HEADERS = {
+    # With trusted types required and none defined, the browser refuses all uses of innerHTML.
+    "Content-Security-Policy": (
+        "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+        "require-trusted-types-for 'script'"
+    ),
+    "X-Content-Type-Options": "nosniff",
+    "Referrer-Policy": "same-origin",
+    "Cache-Control": "no-store",
+}
+"""The headers of each response."""
+
+
+def find_file(folder: Path, name: str) -> Path | None:
+    """The file of a page that has this name, if any. The empty name stands for index.html."""
+    files = {file.name: file for file in folder.iterdir() if file.suffix in CONTENT_TYPES}
+    return files.get(name or "index.html")
+
+
+def is_same_origin(host: str, origin: str | None) -> bool:
+    """Whether a request with these Host and Origin headers may come from the page itself.
+
+    It is false for scripts of other sites, also if their name resolves to 127.0.0.1. Any port is
+    accepted, so that the page can be reached through a tunnel.
+    """
+    is_loopback = host.partition(":")[0] in (HOST, "localhost")
+    return is_loopback and origin in (None, f"http://{host}")
+
+
+def open_in_browser(url: str) -> None:
+    """Open an address in the user's browser, and return at once."""
+    # Some browsers do not return until they are closed.
+    threading.Thread(target=webbrowser.open, args=(url,), daemon=True).start()
+
+
+@contextlib.contextmanager
+def private_redirect(url: str) -> Iterator[str]:
+    """The address of a temporary file that leads to `url`, and that only this user can read.
+
+    A browser gets its address as an argument, which every user can see in the process list.
+    """
+    with tempfile.NamedTemporaryFile("w", prefix="quorate-", suffix=".html") as file:
+        file.write(f'<meta http-equiv="refresh" content="0; url={html.escape(url)}">')
+        file.flush()
+        yield Path(file.name).as_uri()
