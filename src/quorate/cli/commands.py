@@ -44,6 +44,11 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Show the status of each replica.",
             ["quorate status --endpoints host1,host2,host3"],
         ),
+        "ui": Command(
+            f"{SERVICE}.ui:ui_command",
+            "Open a live dashboard in the browser.",
+            ["quorate ui", "quorate ui --endpoints ./quorate-data --port 7400 --no-browser"],
+        ),
         "put": Command(
             f"{SERVICE}.keys:put_command",
             "Set a key to a value.",

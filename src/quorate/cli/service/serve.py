@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import contextlib
+import importlib.util
 import os
 import shlex
 import shutil
 import signal
 import sys
 import threading
+from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Any
@@ -81,9 +83,10 @@ def up_command(
     supervisor = Supervisor(directory, files, options=options)
     try:
         supervisor.spawn()
-        if supervisor.wait_for_leader(cancel=stopping) is not None:
-            _announce(supervisor)
-        _keep_running(supervisor, stopping)
+        with _dashboard(directory) as dashboard:
+            if supervisor.wait_for_leader(cancel=stopping) is not None:
+                _announce(supervisor, dashboard)
+            _keep_running(supervisor, stopping)
     finally:
         supervisor.stop()
 
@@ -160,8 +163,20 @@ def _stop_signal() -> threading.Event:
     return event
 
 
-def _announce(supervisor: Supervisor) -> None:
-    """Print the addresses of the replicas, and commands to try."""
+@contextlib.contextmanager
+def _dashboard(directory: Path) -> Iterator[str]:
+    """Serve the dashboard during a `with` block. Yields its address, or how to get it."""
+    if importlib.util.find_spec("aiohttp") is None:
+        yield "not installed; pip install 'quorate[server]' adds it"
+        return
+    from quorate.service.dashboard.server import DashboardServer
+
+    with DashboardServer(directory) as server:
+        yield server.url
+
+
+def _announce(supervisor: Supervisor, dashboard: str) -> None:
+    """Print the addresses of the replicas and the dashboard, and commands to try."""
     count = len(supervisor.processes) - len(supervisor.exited())
     print(f"{count} replicas are up; their data and logs are in {supervisor.directory}/")
     for node, process in supervisor.processes.items():
@@ -174,6 +189,7 @@ def _announce(supervisor: Supervisor) -> None:
         endpoints = str((supervisor.directory / CONNECTION_FILE).resolve())
     else:
         endpoints = ",".join(supervisor.addresses.values())
+    print(f"Dashboard: {dashboard}")
     print("Try, in another terminal:")
     print(f"  export QUORATE={shlex.quote(endpoints)}")
     for arguments in ("put colour green", "get colour", "status"):

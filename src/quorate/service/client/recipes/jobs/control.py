@@ -32,18 +32,22 @@ class JobControl:
 
     async def statuses(self) -> list[JobStatus]:
         """The jobs that the user may see, sorted by name."""
+        return [status for status, _ in await self.histories(1)]
+
+    async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
+        """The same, each with up to `limit` of its latest records, newest first."""
         values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
         queues = await list_queues(self._store, self._timeout)
         holders = {entry.lock: entry for entry in queues if entry.holds}
         folders = Counter(key[: key.rindex(b"/") + 1] for key in values)
-        statuses = []
+        histories = []
         for key, value in values.items():
             if key.endswith(b"/state"):
                 state = decode_state(value)
                 keys = JobKeys(self._store, state.name)
-                latest = keys.records_in(values, 1)
-                statuses.append(_status(state, folders[keys.workers], holders, latest))
-        return sorted(statuses, key=lambda status: status.name)
+                latest = keys.records_in(values, limit)
+                histories.append((_status(state, folders[keys.workers], holders, latest), latest))
+        return sorted(histories, key=lambda history: history[0].name)
 
     async def records(self, job: str) -> list[RunRecord]:
         """The latest records of a job, newest first."""

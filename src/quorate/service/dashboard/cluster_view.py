@@ -1,0 +1,81 @@
+"""The part of the dashboard that comes from the reports of the replicas, and needs no leader."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from quorate.errors import UsageError
+from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenticated
+from quorate.service.api.messages import MemberRole, Report
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.rpc.admin import ReplicaStatus, survey_cluster
+from quorate.service.config import is_path
+from quorate.service.location import Where, named_cluster, resolve_credentials, resolve_endpoints
+
+EVENTS_SHOWN = 100
+REFUSALS = (UsageError, IncompatibleVersion, TlsError, Unauthenticated)
+"""The errors of replicas that do answer."""
+
+
+class ClusterView:
+    """Asks all replicas for their status. It remembers their names for when they do not answer."""
+
+    def __init__(self, where: Where, client: AsyncClient) -> None:
+        self._where = where
+        self._client = client
+        self._names: dict[str, str] = {}
+
+    async def read(self) -> dict[str, Any]:
+        """The replicas, their leader, and their warnings and events."""
+        endpoints = resolve_endpoints(self._where)
+        folder = next(filter(is_path, endpoints), "")
+        if folder:
+            await self._client.info()  # starts the process that serves the folder
+        answers = await survey_cluster(
+            endpoints, named_cluster(self._where), credentials=resolve_credentials(self._where)
+        )
+        reports = [answer.report for answer in answers if answer.report]
+        for report in reports:
+            self._names |= {endpoint: node for node, endpoint in report.endpoints.items()}
+        newest = max((report.applied for report in reports), default=0)
+        replicas = [_replica(answer, self._names, newest) for answer in answers]
+        refusals = (str(each.error) for each in answers if isinstance(each.error, REFUSALS))
+        return {
+            "name": folder or next((report.cluster for report in reports), ""),
+            "leader": _leader(reports),
+            "replicas": sorted(replicas, key=lambda replica: replica["node"]),
+            "refusal": next(refusals, ""),
+            "warnings": sorted({report.warning for report in reports if report.warning}),
+            "events": _events(reports),
+        }
+
+
+def _leader(reports: Sequence[Report]) -> str:
+    """The leader, or "". One that is cut off may not know yet that most others follow another."""
+    followers = Counter(report.leader for report in reports)
+    claimants = [report.node for report in reports if report.leads]
+    return max(claimants, key=followers.__getitem__, default="")
+
+
+def _replica(answer: ReplicaStatus, names: Mapping[str, str], newest: int) -> dict[str, Any]:
+    report = answer.report
+    if report is None:
+        node = names.get(answer.endpoint, "")
+        return {"node": node, "endpoint": answer.endpoint, "error": str(answer.error)}
+    is_learner = report.members.get(report.node) is MemberRole.LEARNER
+    return {
+        "node": report.node,
+        "endpoint": answer.endpoint,
+        "role": MemberRole.LEARNER if is_learner else report.role,
+        "lag": newest - report.applied,
+        "revision": report.revision,
+        "clients": report.clients,
+        "disk_free": report.disk_free,
+        "traffic": None,
+    }
+
+
+def _events(reports: Sequence[Report]) -> list[dict[str, Any]]:
+    return []

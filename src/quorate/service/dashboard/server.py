@@ -1,0 +1,62 @@
+"""Serves the dashboard on the loopback interface, in a thread of its own."""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+import socket
+import threading
+from concurrent.futures import Future
+from typing import Self
+
+from aiohttp import web
+
+from quorate._util import local_page
+from quorate.errors import UsageError
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.dashboard.app import create_app
+from quorate.service.location import Where
+
+SHUTDOWN_TIMEOUT_S = 0.1
+
+
+class DashboardServer:
+    """Serves the dashboard of a cluster or folder during a `with` block.
+
+    It is an ordinary client, with the credentials that `where` has, and sends no request unless a
+    page is open. Port 0 picks a free one. `timeout` is the client's, in seconds.
+
+    Attributes:
+        url: The address of the page. It contains a secret, which gives the client's rights.
+    """
+
+    def __init__(self, where: Where, *, port: int = 0, timeout: float = 5.0) -> None:
+        secret = secrets.token_urlsafe(16)
+        self._client = AsyncClient(where, timeout=timeout)
+        self._app = create_app(where, self._client, secret)
+        try:
+            self._socket = socket.create_server((local_page.HOST, port))
+        except OSError as error:
+            raise UsageError(f"cannot listen on port {port}: try --port 0 ({error})") from error
+        self.url = f"http://{local_page.HOST}:{self._socket.getsockname()[1]}/{secret}/"
+        self._stopping = Future[None]()
+        self._thread = threading.Thread(target=lambda: asyncio.run(self._serve()), daemon=True)
+
+    def __enter__(self) -> Self:
+        self._thread.start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._stopping.set_result(None)
+        self._thread.join()
+
+    async def _serve(self) -> None:
+        # An access log would have the secret.
+        runner = web.AppRunner(self._app, access_log=None, shutdown_timeout=SHUTDOWN_TIMEOUT_S)
+        await runner.setup()
+        try:
+            await web.SockSite(runner, self._socket).start()
+            await asyncio.wrap_future(self._stopping)
+        finally:
+            await runner.cleanup()
+            await self._client.close()

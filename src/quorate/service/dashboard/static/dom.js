@@ -1,0 +1,50 @@
+// Builds and updates elements. Texts become text nodes and are never parsed as markup.
+
+const HANDLERS = ["onclick", "oninput"];
+
+export const $ = (selector) => document.querySelector(selector);
+
+const nodesOf = (children) =>
+  children
+    .flat(Infinity)
+    .filter(Boolean)
+    .map((child) => (child instanceof Node ? child : document.createTextNode(child)));
+
+function fill(element, attributes, children) {
+  for (const [name, value] of Object.entries(attributes)) {
+    if (HANDLERS.includes(name)) element[name] = value;
+    else if (value || value === 0) element.setAttribute(name, value);
+  }
+  element.append(...nodesOf(children));
+  return element;
+}
+
+export const html = (tag, attributes = {}, ...children) =>
+  fill(document.createElement(tag), attributes, children);
+
+export const svg = (tag, attributes = {}, ...children) =>
+  fill(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
+
+/** Gives an element new children. It reuses the old ones, so that focus and selection survive. */
+export function render(parent, ...children) {
+  const nodes = nodesOf(children);
+  nodes.forEach((node, index) => {
+    const old = parent.childNodes[index];
+    if (!old) parent.append(node);
+    else if (old.nodeName !== node.nodeName) old.replaceWith(node);
+    else if (old instanceof Element) update(old, node);
+    else if (old.data !== node.data) old.data = node.data;
+  });
+  while (parent.childNodes.length > nodes.length) parent.lastChild.remove();
+}
+
+function update(old, node) {
+  for (const name of old.getAttributeNames()) {
+    if (!node.hasAttribute(name)) old.removeAttribute(name);
+  }
+  for (const { name, value } of node.attributes) {
+    if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  }
+  for (const name of HANDLERS) old[name] = node[name];
+  render(old, [...node.childNodes]);
+}

@@ -1,0 +1,121 @@
+// Jobs, their latest runs, and the buttons that steer them.
+
+import { html, svg } from "./dom.js";
+import * as format from "./format.js";
+import { Panel } from "./panel.js";
+import { badge, code, empty, note, row, table } from "./widgets.js";
+
+const HEADINGS = ["Job", "State", "Recent runs", "Last run", "Next run", ""];
+const TONES = { done: "good", failed: "bad", skipped: "plain" };
+const BAR = { width: 5, step: 8, height: 22, minimum: 7, count: 20 };
+
+export class Jobs extends Panel {
+  #opened = null;
+
+  constructor() {
+    super("jobs", "Jobs");
+  }
+
+  summary(jobs) {
+    const failing = jobs.filter(({ status }) => status.failures).length;
+    return format.plural(jobs.length, "job") + (failing ? `, ${failing} failing` : "");
+  }
+
+  content(jobs) {
+    if (!jobs.length) {
+      return empty("No jobs to show. A job appears once a worker runs it: see ", code("client.cron"), ".");
+    }
+    return table(HEADINGS, jobs.map((job) => this.#rows(job)));
+  }
+
+  #rows({ status, runs, may_control }) {
+    const isOpen = this.#opened === status.name;
+    const onclick = () => {
+      this.#opened = isOpen ? null : status.name;
+      this.draw();
+    };
+    const name = html("button", { class: "disclosure", "aria-expanded": `${isOpen}`, onclick }, status.name);
+    const last = status.last_run;
+    const cells = [
+      [name, note(scheduleOf(status))],
+      [stateOf(status), note(workersOf(status))],
+      bars(runs),
+      last && [`${last.outcome} ${format.relative(last.ended)}`, note(last.reason)],
+      status.next_time && [format.relative(status.next_time), note(format.clock(status.next_time))],
+      this.#buttons(status, may_control),
+    ];
+    const details = html("tr", { class: "details" }, html("td", { colspan: HEADINGS.length }, history(runs)));
+    return [row(cells, { "data-job": status.name }), isOpen && details];
+  }
+
+  #buttons({ name, kind, paused }, mayControl) {
+    const button = (label, action, confirmation) =>
+      html("button", {
+        disabled: !mayControl,
+        title: !mayControl && "This needs the lock right for the name of the job.",
+        onclick: () => this.act(action, { job: name }, confirmation),
+      }, label);
+    const isStopped = kind === "singleton" && paused;
+    return html(
+      "div",
+      { class: "buttons" },
+      !isStopped && button("Run now", "trigger-job", `Asked for a run of ${name}.`),
+      paused ? button("Resume", "resume-job", `Resumed ${name}.`) : button("Pause", "pause-job", `Paused ${name}.`),
+    );
+  }
+}
+
+function scheduleOf({ kind, schedule, tz }) {
+  if (kind === "singleton") return kind;
+  return schedule.startsWith("every") ? schedule : `${schedule} (${tz})`;
+}
+
+function stateOf({ paused, running_since, overdue, workers, failures }) {
+  const states = [
+    paused && badge("paused", "warn"),
+    running_since && (overdue ? badge("overdue", "bad") : badge("running", "accent")),
+    !workers && badge("no worker", "warn"),
+    failures > 0 && badge(failures > 1 ? `failed ${failures}×` : "failed", "bad"),
+  ];
+  return states.some(Boolean) ? states : badge("idle");
+}
+
+function workersOf({ holder, running_since, workers }) {
+  if (holder && running_since) return `on ${format.processName(holder)}`;
+  return workers > 0 && format.plural(workers, "worker");
+}
+
+const secondsTaken = (run) => (run.started ? format.secondsBetween(run.started, run.ended) : 0);
+
+function timeTaken(run) {
+  const seconds = secondsTaken(run);
+  return run.started && (seconds < 1 ? format.milliseconds(seconds) : format.duration(seconds));
+}
+
+/** One bar for each run, the newest on the right. Its height shows how long the run took. */
+function bars(runs) {
+  const longest = Math.max(0.001, ...runs.map(secondsTaken));
+  const places = Array.from({ length: BAR.count }, (_, index) => {
+    const run = runs[index];
+    const height = run ? BAR.minimum + ((BAR.height - BAR.minimum) * secondsTaken(run)) / longest : 3;
+    const box = { x: (BAR.count - 1 - index) * BAR.step, y: BAR.height - height, width: BAR.width, height };
+    const title = run && svg("title", {}, `${format.clock(run.scheduled)}: ${run.outcome}`);
+    return svg("rect", { ...box, rx: 1.5, class: run ? TONES[run.outcome] : "unused" }, title);
+  });
+  return svg("svg", { class: "bars", width: BAR.count * BAR.step, height: BAR.height }, places);
+}
+
+function history(runs) {
+  if (!runs.length) return empty("No run has ended yet.");
+  const rows = runs.map((run) =>
+    row([
+      [format.clock(run.scheduled), run.triggered && " (triggered)", run.count > 1 && ` and ${run.count - 1} more`],
+      badge(run.outcome, TONES[run.outcome]),
+      timeTaken(run),
+      run.attempts && format.plural(run.attempts, "attempt"),
+      run.worker,
+      run.reason,
+    ]),
+  );
+  return table(["Scheduled", "Outcome", "Took", "Attempts", "Worker", "Reason"], rows);
+}

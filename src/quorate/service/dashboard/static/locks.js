@@ -1,0 +1,50 @@
+// Locks and semaphores, each with its holders and its queue of waiters.
+
+import { html } from "./dom.js";
+import * as format from "./format.js";
+import { Panel } from "./panel.js";
+import { badge, code, empty, note } from "./widgets.js";
+
+const WAITERS_SHOWN = 5;
+
+export class Locks extends Panel {
+  constructor() {
+    super("locks", "Locks");
+  }
+
+  summary(locks) {
+    const waiting = locks.reduce((sum, lock) => sum + lock.waiters.length, 0);
+    return `${format.count(locks.length)} held, ${format.plural(waiting, "waiter")}`;
+  }
+
+  content(locks) {
+    if (!locks.length) return empty("No locks to show. Try ", code("quorate lock demo -- sleep 60"), ".");
+    return html("ul", { class: "list" }, locks.map(lockItem));
+  }
+}
+
+function lockItem({ name, holders, waiters }) {
+  const permits = holders[0].process.permits;
+  const others = waiters.length - WAITERS_SHOWN;
+  return html(
+    "li",
+    { class: "lock" },
+    html("div", {}, html("b", {}, name), permits > 1 && note(`${holders.length} of ${permits} permits`)),
+    html(
+      "ol",
+      {},
+      holders.map((entry) => contender(entry, badge("holds", "good"))),
+      waiters.slice(0, WAITERS_SHOWN).map((entry) => contender(entry, badge("waits"))),
+      others > 0 && html("li", {}, note(`and ${format.count(others)} more`)),
+    ),
+  );
+}
+
+const contender = ({ process, token }, state) =>
+  html(
+    "li",
+    { title: `Fencing token ${token}` },
+    state,
+    code(format.processName(process)),
+    note(`asked ${format.relative(process.since)}`),
+  );

@@ -1,0 +1,23 @@
+// Starts the panels, and shows the user's name.
+
+import { Poller } from "./api.js";
+import { Cluster } from "./cluster.js";
+import { $, html, render } from "./dom.js";
+import { Jobs } from "./jobs.js";
+import { Keys } from "./keys.js";
+import { Locks } from "./locks.js";
+
+const USER_INTERVAL_MS = 5000;
+
+const keys = new Keys();
+const panels = [new Jobs(), new Locks(), keys];
+
+const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
+  if (!data) return;
+  const rights = data.admin ? "administrator" : "sees only what its roles allow";
+  render($("#user"), data.name ? [html("b", {}, data.name), ` · ${rights}`] : "Authentication is off");
+  keys.offer(data.readable);
+});
+
+for (const panel of panels) panel.draw();
+for (const source of [new Cluster(), user, ...panels]) source.refresh();

@@ -1,0 +1,74 @@
+// A card that shows one view of the server, and says why if it cannot.
+
+import { Poller, post } from "./api.js";
+import { $, html, render } from "./dom.js";
+import { heading } from "./widgets.js";
+
+const INTERVAL_MS = 2000;
+const TOAST_MS = 6000;
+const REFUSALS = { PERMISSION_DENIED: "Permission denied", UNAUTHENTICATED: "Not authenticated" };
+
+const explain = ({ code, message }) => (code in REFUSALS ? `${REFUSALS[code]}: ${message}` : message);
+
+/**
+ * A subclass names its view, which is also the id of its section, and implements `content(data)`.
+ * It may implement `summary(data)`, `controls()` and `parameters()`.
+ */
+export class Panel {
+  #data;
+  #error;
+
+  constructor(view, title) {
+    this.title = title;
+    this.element = $(`#${view}`);
+    this.poller = new Poller(view, INTERVAL_MS, (answer) => this.#show(answer), () => this.parameters());
+  }
+
+  parameters() {
+    return {};
+  }
+
+  summary() {}
+
+  controls() {}
+
+  refresh() {
+    return this.poller.refresh();
+  }
+
+  draw() {
+    const data = this.#data;
+    const error = this.#error;
+    const problem = error && (data ? `Not up to date: ${error.message}` : explain(error));
+    render(
+      this.element,
+      heading(this.title, html("small", {}, data && this.summary(data)), this.controls()),
+      html("p", { class: "problem" }, problem),
+      html("div", { class: error ? "content stale" : "content" }, data && this.content(data)),
+    );
+  }
+
+  /** Carries out an action of the server, and tells the user how it went. */
+  async act(action, body, confirmation) {
+    const { error } = await post(action, body);
+    toast(error ? explain(error) : confirmation, error ? "bad" : "good");
+    await this.refresh();
+  }
+
+  #show({ data, error }) {
+    // During an outage the last answer is still useful. After a refusal it must go.
+    if (!error || error.code in REFUSALS) this.#data = data;
+    this.#error = error;
+    this.draw();
+  }
+}
+
+let toastTimer;
+
+function toast(text, tone) {
+  const element = $("#toast");
+  element.className = tone;
+  element.textContent = text;
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => element.replaceChildren(), TOAST_MS);
+}

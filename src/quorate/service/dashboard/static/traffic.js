@@ -1,0 +1,65 @@
+// Throughput and latency, from the differences between the counters of the replicas.
+
+import { SPAN_MAX_S, chart } from "./chart.js";
+import { $, render } from "./dom.js";
+import * as format from "./format.js";
+
+const KINDS = ["writes", "reads"];
+const GAP_S = 10;
+
+export class Traffic {
+  #previous = { time: -Infinity, replicas: [] };
+  #rates = [];
+  #latencies = [];
+
+  /** Adds a point to each chart. */
+  add(replicas) {
+    const time = Date.now() / 1000;
+    const elapsed = time - this.#previous.time;
+    const rate = { time };
+    const latency = { time };
+    for (const kind of KINDS) {
+      // A hidden page asks nothing, and a mean over all that time would mislead.
+      const growth = elapsed < GAP_S ? growthOf(kind, this.#previous.replicas, replicas) : null;
+      rate[kind] = growth && growth.count / elapsed;
+      latency[kind] = growth?.timed ? growth.seconds / growth.timed : null;
+    }
+    const isRecent = (point) => point.time >= time - SPAN_MAX_S;
+    this.#rates = [...this.#rates.filter(isRecent), rate];
+    this.#latencies = [...this.#latencies.filter(isRecent), latency];
+    this.#previous = { time, replicas };
+    this.draw();
+  }
+
+  draw() {
+    render($("#throughput"), chart({
+      title: "Throughput",
+      unit: "per second",
+      points: this.#rates,
+      series: KINDS,
+      label: format.count,
+      floor: 10,
+    }));
+    render($("#latency"), chart({
+      title: "Latency",
+      unit: "mean",
+      points: this.#latencies,
+      series: KINDS,
+      label: format.milliseconds,
+      floor: 0.002,
+    }));
+  }
+}
+
+/** The sum over the replicas that answered twice and did not restart; null if there is none. */
+function growthOf(kind, before, after) {
+  let sum = null;
+  for (const replica of after) {
+    const old = before.find(({ endpoint }) => endpoint === replica.endpoint)?.traffic?.[kind];
+    const present = replica.traffic?.[kind];
+    if (!old || !present || present.count < old.count) continue;
+    sum ??= { count: 0, timed: 0, seconds: 0 };
+    for (const field in sum) sum[field] += present[field] - old[field];
+  }
+  return sum;
+}

@@ -1,0 +1,24 @@
+// The parts that several panels use.
+
+import { html } from "./dom.js";
+
+/** A word on a coloured ground. The tone is "good", "warn", "bad", "accent" or "plain". */
+export const badge = (text, tone = "plain") => html("span", { class: `badge ${tone}` }, text);
+
+export const heading = (title, ...extras) =>
+  html("div", { class: "heading" }, html("h2", {}, title), extras);
+
+export const note = (...content) => html("small", {}, content);
+
+export const code = (text) => html("code", {}, text);
+
+export const empty = (...content) => html("p", { class: "empty" }, content);
+
+/** A table. `rows` are made by `row`. On a narrow screen, each row becomes a block. */
+export function table(headings, rows) {
+  const head = html("tr", {}, headings.map((text) => html("th", {}, text)));
+  return html("table", {}, html("thead", {}, head), html("tbody", {}, rows));
+}
+
+export const row = (cells, attributes = {}) =>
+  html("tr", attributes, cells.map((cell) => html("td", {}, cell)));

@@ -1,0 +1,117 @@
+"""What the panels of the dashboard read from the store, and what their buttons do.
+
+A new panel needs an entry in `VIEWS`, a section with that id in static/index.html, and a subclass
+of `Panel` (static/panel.js) in the list of static/main.js.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Mapping
+from itertools import groupby
+from typing import Any
+from urllib.parse import quote, unquote_to_bytes
+
+from quorate.service.api.items import Item
+from quorate.service.api.values import prefix_end
+from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.recipes.jobs.control import JobControl
+from quorate.service.client.recipes.lock_queue import QueueEntry
+
+RUNS_SHOWN = 20
+KEYS_PER_PAGE = 50
+VALUE_BYTES_SHOWN = 1000
+
+Query = Mapping[str, str]
+View = Callable[[AsyncClient, Query], Awaitable[object]]
+"""Returns what a panel shows, as anything that msgspec can encode."""
+
+
+async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
+    """The client's user, and the prefixes at which it can begin to browse."""
+    me = await client.users.whoami()
+    readable = [] if me.admin else [_key(prefix) for prefix in me.read if prefix]
+    return {"name": me.user, "admin": me.admin, "readable": readable}
+
+
+async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """The jobs with their latest runs. `may_control` only greys out buttons: replicas decide."""
+    me = await client.users.whoami()
+    histories = await JobControl(channel_of(client), None).histories(RUNS_SHOWN)
+    return [
+        {"status": status, "runs": runs, "may_control": me.admin or status.name.startswith(me.lock)}
+        for status, runs in histories
+    ]
+
+
+async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
+    """The locks that are held, with their holders and waiters."""
+    queues = groupby(await client.locks(), key=lambda entry: entry.lock)
+    return [_lock(name, list(entries)) for name, entries in queues]
+
+
+async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:
+    """A page of the keys below `prefix`, from `start` on. Both are percent-encoded.
+
+    Keys with a further slash are shown as one folder, however many there are.
+    """
+    prefix = unquote_to_bytes(query.get("prefix", ""))
+    total = await client.count(prefix=prefix)
+    cursor = max(prefix, unquote_to_bytes(query.get("start", "")))
+    end = prefix_end(prefix)
+    entries: list[dict[str, Any]] = []
+    while len(entries) <= KEYS_PER_PAGE and (not end or cursor < end):
+        items = await client.range(cursor, end, limit=KEYS_PER_PAGE + 1 - len(entries))
+        if not items:
+            break
+        for item in items:
+            if item.key >= cursor:
+                entry, cursor = _entry(item, prefix)
+                entries.append(entry)
+    following = entries[KEYS_PER_PAGE]["key"]["quoted"] if len(entries) > KEYS_PER_PAGE else None
+    return {"total": total, "entries": entries[:KEYS_PER_PAGE], "next": following}
+
+
+VIEWS: dict[str, View] = {"user": user, "jobs": jobs, "locks": locks, "keys": keys}
+JOB_ACTIONS: dict[str, Callable[[AsyncClient, str], Awaitable[None]]] = {
+    "trigger-job": AsyncClient.trigger_job,
+    "pause-job": AsyncClient.pause_job,
+    "resume-job": AsyncClient.resume_job,
+}
+
+
+def _lock(name: str, entries: list[QueueEntry]) -> dict[str, Any]:
+    holders: list[object] = []
+    waiters: list[object] = []
+    for entry in entries:
+        # JavaScript would round a token of 64 bits.
+        contender = {"process": entry.holder, "token": str(entry.token)}
+        (holders if entry.holds else waiters).append(contender)
+    return {"name": name, "holders": holders, "waiters": waiters}
+
+
+def _entry(item: Item, prefix: bytes) -> tuple[dict[str, Any], bytes]:
+    """The line for a key or for its folder, and the first key that the line does not cover."""
+    slash = item.key.find(b"/", len(prefix))
+    if slash >= 0:
+        folder = item.key[: slash + 1]
+        return {"key": _key(folder)}, prefix_end(folder)
+    value = {
+        "text": _printable(item.value[:VALUE_BYTES_SHOWN], keep="\n\t"),
+        "truncated": len(item.value) > VALUE_BYTES_SHOWN,
+        "size": len(item.value),
+        "revision": item.mod_revision,
+        "leased": bool(item.lease),
+    }
+    return {"key": _key(item.key), "value": value}, item.key + b"\0"
+
+
+def _key(key: bytes) -> dict[str, str]:
+    return {"text": _printable(key), "quoted": quote(key)}
+
+
+def _printable(raw: bytes, keep: str = "") -> str:
+    """Bytes as text, with escapes for all that is invisible or could reorder its neighbours."""
+    return "".join(
+        character if character.isprintable() or character in keep else ascii(character)[1:-1]
+        for character in raw.decode(errors="backslashreplace")
+    )
