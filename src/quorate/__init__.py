@@ -75,6 +75,13 @@ if TYPE_CHECKING:
     from quorate.service.client.sync_transaction import Transaction as Transaction
     from quorate.service.client.sync_users import Users as Users
     from quorate.service.client.sync_watch import ChangeStream as ChangeStream
+    from quorate.service.transactions.outbox.inbox import create_inbox as create_inbox
+    from quorate.service.transactions.outbox.inbox import first_time as first_time
+    from quorate.service.transactions.outbox.inbox import prune_inbox as prune_inbox
+    from quorate.service.transactions.outbox.outbox import Outbox as Outbox
+    from quorate.service.transactions.outbox.outbox import create_outbox as create_outbox
+    from quorate.service.transactions.outbox.outbox import prune_outbox as prune_outbox
+    from quorate.service.transactions.outbox.table import OutboxMessage as OutboxMessage
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
@@ -82,6 +89,9 @@ _EXPORTS = {
     "quorate.service.client.fencing.files": ("fence_file",),
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("fence_headers",),
+    "quorate.service.transactions.outbox.inbox": ("create_inbox", "first_time", "prune_inbox"),
+    "quorate.service.transactions.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
+    "quorate.service.transactions.outbox.table": ("OutboxMessage",),
     "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
     "quorate.service.client.recipes.jobs.runs": ("JobRun", "SingletonRun"),
     "quorate.service.client.recipes.jobs.status": (

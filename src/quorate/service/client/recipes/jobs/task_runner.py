@@ -45,6 +45,11 @@ class TaskRunner:
         return not self._specs
 
     @property
+    def wrappers(self) -> list[Wrapper]:
+        """The factories that `add_wrapper` was given."""
+        return self._wrappers
+
+    @property
     def _is_running(self) -> bool:
         return self._stopped is not None and self._pid == current_pid()
 

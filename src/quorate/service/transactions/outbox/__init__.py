@@ -1,0 +1,1 @@
+"""The transactional outbox, its relay, and the inbox on the receiving side."""

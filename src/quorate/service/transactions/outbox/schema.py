@@ -1,0 +1,66 @@
+"""The tables of the outbox and the inbox, and what all writers of them need."""
+
+from __future__ import annotations
+
+import time
+
+from quorate.errors import UsageError
+from quorate.service.client.sql import Dialect, SqlConnection
+
+MESSAGES = "quorate_outbox"
+KEYS = "quorate_outbox_key"
+RECEIPTS = "quorate_inbox"
+
+_SERIAL = {
+    Dialect.POSTGRESQL: "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
+    Dialect.MYSQL: "BIGINT AUTO_INCREMENT PRIMARY KEY",
+    Dialect.SQLITE: "INTEGER PRIMARY KEY AUTOINCREMENT",
+}
+# Names are stored in the form of `storage_name`, which no collation confuses. Times are
+# milliseconds since 1970. The last constraint is an index, in a syntax that all dialects share.
+_COLUMNS = {
+    MESSAGES: """
+        number {serial},
+        id VARCHAR(36) NOT NULL UNIQUE,
+        outbox VARCHAR(250) NOT NULL,
+        key_name VARCHAR(250),
+        message_key {text},
+        payload {text} NOT NULL,
+        created BIGINT NOT NULL,
+        due BIGINT NOT NULL DEFAULT 0,
+        failures INTEGER NOT NULL DEFAULT 0,
+        error {text},
+        UNIQUE (outbox, due, number)
+    """,
+    KEYS: "name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL",
+    RECEIPTS: "name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL",
+}
+
+
+async def create_table(sql: SqlConnection, table: str) -> None:
+    """Create one of the tables, unless it exists."""
+    is_mysql = sql.dialect is Dialect.MYSQL
+    text = "LONGTEXT" if is_mysql else "TEXT"
+    columns = _COLUMNS[table].format(serial=_SERIAL[sql.dialect], text=text)
+    statement = f"CREATE TABLE IF NOT EXISTS {table} ({columns})"
+    if is_mysql:
+        statement += " ENGINE=InnoDB CHARSET=utf8mb4"
+    elif sql.dialect is Dialect.POSTGRESQL:
+        # Workers often start together, and here IF NOT EXISTS fails in a race.
+        take_turns = f"PERFORM pg_advisory_xact_lock(hashtext('{table}'))"
+        statement = f"DO $$ BEGIN {take_turns}; {statement}; END $$"
+    await sql.execute(statement)
+
+
+async def require_transaction(sql: SqlConnection, table: str, call: str) -> None:
+    """Raise UsageError if a write to `table` would be committed at once."""
+    if await sql.in_transaction():
+        return
+    await sql.execute(f"DELETE FROM {table} WHERE 0 = 1")  # many drivers begin at the first write
+    if not await sql.in_transaction():
+        raise UsageError(f"{call} must be part of your transaction, but there is none: begin one")
+
+
+def now_ms() -> int:
+    """The time of day, as the tables store it."""
+    return int(time.time() * 1000)
