@@ -100,3 +100,35 @@ print([wrapper.connection for wrapper in wrappers])
 def test_connections_are_closed_when_a_job_returns_or_raises(tmp_path: Path) -> None:
     assert run_with_django(JOBS, tmp_path) == ["[None, None]"]
     assert {path.name for path in tmp_path.iterdir()} == {"db", "store"}
+
+
+OUTBOX = """
+import queue
+import quorate
+from django.core.management import call_command
+from django.db import connection, transaction
+from quorate.contrib.django import client
+
+for target in ("0002", "0001", "0002"):
+    call_command("migrate", "quorate", target, verbosity=0)
+outbox = quorate.Outbox("orders")
+received = queue.Queue()
+
+@outbox.relay(client, "default", poll=0.01)
+def receive(message):
+    with transaction.atomic():
+        is_new = quorate.first_time(connection, message.id)
+    received.put((message.payload, is_new))
+
+with transaction.atomic():
+    outbox.send(connection, "paid", key="order-7")
+client.start()
+print(*received.get())
+client.close()
+print(connection.cursor().execute("SELECT id FROM quorate_outbox").fetchall())
+"""
+
+
+@pytest.mark.slow
+def test_an_outbox_works_with_the_tables_of_the_migration(tmp_path: Path) -> None:
+    assert run_with_django(OUTBOX, tmp_path) == ["paid True", "[]"]

@@ -1,7 +1,7 @@
 """The Django app. Add `"quorate.contrib.django"` to `INSTALLED_APPS`.
 
-It provides `client`, imports the module `jobs` of each installed app, creates the fence's table,
-and adds the command `manage.py quorate_worker`.
+It provides `client`, imports the module `jobs` of each installed app, creates the tables of the
+fence, the outbox and the inbox, and adds the command `manage.py quorate_worker`.
 """
 
 from __future__ import annotations
