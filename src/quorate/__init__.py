@@ -75,6 +75,11 @@ if TYPE_CHECKING:
     from quorate.service.client.sync_transaction import Transaction as Transaction
     from quorate.service.client.sync_users import Users as Users
     from quorate.service.client.sync_watch import ChangeStream as ChangeStream
+    from quorate.service.transactions.coordinator import Coordinator as Coordinator
+    from quorate.service.transactions.errors import Aborted as Aborted
+    from quorate.service.transactions.errors import Damaged as Damaged
+    from quorate.service.transactions.errors import InDoubt as InDoubt
+    from quorate.service.transactions.errors import Refused as Refused
     from quorate.service.transactions.outbox.inbox import create_inbox as create_inbox
     from quorate.service.transactions.outbox.inbox import first_time as first_time
     from quorate.service.transactions.outbox.inbox import prune_inbox as prune_inbox
@@ -82,6 +87,9 @@ if TYPE_CHECKING:
     from quorate.service.transactions.outbox.outbox import create_outbox as create_outbox
     from quorate.service.transactions.outbox.outbox import prune_outbox as prune_outbox
     from quorate.service.transactions.outbox.table import OutboxMessage as OutboxMessage
+    from quorate.service.transactions.recovery import Outcome as Outcome
+    from quorate.service.transactions.recovery import PreparedBranch as PreparedBranch
+    from quorate.service.transactions.transaction import GlobalTransaction as GlobalTransaction
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
@@ -137,6 +145,10 @@ _EXPORTS = {
     "quorate.service.api.users": ("Identity", "Role", "Token", "User"),
     "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
     "quorate.service.client.sync_users": ("Users",),
+    "quorate.service.transactions.coordinator": ("Coordinator",),
+    "quorate.service.transactions.errors": ("Aborted", "Damaged", "InDoubt", "Refused"),
+    "quorate.service.transactions.recovery": ("Outcome", "PreparedBranch"),
+    "quorate.service.transactions.transaction": ("GlobalTransaction",),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

@@ -17,7 +17,6 @@ class Postgres(Server):
     scheme = "postgresql"
     user = "postgres"
     defaults: ClassVar[dict[str, object]] = {
-        "fsync": "off",  # a killed server loses nothing by this; only a power loss would
         "max_prepared_transactions": 100,
         "shared_buffers": "16MB",
         "dynamic_shared_memory_type": "mmap",  # a killed server leaves nothing in /dev/shm

@@ -57,7 +57,9 @@ LEASED_PREFIXES = b"quorate/locks/", b"quorate/groups/"
 """The prefixes of keys that must be bound to a lease; otherwise a lock might never become free."""
 STATUS_PREFIX = b"quorate/status/"
 """The prefix of the records about outboxes and transactions in doubt."""
-NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/", STATUS_PREFIX
+LANES_PREFIX = b"quorate/lanes/"
+"""The prefix of the decisions of transactions across databases."""
+NAMED_PREFIXES = *LEASED_PREFIXES, b"quorate/jobs/", STATUS_PREFIX, LANES_PREFIX
 """The prefixes that are followed by the quoted name of a lock, group or job."""
 NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 """The names of users and roles."""

@@ -1290,3 +1290,8 @@ class Client:
 def async_client_of(client: Client) -> AsyncClient:
     """The asyncio client behind a blocking one, which has its jobs."""
     return client._client
+
+
+def loop_of(client: Client) -> LoopThread:
+    """The thread that runs a blocking client's coroutines."""
+    return client._loop

@@ -1,0 +1,111 @@
+"""The settings that a database needs in order to keep a prepared transaction."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+POSTGRESQL_MIN = 13
+MARIADB_MIN = (10, 11, 14), (11, 4, 8), (11, 8, 3)
+"""The first release of each maintained series with the fix for MDEV-37141."""
+
+
+@dataclass(frozen=True)
+class Problem:
+    """A reason why a database cannot take part in atomic commit.
+
+    Attributes:
+        setting: The name of the setting, or else "version", "engine" or "database".
+        reason: What could go wrong.
+        remedy: What to change.
+    """
+
+    setting: str
+    reason: str
+    remedy: str
+
+    def __str__(self) -> str:
+        return f"{self.reason}: {self.remedy}"
+
+
+SQLITE = Problem(
+    "database", "SQLite cannot prepare a transaction", "use the outbox, or PostgreSQL or MariaDB"
+)
+
+
+def mysql_problem(version: str) -> Problem:
+    """The refusal of a MySQL server."""
+    return Problem(
+        "database",
+        f"MySQL ({version}) is not supported, because its recovery has not been tested",
+        "use the outbox, or MariaDB or PostgreSQL",
+    )
+
+
+def postgresql_problems(settings: Mapping[str, str]) -> Iterator[Problem]:
+    """The problems of a PostgreSQL server with these settings."""
+    major = int(settings["server_version_num"]) // 10_000
+    if major < POSTGRESQL_MIN:
+        yield Problem(
+            "version", f"PostgreSQL {major} is too old", f"upgrade to {POSTGRESQL_MIN} or later"
+        )
+    if settings["max_prepared_transactions"] == "0":
+        yield Problem(
+            "max_prepared_transactions",
+            "prepared transactions are off",
+            "set max_prepared_transactions to the value of max_connections, and restart PostgreSQL",
+        )
+    if settings["fsync"] != "on":
+        yield Problem("fsync", "a power loss could undo a prepared transaction", "set fsync = on")
+    if settings["in_recovery"] == "true":
+        yield Problem(
+            "database",
+            "this PostgreSQL is a standby, which cannot finish prepared transactions",
+            "connect to the primary",
+        )
+
+
+def mariadb_problems(settings: Mapping[str, str], other_tables: Sequence[str]) -> Iterator[Problem]:
+    """The problems of a MariaDB server with these settings, and these tables outside InnoDB."""
+    version = settings["version"]
+    if "MariaDB" not in version:
+        yield mysql_problem(version)
+        return
+    if not _is_recent(version):
+        releases = ", ".join(".".join(map(str, release)) for release in MARIADB_MIN)
+        yield Problem(
+            "version",
+            f"{version} has known faults in XA transactions (MDEV-37141)",
+            f"upgrade to at least one of {releases}",
+        )
+    if settings["innodb_flush_log_at_trx_commit"] not in ("1", "3"):
+        yield Problem(
+            "innodb_flush_log_at_trx_commit",
+            "a crash could undo a prepared transaction",
+            "set innodb_flush_log_at_trx_commit = 1",
+        )
+    if settings["log_bin"] == "ON" and settings["sync_binlog"] != "1":
+        yield Problem(
+            "sync_binlog",
+            "after a power loss, the binary log could lack a prepared transaction",
+            "set sync_binlog = 1",
+        )
+    if settings.get("wsrep_on") == "ON":
+        yield Problem(
+            "wsrep_on",
+            "Galera does not support XA transactions",
+            "use the outbox, or a server with wsrep_on = OFF",
+        )
+    if other_tables:
+        yield Problem(
+            "engine",
+            f"tables outside InnoDB cannot be prepared ({', '.join(other_tables)})",
+            "convert each with ALTER TABLE … ENGINE = InnoDB",
+        )
+
+
+def _is_recent(version: str) -> bool:
+    release = tuple(map(int, re.findall(r"\d+", version)[:3]))
+    is_fixed = any(release[:2] == first[:2] and release >= first for first in MARIADB_MIN)
+    return is_fixed or release >= MARIADB_MIN[-1]

@@ -1,0 +1,40 @@
+"""Fixtures for the tests of atomic commit."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+
+import pytest
+
+import quorate
+from servers.server import Database
+from service.transactions.commit.accounts import WAIT_MAX_S, Accounts
+
+
+@pytest.fixture(scope="package")
+def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[quorate.LocalCluster]:
+    with quorate.LocalCluster(tmp_path_factory.mktemp("store"), nodes=1, port=0) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def accounts(
+    postgres: Database, mariadb: Database, store: quorate.LocalCluster
+) -> Iterator[Accounts]:
+    """Every test must leave nothing prepared."""
+    with contextlib.ExitStack() as stack:
+        client = stack.enter_context(quorate.Client(store.endpoints, timeout=WAIT_MAX_S))
+        client.delete_range(prefix="")
+        accounts = Accounts(postgres, mariadb, client, stack)
+        yield accounts
+    left = accounts.prepared()
+    for name in left:  # the next test shares the server
+        with contextlib.suppress(Exception):
+            mariadb.sql(f"XA ROLLBACK '{name}'")
+    assert left == []
+
+
+@pytest.fixture
+def coordinator(accounts: Accounts) -> quorate.Coordinator:
+    return accounts.coordinator()
