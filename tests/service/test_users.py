@@ -90,7 +90,7 @@ async def test_the_lock_right_is_enough_for_recipes_and_limits_lists(world: Worl
             async with shop.join_group("shop/web", "me"), shop.semaphore("shop/s", 2):
                 assert await shop.members("shop/web") == ["me"]
                 names = {entry.lock for entry in await shop.locks()}
-                assert names - {"cron/shop/tick"} == {"shop/s"}
+                assert names - {"shop/tick"} == {"shop/s"}
             assert [job.name for job in await shop.jobs()] == ["shop/tick"]
 
             async with root.lock("shop/held"):

@@ -57,7 +57,6 @@ OPERATIONS: list[tuple[Any, set[str]]] = [
     (m.Delete(b"app/", b""), ADMIN),  # it includes the keys of locks
     (m.Put(QUEUE, b"", ttl_ms=9_000, sequential=True), LOCK),
     (m.Put(b"quorate/groups/app%2Fweb/", b"", ttl_ms=9_000, sequential=True), LOCK),
-    (m.Put(b"quorate/locks/cron%2Fapp%2Fx/", b"", ttl_ms=9_000, sequential=True), LOCK),
     (m.Put(b"quorate/locks/app/", b"", ttl_ms=9_000, sequential=True), ADMIN),  # the lock "app"
     (m.Put(QUEUE + b"0", b"", ttl_ms=9_000), ADMIN),
     (m.Delete(QUEUE + b"0"), ADMIN),

@@ -69,7 +69,6 @@ def show_command(
         "since": _time(job.running_since, job.tz),
         "next": _time(job.next_time, job.tz),
         "workers": str(job.workers),
-        "lock": job.lock,
     }
     for label, fact in facts.items():
         if fact:

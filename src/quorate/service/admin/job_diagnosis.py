@@ -32,7 +32,7 @@ def _hanging(job: JobStatus) -> Finding:
         f"{job.holder.pid} since {job.running_since:%Y-%m-%d %H:%M:%S} UTC, and holds up later "
         "runs",
         "restart that process, or let another one take over while it runs on: "
-        f"`quorate locks --break {shlex.quote(job.lock)}`. Give the job a time_limit, and its "
+        f"`quorate locks --break {shlex.quote(job.name)}`. Give the job a time_limit, and its "
         "blocking calls a timeout",
     )
 

@@ -68,8 +68,7 @@ NAME_PATTERN = r"\A\w[\w.@:-]{0,63}\Z"
 def lock_right_prefixes(name_prefix: str) -> list[bytes]:
     """The prefixes of the keys of all locks, groups and jobs whose names begin like this."""
     quoted = quote(name_prefix, safe="").encode()
-    scheduled_jobs = b"quorate/locks/cron%2F"  # the lock of such a job is named cron/NAME
-    return [namespace + quoted for namespace in (*NAMED_PREFIXES, scheduled_jobs)]
+    return [namespace + quoted for namespace in NAMED_PREFIXES]
 
 
 class StrictStruct(

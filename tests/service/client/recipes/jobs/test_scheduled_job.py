@@ -262,4 +262,4 @@ async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
     (run,) = runs
     assert f"{run.scheduled:%S %z}" == "00 +0530"
     assert run.id == time.strftime("report/%Y-%m-%dT%H:%MZ", run.scheduled.utctimetuple())
-    assert run.name == "cron/report"
+    assert run.name == "report"

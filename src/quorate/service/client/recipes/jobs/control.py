@@ -110,8 +110,7 @@ def _status(
     state: JobState, workers: int, holders: Mapping[str, QueueEntry], latest: list[RunRecord]
 ) -> JobStatus:
     definition = state.definition
-    lock = definition.lock_name(state.name)
-    entry = holders.get(lock)
+    entry = holders.get(state.name)
     run = state.run_of(entry.token) if entry else None  # a dead worker's attempt does not count
     attempt = run.attempt if run else None
     next_time = _next_time(state, is_running=attempt is not None)
@@ -122,7 +121,6 @@ def _status(
         tz=definition.tz,
         paused=state.is_paused,
         workers=workers,
-        lock=lock,
         holder=entry.holder if entry else None,
         running_since=as_datetime(attempt.started) if attempt else None,
         overdue=attempt is not None and attempt.is_overdue,

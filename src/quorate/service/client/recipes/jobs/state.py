@@ -67,10 +67,6 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
         """The schedule for people to read; empty for a singleton."""
         return f"every {self.interval_s:.12g} s" if self.interval_s else self.cron
 
-    def lock_name(self, job: str) -> str:
-        """The name of the lock that is held while the function runs."""
-        return job if self.kind is JobKind.SINGLETON else f"cron/{job}"
-
     def pause_s(self, failures: int) -> float:
         """The backoff after so many failures in a row."""
         doubled_s = self.backoff_s * 2.0 ** min(failures - 1, 30)

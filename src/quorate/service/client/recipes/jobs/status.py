@@ -76,8 +76,7 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         tz: The time zone of the schedule.
         paused: Whether `pause_job` is in effect.
         workers: How many processes have the job. One that has died counts until its ttl ends.
-        lock: The name of the job's lock, as `break_lock` takes it.
-        holder: The process that holds that lock, if any.
+        holder: The process that holds the job's lock, which has the same name, if any.
         running_since: When the present attempt started; None if the function is not running.
         overdue: Whether the present attempt has exceeded its time limit or, if it has none, has
             lasted beyond the next scheduled time.
@@ -93,7 +92,6 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
     tz: str
     paused: bool
     workers: int
-    lock: str
     holder: Holder | None
     running_since: datetime | None
     overdue: bool = False

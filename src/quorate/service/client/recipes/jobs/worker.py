@@ -58,7 +58,7 @@ class JobSpec(NamedTuple):
             raise TypeError(f"{name!r} is a generator, so calling it would do nothing")
         if on_failure is not None and not accepts(on_failure, 2):
             raise TypeError(f"the on_failure of {name!r} must take two arguments: run and error")
-        lock = LockSpec(store, definition.lock_name(name), ttl_s)
+        lock = LockSpec(store, name, ttl_s)
         return cls(name, definition, lock, function, on_failure)
 
 
