@@ -34,7 +34,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
     open_ones = 0
     most = 0
 
-    async def status(*_: object) -> messages.Report:
+    async def status(*_: object, **__: object) -> messages.Report:
         nonlocal open_ones, most
         open_ones += 1
         most = max(most, open_ones)
@@ -47,7 +47,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
             client.cron("0 3 * * *", name=f"job {number}")(idle)
         watch = mock.Mock(side_effect=Unavailable("enough"))
         with mock.patch.object(ServiceHandle, "begin_watch", watch):
-            async with client.lifespan():
+            async with client.lifespan(), asyncio.timeout(120):
                 while watch.call_count < 400 or not most or open_ones:
                     await asyncio.sleep(0)
 
