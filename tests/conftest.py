@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
+import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -26,6 +27,13 @@ SEEDS = int(os.environ.get("QUORATE_SEEDS", "0"))
 TRACES = Path(__file__).parent / "golden"
 
 
+def pytest_configure() -> None:
+    """A shell starts background commands with SIGINT ignored. The processes that tests start would
+    inherit that, and a test that presses Ctrl-C would wait forever."""
+    if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+
+
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--rewrite", action="store_true", help="write golden files anew")
 
@@ -34,9 +42,16 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     """Skip tests that only `make nightly` runs."""
     if "QUORATE_SEEDS" in os.environ:
         return
-    later = [item for item in items if item.get_closest_marker("nightly")]
-    config.hook.pytest_deselected(items=later)
-    items[:] = [item for item in items if item not in set(later)]
+    config.hook.pytest_deselected(items=[item for item in items if is_nightly(item)])
+    items[:] = [item for item in items if not is_nightly(item)]
+
+
+def is_nightly(item: pytest.Item) -> bool:
+    """Whether a test is marked `nightly`. With arguments, the mark is for only those cases."""
+    return any(
+        not mark.args or any(item.name.endswith(f"[{case}]") for case in mark.args)
+        for mark in item.iter_markers("nightly")
+    )
 
 
 def pytest_collection_finish() -> None:

@@ -93,6 +93,7 @@ def newest_python(directory: Path) -> str:
     return found or sys.executable
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_newest_python_serves(wheel: Path, tmp_path: Path) -> None:
     """Needs the package index."""

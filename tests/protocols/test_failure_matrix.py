@@ -138,6 +138,7 @@ def test_3pc_survives_every_two_crashes_of_a_run_with_timely_messages() -> None:
             assert end(THREE, one, two, **settings) in ("commits", "aborts"), (one, two)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 @pytest.mark.parametrize("restart_ms", [pytest.param(1, marks=pytest.mark.nightly), LATE_MS])
 def test_3pc_survives_every_two_crashes_of_nodes_that_come_back(restart_ms: int) -> None:

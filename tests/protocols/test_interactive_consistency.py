@@ -100,6 +100,7 @@ def test_the_construction_solves_interactive_consistency() -> None:
     pin("as it was", result, distinct=97_167, transitions=518_257, depth=24)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_construction_on_top_solves_consensus() -> None:
     result = check(build_world("interactive_consistency", "consensus"), reduce=True)

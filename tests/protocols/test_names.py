@@ -66,6 +66,7 @@ ENCODED = {"reconfigurable_paxos"}
 """Protocols that put names into bytes, where they cannot be replaced."""
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("name", [name for name in names() if name not in ENCODED])
 def test_a_node_may_have_the_name_of_a_timer_message_or_instance(name: str) -> None:
     world = msgspec.structs.replace(build_world(name), properties=())

@@ -134,6 +134,7 @@ def test_invalid_settings_are_refused(setting: str) -> None:
 # As a whole.
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_only_started_incarnations_are_trusted_in_every_schedule() -> None:
     result = check(build_world("phi_accrual", "small"))

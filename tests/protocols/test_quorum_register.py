@@ -155,6 +155,7 @@ def test_it_is_atomic_in_every_schedule_of_two_replicas_of_three_votes() -> None
     pin("as it was", result, distinct=10_433, transitions=105_151, depth=21)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("votes", "reading", "writing", "counts"),

@@ -9,7 +9,7 @@ import pytest
 from quorate.testing import FaultKind, run_seed, simulate
 from service.seeded_faults import scenario
 
-SEEDS = 20  # in each part, so that pytest's workers share them; `make nightly` runs 5,000
+SEEDS = 8  # in each part, so that pytest's workers share them; `make nightly` runs 5,000
 
 
 @pytest.mark.slow

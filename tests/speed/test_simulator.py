@@ -14,6 +14,7 @@ from meta.source import ROOT
 COMMAND = [sys.executable, "-m", "benchmarks.speed", "simulate", "--seconds", "0.5"]
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_simulator_is_measured_beside_simpy() -> None:
     data = json.loads(subprocess.check_output([*COMMAND, "--json"], cwd=ROOT))

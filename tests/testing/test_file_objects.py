@@ -52,6 +52,7 @@ def _after_a_power_loss(write: Callable[[Path], object]) -> set[str]:
     return {run(scenario, seed) for seed in SEEDS}
 
 
+@pytest.mark.nightly("_by_descriptor", "_by_relative_path", "_by_copy")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "write",

@@ -114,6 +114,7 @@ def only(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
     return keep
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_mutants_of_every_protocol_are_in_one_table(
     quorate: Quorate, monkeypatch: pytest.MonkeyPatch

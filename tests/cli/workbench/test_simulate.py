@@ -90,6 +90,7 @@ def test_a_run_that_cannot_be_shrunk_is_reported_completely(quorate: Quorate) ->
     assert "Seed 0 violates termination" in out
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_seeds_are_divided_over_all_protocols(quorate: Quorate) -> None:
     code, out, err = quorate("simulate", "--all", "--seeds", len(names()) + 1, "--json")

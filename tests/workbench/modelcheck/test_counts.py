@@ -14,6 +14,7 @@ from quorate.workbench.modelcheck import check
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.nightly("small-settings0-0-expected0")
 @pytest.mark.parametrize(
     ("world", "settings", "crashes", "expected"),
     [

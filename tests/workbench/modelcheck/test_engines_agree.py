@@ -34,7 +34,9 @@ WORLDS = [
         protocol.name,
         name,
         network,
-        marks=[] if network is make().network else [pytest.mark.nightly],
+        marks=[]
+        if network is make().network and name == next(iter(protocol.worlds))
+        else [pytest.mark.nightly],
     )
     for protocol in all_protocols()
     for name, make in protocol.worlds.items()

@@ -54,6 +54,7 @@ def verdicts(result: Result) -> dict[str, str]:
     return {verdict.name: verdict.verdict for verdict in judged}
 
 
+@pytest.mark.nightly("settings1-1-436656-15930")
 @pytest.mark.parametrize(
     ("settings", "crashes", "distinct", "left"),
     [({}, 0, 211_992, 4_910), ({}, 1, 436_656, 15_930), ({"thrifty": True}, 0, 858, 176)],
@@ -299,6 +300,7 @@ def observed() -> tuple[Property, ...]:
     return (*said, *silent, *ended)
 
 
+@pytest.mark.nightly
 @given(rules=PUPPETS, network=st.sampled_from(list(Network)), crashes=st.integers(0, 1))
 def test_random_protocols_get_the_same_verdicts(
     rules: tuple[tuple[Rule, ...], ...], network: Network, crashes: int

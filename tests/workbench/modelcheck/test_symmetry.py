@@ -245,6 +245,7 @@ def mutated() -> dict[str, World]:
     return worlds
 
 
+@pytest.mark.nightly
 def test_symmetry_finds_mutants_in_as_many_steps() -> None:
     caught = set()
     for name, world in mutated().items():

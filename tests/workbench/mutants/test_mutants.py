@@ -34,6 +34,14 @@ def steps_to(mutant: Mutant) -> str:
     return f"{len(violation.trace.records)} steps"
 
 
+@pytest.mark.nightly(
+    "paxos_commit",
+    "ben_or",
+    "reconfigurable_paxos",
+    "lease",
+    "quorum_register",
+    "interactive_consistency",
+)
 @pytest.mark.parametrize("name", sorted({m.protocol for m in EVERY if m.found_by == "check"}))
 def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
     name: str, golden: Callable[[str, str], None]
@@ -110,6 +118,7 @@ FOUND = [m for m in EVERY if (m.protocol, m.name) not in UNFOUND and m.protocol 
 SEEDS = 1_000
 
 
+@pytest.mark.nightly("master_lease-needs_no_lease", "heartbeat-counts_on")
 @pytest.mark.parametrize("mutant", gated(FOUND, lambda mutant: mutant.found_by != "check"))
 def test_a_thousand_seeds_find_every_mutant(mutant: Mutant) -> None:
     assert any(search(each).seed is not None for each in hunts(mutant, shrinks=False))
@@ -119,6 +128,13 @@ SHOWN = [mutant for mutant in FOUND if kind_broken(mutant) is not Kind.SOMETIMES
 """Without mutants that make a state unreachable, which no trace can show."""
 
 
+@pytest.mark.nightly(
+    "phi_accrual-learns_nothing",
+    "views-takes_any_number",
+    "master_lease-holds_on",
+    "lease-without_fencing",
+    "chandy_lamport-channels_reorder",
+)
 @pytest.mark.parametrize("mutant", one_of_each(SHOWN))
 def test_shrunk_traces_are_short(mutant: Mutant) -> None:
     most = LONGER.get((mutant.protocol, mutant.name), STEPS_MAX)

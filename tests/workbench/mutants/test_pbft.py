@@ -16,6 +16,7 @@ SEEDS = 400
 MUTANTS = find_mutants("pbft")
 
 
+@pytest.mark.nightly("believes_guesses", "believes_few")
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
 def test_a_seed_finds_each_mutant(mutant: Mutant) -> None:
     world = mutant.trial()

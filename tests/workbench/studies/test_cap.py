@@ -66,6 +66,7 @@ def test_the_recorded_figures_agree_with_the_lecture() -> None:
     assert [row.is_as_expected(recorded().runs) for row in recorded().rows] == [True] * len(STORES)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_recorded_figures_are_up_to_date() -> None:
     """To update them: quorate lecture cap --json --plot, both to benchmarks/results; make docs."""

@@ -215,6 +215,7 @@ def key_of(row: CostFigure) -> Key:
     return row.protocol, row.participants, row.faults, row.colocated, faster, row.quantity
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_every_cost_of_a_commit_protocol_equals_a_run_by_hand() -> None:
     by_hand = dict(enumerated())
@@ -351,6 +352,7 @@ def test_the_results_file_is_up_to_date() -> None:
 every_protocol = pytest.mark.parametrize("protocol", all_protocols(), ids=lambda p: p.name)
 
 
+@pytest.mark.nightly("paxos_commit", "interactive_consistency", "interactive_generals")
 @pytest.mark.slow
 @every_protocol
 def test_a_protocol_costs_what_its_formula_says_in_every_size(protocol: Protocol) -> None:

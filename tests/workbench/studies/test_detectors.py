@@ -58,6 +58,7 @@ def test_a_suspicion_lasts_until_the_node_is_trusted_again_or_to_the_end() -> No
     ]
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["heartbeat", "swim"])
 def test_the_recorded_figures_are_up_to_date(protocol: str) -> None:

@@ -41,6 +41,16 @@ FIRST = {claim.section: claim.name for claim in reversed(claims())}
 """By section of the lecture."""
 
 
+@pytest.mark.nightly(
+    "consensus",
+    "someone-else-can-take-over",
+    "fail-stop-or-byzantine",
+    "data-consistency",
+    "interactive-consistency",
+    "a-log-of-decisions",
+    "compare-notes-and-vote",
+    "bounded-delays",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "name",

@@ -95,6 +95,7 @@ def test_only_faults_that_are_listed_are_counted() -> None:
 # States that the checker reaches.
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", WORLDS)
 def test_the_checker_reaches_all_states_of_lossy_runs(protocol: str) -> None:

@@ -201,6 +201,7 @@ def violation(result: Result) -> str | None:
     return result.violation.name if result.violation else None
 
 
+@pytest.mark.nightly
 def test_quorums_that_do_not_meet_are_unsafe() -> None:
     assert violation(look(paxos(4, 2, DISJOINT, DISJOINT), ONE_VALUE)) == "one value is chosen"
 

@@ -77,6 +77,7 @@ class Changeable(Spec):
         return self.held != Map({1: "x"}) or after.held is not None
 
 
+@pytest.mark.nightly
 def test_results_are_the_same_without_tables(fallback: Any) -> None:
     small = [from_gallery(m.name, **m.settings) for m in MODELS if m.distinct <= 140]
     for spec in (Lock(), Lock(hasty=True), Changeable(), from_gallery("die_hard:DieHard"), *small):

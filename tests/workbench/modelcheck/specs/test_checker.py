@@ -55,6 +55,7 @@ def naive(spec: Spec) -> tuple[int, int, int]:
     return len(seen), generated, depth
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     "model", [m for m in MODELS if m.distinct <= STATES_MAX], ids=lambda model: model.source
 )
