@@ -48,6 +48,9 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.store", "service.replication"},
+    "service.server.metrics": {
+        *API, "service.server", "service.transactions.status",
+    },
     "service.admin": {*CORE, "service"},
     "workbench": CORE,
     "workbench.adversary": {"kernel"},

@@ -6,7 +6,8 @@ come from fixed sets and from the names of members: no metric reveals a key, a u
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+import time
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate
 
 from prometheus_client import CollectorRegistry, PlatformCollector, ProcessCollector
@@ -19,8 +20,10 @@ from prometheus_client.core import (
 from prometheus_client.registry import Collector
 
 from quorate._util.histogram import BOUNDS_S, Histogram
-from quorate.service.api.messages import EventKind, MemberRole, Report
+from quorate.service.api.messages import STATUS_PREFIX, EventKind, MemberRole, Report
+from quorate.service.api.values import prefix_end
 from quorate.service.server.replica import Server
+from quorate.service.transactions.status import InDoubtStatus, OutboxStatus, decode_statuses
 
 PREFIX = "quorate_"
 
@@ -50,6 +53,7 @@ class ReplicaCollector(Collector):
         yield from self._store(report)
         yield from self._disk(report)
         yield from self._network(report)
+        yield from self._transactions()
 
     def _membership(self, report: Report) -> Iterator[Metric]:
         labels = {"cluster_name": report.cluster, "replica": report.node, "version": report.version}
@@ -165,6 +169,44 @@ class ReplicaCollector(Collector):
         if report.certificate_expires:
             expiry.add_metric([], report.certificate_expires)
         yield expiry
+
+    def _transactions(self) -> Iterator[Metric]:
+        """Totals of the clients' status records. Their names would reveal keys."""
+        items = self._backend.machine.keyspace.items(STATUS_PREFIX, prefix_end(STATUS_PREFIX))
+        statuses = decode_statuses(value for _, (value, *_) in items)
+        databases = [status for status in statuses if isinstance(status, InDoubtStatus)]
+        outboxes = [status for status in statuses if isinstance(status, OutboxStatus)]
+        yield _gauge(
+            "transactions_in_doubt_branches",
+            "Prepared branches that recovery has yet to finish, in all databases.",
+            sum(database.count for database in databases),
+        )
+        yield _gauge(
+            "transactions_in_doubt_oldest_seconds",
+            "The age of the oldest such branch, or 0.",
+            _greatest_age_s(databases),
+        )
+        yield _gauge(
+            "outbox_backlog_messages",
+            "Messages that wait for delivery, in all outboxes.",
+            sum(outbox.backlog for outbox in outboxes),
+        )
+        yield _gauge(
+            "outbox_backlog_oldest_seconds",
+            "The age of the oldest such message, or 0.",
+            _greatest_age_s(outboxes),
+        )
+        yield _gauge(
+            "outbox_dead_messages",
+            "Messages that their relay has given up on.",
+            sum(outbox.dead for outbox in outboxes),
+        )
+
+
+def _greatest_age_s(statuses: Sequence[InDoubtStatus | OutboxStatus]) -> float:
+    """It goes on growing if the process that wrote a record hangs or ends."""
+    ages = [time.time() - status.oldest for status in statuses if status.oldest is not None]
+    return max([0.0, *ages])
 
 
 def _gauge(name: str, description: str, value: float) -> Metric:

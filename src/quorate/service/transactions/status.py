@@ -10,6 +10,7 @@ import asyncio
 import logging
 import math
 from collections.abc import Iterable
+from typing import Annotated
 
 import msgspec
 
@@ -26,6 +27,8 @@ RECHECK_S = 10.0
 """How often an unchanged record is compared with the store, where another process may have left
 one that is out of date."""
 
+Count = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
+
 
 class InDoubtStatus(msgspec.Struct, frozen=True, tag="in-doubt"):
     """The branches in one database that are prepared, and that recovery has yet to finish.
@@ -38,7 +41,7 @@ class InDoubtStatus(msgspec.Struct, frozen=True, tag="in-doubt"):
     """
 
     name: str
-    count: int = 0
+    count: Count = 0
     oldest: float | None = None
     ids: tuple[str, ...] = ()
 
@@ -54,9 +57,9 @@ class OutboxStatus(msgspec.Struct, frozen=True, tag="outbox"):
     """
 
     name: str
-    backlog: int = 0
+    backlog: Count = 0
     oldest: float | None = None
-    dead: int = 0
+    dead: Count = 0
 
 
 Status = InDoubtStatus | OutboxStatus
@@ -98,7 +101,7 @@ def decode_statuses(values: Iterable[bytes]) -> list[Status]:
     for value in values:
         try:
             statuses.append(msgspec.json.decode(value, type=Status))
-        except msgspec.DecodeError:  # a later version may have other kinds
+        except (ValueError, RecursionError):  # of a later version, or not written by us
             log.debug("ignoring the status record %r", value[:100])
     return statuses
 

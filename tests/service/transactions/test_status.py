@@ -1,0 +1,56 @@
+"""The status records, and the metrics that are made of them."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+
+import msgspec
+import pytest
+
+from quorate import AsyncClient
+from quorate.service.client.async_client import channel_of
+from quorate.service.transactions.status import (
+    RECHECK_S,
+    InDoubtStatus,
+    OutboxStatus,
+    StatusPublisher,
+    decode_statuses,
+    read_statuses,
+)
+from quorate.testing import World, simulate, start_service
+
+
+def test_an_unchanged_record_is_not_written_but_an_outdated_one_is_replaced() -> None:
+    async def scenario(world: World) -> None:
+        async with AsyncClient(start_service(world, ["n1"])) as client:
+            store = channel_of(client)
+            survivor, calm = StatusPublisher(store), InDoubtStatus("ledger")
+            await survivor.publish(calm)
+            revision = (await client.info()).revision
+            await asyncio.sleep(RECHECK_S + 1)
+            await survivor.publish(calm)
+            assert (await client.info()).revision == revision
+
+            await StatusPublisher(store).publish(InDoubtStatus("ledger", 1, time.time()))
+            await asyncio.sleep(RECHECK_S + 1)
+            await survivor.publish(calm)
+            assert await read_statuses(store) == [calm]
+
+    simulate(scenario, seeds=1)
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        b"\xff",
+        b'{"type": "later", "name": "a"}',
+        b'{"type": "outbox", "name": "\xff"}',
+        b'{"type": "outbox", "name": "a", "dead": 1' + b"0" * 400 + b"}",
+        b'{"type": "outbox", "name": "a", "more": ' + b"[" * 100_000,
+    ],
+    ids=["not-json", "other-kind", "not-utf8", "huge", "deep"],
+)
+def test_a_value_that_is_no_record_is_ignored(value: bytes) -> None:
+    status = OutboxStatus("orders")
+    assert decode_statuses([value, msgspec.json.encode(status)]) == [status]
