@@ -1,0 +1,133 @@
+# Alert rules for Prometheus. They expect a job for each cluster, with "quorate" in its name.
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateNoLeader
+        expr: quorate_server_has_leader == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader"
+          description: "Most replicas are down, or this one cannot reach them. Run `quorate doctor`."
+
+      - alert: QuorateMajorityDown
+        expr: sum by (job) (up{job=~".*quorate.*"}) <= count by (job) (up{job=~".*quorate.*"}) / 2
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Half or more of the replicas of {{ $labels.job }} are down"
+          description: "No lock is granted and no write succeeds until a majority is back."
+
+      - alert: QuorateReplicaDown
+        expr: up{job=~".*quorate.*"} == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          description: "The cluster tolerates one failure fewer. Start the replica, or replace it."
+
+      - alert: QuoratePeerUnreachable
+        expr: quorate_network_active_peers == 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has no link to {{ $labels.peer }}"
+          description: "If both run, check the firewall and the certificates. The log has the reason."
+
+      - alert: QuorateFrequentElections
+        expr: increase(quorate_server_leader_changes_seen_total[15m]) > 4
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} keeps seeing new leaders"
+          description: "Look for a slow disk, network or processor, or raise election_timeout."
+
+      - alert: QuorateReplicaLagging
+        expr: |
+          max by (job) (quorate_server_proposals_applied_total)
+            - on (job) group_right quorate_server_proposals_applied_total
+            > on (job) group_left
+          100 + max by (job) (60 * rate(quorate_server_proposals_applied_total[5m]))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is more than a minute behind"
+          description: "Its disk or its link is too slow for the load, or its disk is full."
+
+      - alert: QuorateSlowDisk
+        expr: histogram_quantile(0.99, rate(quorate_disk_wal_fsync_duration_seconds_bucket[5m])) > 0.25
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An fsync on {{ $labels.instance }} takes up to {{ $value | humanizeDuration }}"
+          description: "Writes are slow, and leaders may be lost. Give the replica a disk of its own."
+
+      - alert: QuorateDiskNearlyFull
+        expr: quorate_disk_free_bytes < 2 * quorate_store_size_bytes + 256 * 1024 * 1024
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left"
+          description: "Writes are refused once the next snapshot would not fit. Free some space."
+
+      - alert: QuorateDiskDamaged
+        expr: quorate_disk_damaged_files > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has found damage in its files"
+          description: "It rewrites them from memory, but its disk may be failing."
+
+      - alert: QuorateStoreNearlyFull
+        expr: max by (job) (quorate_store_size_bytes / quorate_store_quota_bytes) > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The store of {{ $labels.job }} uses {{ $value | humanizePercentage }} of its quota"
+          description: "Delete keys, or raise the quota with `quorate limits --quota`."
+
+      - alert: QuorateStoresDiverged
+        expr: quorate_store_diverged == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} reports that the stores of the replicas differ"
+          description: "Find the wrong one with `quorate doctor`, and run `quorate member replace`."
+
+      - alert: QuorateTooManyConnections
+        expr: quorate_network_client_connections / quorate_network_client_connections_max > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connections"
+          description: "At the limit, idle ones are closed. Share clients, or raise the limit."
+
+      - alert: QuorateRefusedLogins
+        expr: rate(quorate_auth_refused_logins_total[5m]) > 0.1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} keeps refusing logins"
+          description: "A program has an old token, or somebody is guessing. The log has the address."
+
+      - alert: QuorateCertificateExpiring
+        expr: quorate_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Run `quorate cert renew`, and copy the new files to the replicas."

@@ -1,0 +1,36 @@
+# For `promtool test rules`: the shipped rules, with their real waiting times, on made-up series.
+rule_files:
+  - ../../deploy/monitoring/alerts.yml
+evaluation_interval: 15s
+
+tests:
+  - name: an election raises no alert, but a minute without a leader does
+    interval: 15s
+    input_series:
+      - series: quorate_server_has_leader{job="quorate", instance="a"}
+        values: 1 0 0 1 1 0x10
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 30s
+        exp_samples: []
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 2m30s
+        exp_samples:
+          - labels: '{alertname="QuorateNoLeader", instance="a"}'
+            value: 1
+
+  - name: a replica that stands still is lagging, and one that is scraped a little earlier is not
+    interval: 15s
+    input_series:
+      - series: quorate_server_proposals_applied_total{job="quorate", instance="a"}
+        values: 1000+1000x80
+      - series: quorate_server_proposals_applied_total{job="quorate", instance="b"}
+        values: 0+1000x80
+      - series: quorate_server_proposals_applied_total{job="quorate", instance="c"}
+        values: 0x80
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - labels: '{alertname="QuorateReplicaLagging", instance="c"}'
+            value: 1

@@ -1,0 +1,140 @@
+"""The shipped alert rules and Grafana dashboard, with a real Prometheus."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import re
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlencode
+
+import pytest
+
+from meta.source import ROOT
+from quorate import LocalCluster
+from quorate.service.admin.bootstrap import prepare
+from service.cluster import free_port
+from service.monitored import eventually, fetch, monitored_replica
+
+MONITORING = ROOT / "deploy" / "monitoring"
+RULES = (MONITORING / "alerts.yml").read_text()
+DASHBOARD = (MONITORING / "grafana.json").read_text()
+GUIDE = (ROOT / "docs" / "guides" / "monitoring.md").read_text()
+METRIC = re.compile(r"\b(?:quorate|process)_\w+")
+
+
+def promtool(*arguments: str | Path, text: str = "") -> None:
+    done = subprocess.run(["promtool", *arguments], input=text, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_promtool_accepts_the_configuration_and_the_rules() -> None:
+    promtool("check", "config", MONITORING / "prometheus.yml")
+    promtool("test", "rules", Path(__file__).with_name("alerts_test.yml"))
+
+
+def test_each_metric_that_is_named_exists_and_the_guide_has_all(tmp_path: Path) -> None:
+    async def scrape() -> str:
+        async with monitored_replica(tmp_path) as replica:
+            return (await replica.get("/metrics")).text
+
+    page = asyncio.run(scrape())
+    promtool("check", "metrics", text=page)
+    families = set(re.findall(r"^# TYPE (\w+)", page, re.MULTILINE))
+    samples = set(re.findall(r"^\w+", page, re.MULTILINE))
+    assert set(METRIC.findall(RULES + DASHBOARD)) <= families | samples
+    documented = set(METRIC.findall(GUIDE))
+    assert {name for name in families if name.startswith("quorate_")} <= documented
+    assert documented <= families | samples
+    alert = re.compile(r"\bQuorate[A-Z]\w+")
+    assert set(alert.findall(GUIDE)) == set(alert.findall(RULES))
+
+
+class Prometheus:
+    """The API of a running server."""
+
+    def __init__(self, port: int) -> None:
+        self._url = f"http://127.0.0.1:{port}"
+
+    def is_ready(self) -> bool:
+        return fetch(f"{self._url}/-/ready").status == 200
+
+    def query(self, expression: str) -> list[Any]:
+        response = fetch(f"{self._url}/api/v1/query?{urlencode({'query': expression})}")
+        assert response.status == 200, response.text
+        return list(json.loads(response.text)["data"]["result"])
+
+    def firing(self, alert: str) -> set[str]:
+        """The instances for which an alert fires."""
+        results = self.query(f'ALERTS{{alertname="{alert}", alertstate="firing"}}')
+        return {result["metric"].get("instance", "") for result in results}
+
+
+@contextlib.contextmanager
+def prometheus(directory: Path, targets: list[str], rules: str) -> Iterator[Prometheus]:
+    """Run the shipped configuration with other targets, and with short intervals."""
+    config = (MONITORING / "prometheus.yml").read_text().replace("15s", "500ms")
+    config = re.sub(r"(?<=targets: ).*", json.dumps(targets), config)
+    (directory / "prometheus.yml").write_text(config)
+    (directory / "alerts.yml").write_text(rules)
+    port = free_port(1)
+    command = [
+        "prometheus",
+        "--config.file=prometheus.yml",
+        "--storage.tsdb.path=tsdb",
+        f"--web.listen-address=127.0.0.1:{port}",
+        "--log.level=warn",
+    ]
+    with subprocess.Popen(command, cwd=directory) as process:
+        try:
+            yield Prometheus(port)
+        finally:
+            process.kill()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "rules",
+    [
+        pytest.param(re.sub(r"for: \w+", "for: 0s", RULES), id="without waiting"),
+        pytest.param(RULES, id="as shipped", marks=pytest.mark.nightly),
+    ],
+)
+def test_prometheus_scrapes_a_cluster_and_alerts_when_it_has_no_leader(
+    tmp_path: Path, rules: str
+) -> None:
+    prepare(tmp_path / "cluster", 3, 0, None, signed=False, secure=True, http=True)
+    cluster = LocalCluster(tmp_path / "cluster")
+    targets = {config.node: config.listen.http for config in cluster.configs}
+    with prometheus(tmp_path, list(targets.values()), rules) as server, cluster:
+        with cluster.client(60) as client:
+            client.put("colour", "green")
+        eventually(server.is_ready)
+        eventually(lambda: server.query("sum(quorate_server_has_leader) == 3"))
+        eventually(lambda: not server.firing("QuorateNoLeader"))
+        for panel in json.loads(DASHBOARD)["panels"]:
+            for target in panel["targets"]:
+                query = target["expr"].replace("$job", "quorate").replace("$__rate_interval", "1m")
+                eventually(lambda query=query: server.query(query))  # type: ignore[misc]
+
+        leader = cluster.leader()
+        follower, survivor = targets.keys() - {leader}
+        cluster.crash(leader)
+        cluster.crash(follower)
+        eventually(lambda: server.firing("QuorateNoLeader") == {targets[survivor]})
+        eventually(lambda: server.firing("QuorateMajorityDown"))
+        assert fetch(f"http://{targets[survivor]}/livez").status == 200
+        assert fetch(f"http://{targets[survivor]}/readyz") == (
+            503,
+            "this replica knows no leader\n",
+        )
+        log = (cluster.directory / f"{survivor}.log").read_text()
+        assert re.search(rf"^\d{{4}}-\S+Z INFO {survivor}: lost the leader n\d$", log, re.MULTILINE)
+
+        cluster.start()
+        eventually(lambda: fetch(f"http://{targets[survivor]}/readyz").status == 200)
+        eventually(lambda: not server.firing("QuorateNoLeader"))
