@@ -27,9 +27,9 @@ _starts = itertools.cycle(range(20_000 + _worker * 3_000, 22_800 + _worker * 3_0
 
 
 def free_port(count: int = 3) -> int:
-    """A port that is free, as are the ones next to it and those 100 above."""
+    """A port that is free, as are the ones next to it and those 100 and 200 above."""
     for port in _starts:
-        if all(_is_free(port + i + offset) for i in range(count) for offset in (0, 100)):
+        if all(_is_free(port + i + offset) for i in range(count) for offset in (0, 100, 200)):
             return port
     raise AssertionError("unreachable: the ports repeat forever")
 
