@@ -132,3 +132,25 @@ print(connection.cursor().execute("SELECT id FROM quorate_outbox").fetchall())
 @pytest.mark.slow
 def test_an_outbox_works_with_the_tables_of_the_migration(tmp_path: Path) -> None:
     assert run_with_django(OUTBOX, tmp_path) == ["paid True", "[]"]
+
+
+COORDINATOR = """
+from django.core.exceptions import ImproperlyConfigured
+from quorate.contrib.django import client, conf, coordinator
+
+print(coordinator.in_doubt())  # SQLite is left out
+for settings.QUORATE_COORDINATOR in {"DATABASES": ["ledger"]}, {"PATIENCE": 0}, {"CLIENT": 1}:
+    try:
+        conf.create_coordinator(client)
+    except ImproperlyConfigured as error:
+        print(error)
+"""
+
+
+@pytest.mark.slow
+def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
+    default, alias, value, key = run_with_django(COORDINATOR, tmp_path)
+    assert default == "[]"
+    assert "has no alias 'ledger'" in alias
+    assert "`patience` must be positive" in value
+    assert "unknown key 'CLIENT'; use DATABASES, TIMEOUT, " in key

@@ -1,17 +1,26 @@
 """The Django app. Add `"quorate.contrib.django"` to `INSTALLED_APPS`.
 
-It provides `client`, imports the module `jobs` of each installed app, creates the tables of the
-fence, the outbox and the inbox, and adds the command `manage.py quorate_worker`.
+It provides `client` and `coordinator`, imports the module `jobs` of each installed app, creates
+Quorate's tables, and adds the command `manage.py quorate_worker`.
 """
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from django.utils.functional import SimpleLazyObject
 
-from quorate.contrib.django.conf import create_client
+from quorate.contrib.django.conf import create_client, create_coordinator
 from quorate.service.client.sync_client import Client
 
-__all__ = ["client"]
+if TYPE_CHECKING:
+    from quorate.service.transactions.coordinator import Coordinator
+
+__all__ = ["client", "coordinator"]
 
 client: Client = SimpleLazyObject(create_client)
 """The project's client, as the setting `QUORATE` describes it. It connects on first use."""
+
+coordinator: Coordinator = SimpleLazyObject(lambda: create_coordinator(client))
+"""The coordinator of the project's databases, as the setting `QUORATE_COORDINATOR` describes it.
+Its recovery starts on first use."""

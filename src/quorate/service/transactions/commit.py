@@ -138,7 +138,7 @@ class Commit:
             self._offload(self._commit_elsewhere, branch, writers[branch])
 
     def _writers(self) -> dict[Branch, Database]:
-        writers = {}
+        writers: dict[Branch, Database] = {}
         for branch in self._branches:
             id, has_written = branch.examine()
             database = self._databases.known(id) or self._offload(self._databases.find, id)
@@ -153,9 +153,9 @@ class Commit:
 
     def _prepare(self, writers: list[Branch]) -> None:
         self._has_prepared = True
-        self.id = str(self._transaction)
         if self._transaction.number == 1:
             self._offload(self._lanes.create, self._lane)
+        self.id = str(self._transaction)
         for branch in writers:
             self._prepare_branch(branch)
 
@@ -237,6 +237,7 @@ class Commit:
             except Exception as error:
                 if branch.dialect.has_rolled_back(error):
                     self.outcome = Outcome.ABORTED
+                    self.id = None  # another call may yet commit the key
                     raise
                 if not self._is_key_committed():
                     raise InDoubt(self.id, f"the commit was not answered: {error}") from error

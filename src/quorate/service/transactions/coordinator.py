@@ -97,6 +97,10 @@ class Coordinator:
         """
         self._services().databases.install()
 
+    def start(self) -> None:
+        """Start recovery in a forked child now. Otherwise it starts with the first use there."""
+        self._services()
+
     def transaction(self, *, key: str | None = None) -> GlobalTransaction:
         """Begin a block, for `with` or `async with`, that commits in all databases or in none.
 

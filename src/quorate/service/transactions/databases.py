@@ -22,13 +22,13 @@ from quorate.service.transactions.sources import NETWORK_TIMEOUT_S, Source, conn
 log = logging.getLogger("quorate")
 T = TypeVar("T")
 
-TABLES = (
+TABLES = {
     # The id has its own table: reading that of the receipts would make SERIALIZABLE branches
     # conflict.
-    "quorate_database (one INT PRIMARY KEY, id VARCHAR(32) NOT NULL)",
-    "quorate_receipts (lane VARCHAR(48) PRIMARY KEY, number BIGINT NOT NULL)",
-    "quorate_keys (id VARCHAR(48) PRIMARY KEY, created BIGINT NOT NULL)",
-)
+    "quorate_database": "one INT PRIMARY KEY, id VARCHAR(32) NOT NULL",
+    "quorate_receipts": "lane VARCHAR(48) PRIMARY KEY, number BIGINT NOT NULL",
+    "quorate_keys": "id VARCHAR(48) PRIMARY KEY, created BIGINT NOT NULL",
+}
 NOT_INSTALLED = "lacks the coordinator's tables: call install() once"
 
 
@@ -54,15 +54,7 @@ class Database:
         with self._connection() as dialect:
             self.problems = dialect.problems()
             self.require_fitness()
-            for table in TABLES:
-                dialect.link.run(f"CREATE TABLE IF NOT EXISTS {table}{dialect.table_options}")
-            try:
-                dialect.link.run(
-                    f"INSERT INTO quorate_database VALUES (1, '{secrets.token_hex(8)}')"
-                )
-            except Exception as error:
-                if error_code(error) != dialect.duplicate_key:
-                    raise
+            create_tables(dialect)
         self.inspect()
 
     def inspect(self) -> None:
@@ -205,6 +197,15 @@ class Databases:
                 if not answer.exception() and answer.result():
                     return True
         return False
+
+
+def create_tables(dialect: Dialect) -> None:
+    """Create the tables that a database lacks, and give it an id unless it has one."""
+    run = dialect.link.run
+    for name, columns in TABLES.items():
+        run(f"CREATE TABLE IF NOT EXISTS {name} ({columns}){dialect.table_options}")
+    if not run("SELECT 1 FROM quorate_database"):
+        run(f"INSERT INTO quorate_database VALUES (1, '{secrets.token_hex(8)}')")
 
 
 def in_background(function: Callable[..., T], *arguments: object) -> futures.Future[T]:

@@ -6,9 +6,10 @@ import logging
 from argparse import ArgumentParser
 from typing import Any
 
+from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
-from quorate.contrib.django import client
+from quorate.contrib.django import client, coordinator
 from quorate.errors import QuorateError
 from quorate.service.client.lifecycle import GRACE_S
 
@@ -38,6 +39,8 @@ class Command(BaseCommand):
             logger.addHandler(handler)
             logger.setLevel(logging.INFO)
         try:
+            if hasattr(settings, "QUORATE_COORDINATOR"):
+                coordinator.start()
             client.run(grace=grace)
         except QuorateError as error:
             raise CommandError(error) from error

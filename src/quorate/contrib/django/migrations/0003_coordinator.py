@@ -1,0 +1,29 @@
+"""Creates the tables that `quorate.Coordinator` needs, where it can work."""
+
+import contextlib
+from typing import Any
+
+from django.db import migrations
+
+from quorate.service.transactions.databases import TABLES, create_tables
+from quorate.service.transactions.dialects import dialect_of
+from quorate.service.transactions.errors import Refused
+from quorate.service.transactions.links import DjangoLink
+
+
+def _create(_: Any, editor: Any) -> None:
+    editor.connection.ensure_connection()
+    with contextlib.suppress(Refused):  # SQLite, for example
+        create_tables(dialect_of(DjangoLink(editor.connection)))
+
+
+def _drop(_: Any, editor: Any) -> None:
+    for table in TABLES:
+        editor.execute(f"DROP TABLE IF EXISTS {table}")
+
+
+class Migration(migrations.Migration):
+    """The tables have no models: programs without Django use the same ones."""
+
+    dependencies = (("quorate", "0002_outbox"),)
+    operations = (migrations.RunPython(_create, _drop, atomic=False),)
