@@ -34,8 +34,11 @@ class Accounts:
         self.stack: contextlib.ExitStack = stack
         rows = ", ".join(f"({id}, 0)" for id in range(100))
         for database, table in (postgres, "here"), (mariadb, "there"):
-            create = f"CREATE TABLE {table} (id INT PRIMARY KEY, balance INT)"
-            database.sql(create, f"INSERT INTO {table} VALUES {rows}")
+            create = f"CREATE TABLE IF NOT EXISTS {table} (id INT PRIMARY KEY, balance INT)"
+            database.sql(create, f"DELETE FROM {table}", f"INSERT INTO {table} VALUES {rows}")
+        with self.coordinator():
+            for database in postgres, mariadb:
+                database.sql("DELETE FROM quorate_receipts", "DELETE FROM quorate_keys")
 
     def coordinator(self, client: Any = None, **options: Any) -> quorate.Coordinator:
         """By default it does not recover, so that a slow machine aborts nothing."""

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 import quorate
-from servers.server import Database
+from servers.server import Database, Server
 from service.transactions.commit.accounts import WAIT_MAX_S, Accounts
 
 
@@ -18,11 +18,18 @@ def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[quorate.LocalClu
         yield cluster
 
 
+@pytest.fixture(scope="package")
+def databases(postgres_server: Server, mariadb_server: Server) -> tuple[Database, Database]:
+    """The tests share them, because a new database costs more than most of these tests."""
+    return postgres_server.create_database(), mariadb_server.create_database()
+
+
 @pytest.fixture
 def accounts(
-    postgres: Database, mariadb: Database, store: quorate.LocalCluster
+    databases: tuple[Database, Database], store: quorate.LocalCluster
 ) -> Iterator[Accounts]:
     """Every test must leave nothing prepared."""
+    postgres, mariadb = databases
     with contextlib.ExitStack() as stack:
         client = stack.enter_context(quorate.Client(store.endpoints, timeout=WAIT_MAX_S))
         client.delete_range(prefix="")
@@ -32,6 +39,8 @@ def accounts(
     for name in left:  # the next test shares the server
         with contextlib.suppress(Exception):
             mariadb.sql(f"XA ROLLBACK '{name}'")
+        with contextlib.suppress(Exception):
+            postgres.sql(f"ROLLBACK PREPARED '{name}'")
     assert left == []
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 import itertools
 from collections.abc import AsyncIterator, Iterator
 from typing import Any
@@ -188,6 +189,7 @@ def test_a_task_may_be_cancelled_anywhere(
     accounts: Accounts, coordinator: Coordinator, driver: str
 ) -> None:
     transactions = []
+    outcomes = []
 
     async def transfer(engines: tuple[Any, Any], account: int) -> None:
         transactions.append(coordinator.transaction())
@@ -202,11 +204,18 @@ def test_a_task_may_be_cancelled_anywhere(
                 with contextlib.suppress(TimeoutError):
                     await asyncio.wait_for(transfer(engines, account), 0.001 * 1.12**account)
                 if [tx.outcome for tx in transactions[1:]].count(Outcome.COMMITTED) == 5:
-                    return
+                    break
+            settle(coordinator)
+            accounts.postgres.sql("SET lock_timeout = '20s'", "SELECT * FROM here FOR UPDATE")
+            accounts.mariadb.sql("SELECT * FROM there FOR UPDATE WAIT 20")
+            outcomes.extend(
+                coordinator.outcome(tx.id) if tx.id else tx.outcome for tx in transactions
+            )
+        transactions.clear()
+        gc.collect()  # while the event loop can still close connections that a pool has lost
 
     asyncio.run(main())
-    settle(coordinator)
-    outcomes = [coordinator.outcome(tx.id) if tx.id else tx.outcome for tx in transactions]
+    gc.collect()
     assert Outcome.ABORTED in outcomes
     assert accounts.moved() == (outcomes.count(Outcome.COMMITTED),) * 2
 
