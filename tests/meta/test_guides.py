@@ -5,7 +5,8 @@
     ```console              `$ quorate …` or `$ python FILE …`, and then its output
 
 Files of src/quorate/ belong to the package during the test, and free ports replace those from 7300
-to 7399. `pytest --rewrite` writes the output of the commands into the guide.
+to 7399. ORDERS_URL and LEDGER_URL name empty databases in PostgreSQL and MariaDB.
+`pytest --rewrite` writes the output of the commands into the guide.
 """
 
 from __future__ import annotations
@@ -76,6 +77,9 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
         return f"```{kind}{block[2]}\n{text}```"
 
     before = guide.read_text()
+    if "ORDERS_URL" in before:
+        monkeypatch.setenv("ORDERS_URL", request.getfixturevalue("postgres").url("psycopg"))
+        monkeypatch.setenv("LEDGER_URL", request.getfixturevalue("mariadb").url("pymysql"))
     after = BLOCK.sub(follow, before)
     if request.config.getoption("--rewrite") and stable_text(after) != stable_text(before):
         guide.write_text(after)
