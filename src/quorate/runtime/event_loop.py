@@ -12,6 +12,9 @@ from quorate.errors import UsageError
 
 T = TypeVar("T")
 
+BACKLOG = 1024
+"""How many connections may wait to be accepted. Each further one is delayed by a second or more."""
+
 
 def run(main: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine on a new event loop, like `asyncio.run`, with uvloop if it is installed.
@@ -45,7 +48,7 @@ async def listen(
 ) -> asyncio.Server:
     """Listen for connections. Raises OSError, even where asyncio returns a server that does not
     listen: it skips each address for which it gets no socket, such as when files run out."""
-    server = await asyncio.get_running_loop().create_server(protocol, host, port)
+    server = await asyncio.get_running_loop().create_server(protocol, host, port, backlog=BACKLOG)
     if not server.sockets:
         raise OSError(errno.EMFILE, os.strerror(errno.EMFILE))
     return server

@@ -11,6 +11,7 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.api.messages import MemberAction
+from quorate.service.api.tokens import hash_token
 from quorate.service.replication.event_log import EventLog
 from quorate.service.server import native
 from quorate.service.server.native import Connection, Connections
@@ -54,9 +55,11 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     for sent, unread in ((100, 0), (5_000, 0), (100, 5_500)):
         transport = mock.Mock()
         transport.get_write_buffer_size.return_value = unread
+        transport.get_extra_info.return_value = None
         transports.append(transport)
         connection = Connection(fake_handler(), connections)
         connection.connection_made(transport)
+        connection.data_received(messages.encode(messages.Hello()))
         connection.data_received((1 << 20).to_bytes(4) + bytes(sent))  # a part of a request
     assert [each.abort.called for each in transports] == [False, False, True]
 
@@ -90,3 +93,67 @@ def test_a_client_that_reads_nothing_can_still_be_disconnected() -> None:
                         await asyncio.sleep(0)
 
     asyncio.run(main())
+
+
+class Port:
+    """A client port on which only the token "valid" is known."""
+
+    def __init__(self, limit: int) -> None:
+        self.handler = fake_handler()
+        self.handler.knows = lambda principal: principal.token_hash == hash_token("valid")
+        self.connections = Connections(limit, 10_000, mock.Mock())
+
+    def connect(self, token: str, more: bytes = b"", host: str = "10.0.0.1") -> Any:
+        """Connect, greet, send `more`, and return the transport."""
+        transport = mock.Mock()
+        transport.get_extra_info = {"peername": (host, 1)}.get
+        transport.get_write_buffer_size.return_value = 0
+        transport.is_closing.return_value = False
+        connection = Connection(self.handler, self.connections)
+        connection.connection_made(transport)
+        connection.data_received(messages.encode(messages.Hello(token=token)))
+        connection.data_received(more)
+        return transport
+
+
+def test_strangers_displace_only_strangers_of_the_busiest_host() -> None:
+    port = Port(limit=32)
+    clients = [port.connect("valid") for _ in range(29)]
+    elsewhere = port.connect("", host="10.0.0.2")
+    flood = [port.connect("wrong") for _ in range(100)]
+    assert not any(each.abort.called for each in (*clients, elsewhere))
+    assert [each.abort.called for each in flood] == [True] * 98 + [False] * 2
+    assert not port.connect("valid").abort.called
+    assert [each.abort.called for each in clients] == [True] + [False] * 28
+
+
+def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(native, "STRANGER_BYTES_MAX", 3_000)
+    monkeypatch.setattr(native, "MEMORY_CHECK_BYTES", 1)
+    port = Port(limit=100)
+    head = (1 << 20).to_bytes(4)
+    client = port.connect("valid", head + bytes(9_000))
+    flood = [port.connect("", head + bytes(996)) for _ in range(20)]
+    assert not client.abort.called
+    assert sum(not each.abort.called for each in flood) == 3 + 1  # checked before each read
+
+
+@pytest.mark.parametrize(("token", "at_once"), [("valid", 20), ("wrong", native.STRANGER_FRAMES)])
+def test_a_stranger_gets_all_its_answers_but_in_turns(token: str, at_once: int) -> None:
+    async def main() -> None:
+        port = Port(limit=10)
+        port.connect(token, messages.encode(messages.Status()) * 20)
+        assert port.handler.handle.call_count == at_once
+        async with asyncio.timeout(60):
+            while port.handler.handle.call_count < 20:
+                await asyncio.sleep(0.001)
+
+    asyncio.run(main())
+
+
+def test_a_connection_is_relayed_only_once() -> None:
+    port = Port(limit=10)
+    port.handler.leader_address.return_value = "n2:7001"
+    with mock.patch.object(port.connections, "start_relay") as start_relay:
+        port.connect("", messages.encode(messages.Hello(relay=True)) * 3)
+    start_relay.assert_called_once()

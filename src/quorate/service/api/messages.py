@@ -930,11 +930,16 @@ class FrameReader:
 
     @property
     def buffered_bytes(self) -> int:
-        """How many bytes of an incomplete frame have arrived."""
+        """How many bytes have arrived that were not yet returned."""
         return len(self._rest)
 
-    def feed(self, data: bytes) -> list[bytes]:
-        """The bodies that are complete once `data` has arrived."""
+    def clear(self) -> None:
+        """Drop all that has been kept."""
+        self._rest = bytearray()
+
+    def feed(self, data: bytes, count_max: int = -1) -> list[bytes]:
+        """The bodies that are complete once `data` has arrived. With `count_max`, at most that
+        many; a later call returns the others."""
         if self._rest:
             self._rest += data
             if len(self._rest) < self._needed:
@@ -944,7 +949,8 @@ class FrameReader:
         bodies = []
         at = 0
         end = len(data)
-        while (body := at + LENGTH_BYTES) <= end:
+        while count_max and (body := at + LENGTH_BYTES) <= end:
+            count_max -= 1
             length = int.from_bytes(data[at:body], "big")
             if length > self._bytes_max:
                 raise BadMessage(f"a frame of {length} bytes, with a limit of {self._bytes_max}")

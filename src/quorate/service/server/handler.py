@@ -56,6 +56,16 @@ class Handler:
         """Where clients should go instead of here; "" if this replica leads or knows no leader."""
         return self._backend.leader_address()
 
+    def knows(self, principal: Principal) -> bool:
+        """Whether credentials are valid, as far as this replica can tell, or none are needed."""
+        if self._auth is None or self._auth.is_new_root(principal):
+            return True
+        try:
+            self._auth.authenticate(principal)
+        except Unauthenticated:
+            return False
+        return True
+
     def connected(self, principal: Principal, client: Client) -> None:
         """Note a client's credentials, so that it is disconnected when they end, even if it is
         idle. Invalid ones are refused with its requests."""

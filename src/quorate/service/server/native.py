@@ -1,15 +1,22 @@
 """The adapter for Quorate's own wire protocol: client connections in front of the handler.
 
 It deals with frames, greetings, pings and relaying, and limits what connections may cost.
+
+A connection is a *stranger* until it has presented valid credentials, or without authentication,
+until it has sent a frame. Strangers have their own, smaller share of sockets, memory and processor
+time, so they can only displace each other.
 """
 
 from __future__ import annotations
 
 import asyncio
+from collections import Counter
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, cast
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.tasks import TaskSet
 from quorate.errors import BadMessage
 from quorate.service.api import messages
@@ -17,7 +24,7 @@ from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, Ser
 from quorate.service.config import Address, client_address
 from quorate.service.replication.backend import clock_ms
 from quorate.service.replication.event_log import EventLog
-from quorate.service.server.auth import Principal
+from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 
@@ -26,22 +33,38 @@ if TYPE_CHECKING:
 
 MEMORY_CHECK_BYTES = 16 << 20
 """How many bytes go to and from clients between two checks of the memory that they use."""
+STRANGER_BYTES_MAX = 32 << 20
+"""The most memory for all strangers together."""
+STRANGERS_MAX = 1024
+STRANGER_FRAMES = 8
+"""How many frames of a stranger are handled in one turn."""
+STRANGER_TURN_S = 0.002
+"""After a full turn, a stranger waits this long for each stranger that is connected."""
 HANDSHAKE_S = 10.0
 
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 
 
 class Connection(asyncio.Protocol):
-    """A connection to a client. It is the Requester for that client's requests."""
+    """A connection to a client. It is the Requester for that client's requests.
+
+    Attributes:
+        host: The client's IP address; "" for a folder.
+    """
 
     def __init__(self, handler: Handler, connections: Connections) -> None:
         self.congested = False
+        self.host = ""
         self._handler = handler
         self._connections = connections
         self._frames = messages.FrameReader()
         self._handshake_timeout: asyncio.TimerHandle | None = None  # only with TLS
         self._transport: asyncio.Transport | None = None
         self._principal: Principal | None = None  # fixed by the first greeting or request
+        self._is_stranger = True
+        self._next_turn: asyncio.TimerHandle | None = None
+        self._is_relayed = False
+        self._unrelayed_bytes = 0
 
     def secured(self, tls: ReplicaTls) -> asyncio.Protocol:
         """The protocol that runs this connection over TLS. A slow handshake ends it."""
@@ -52,6 +75,8 @@ class Connection(asyncio.Protocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
+        peer = transport.get_extra_info("peername")
+        self.host = peer[0] if isinstance(peer, tuple) else ""
         self._connections.add(self)
         if self._handshake_timeout is None:
             self._greet()
@@ -72,8 +97,10 @@ class Connection(asyncio.Protocol):
 
     def connection_lost(self, error: Exception | None) -> None:
         self._transport = None
-        if self._handshake_timeout is not None:
-            self._handshake_timeout.cancel()
+        for timer in (self._handshake_timeout, self._next_turn):
+            if timer is not None:
+                timer.cancel()
+        self._frames.clear()  # now: the garbage collector may take long to find this object
         self._connections.remove(self)
         self._handler.disconnected(self)
 
@@ -85,24 +112,55 @@ class Connection(asyncio.Protocol):
 
     def resume_writing(self) -> None:
         self.congested = False
-        if self._transport is not None:
+        if self._transport is not None and self._next_turn is None:
             self._transport.resume_reading()
 
     def data_received(self, data: bytes) -> None:
         self._connections.touch(self)
         self._connections.count_traffic(len(data))
         try:
-            for body in self._frames.feed(data):
-                message = _decoder.decode(body)
-                if type(message) is messages.Ping:
-                    self.send(messages.Pong(clock_ms()))
-                elif type(message) is messages.Hello:
-                    self._on_hello(message)
-                else:
-                    self._handler.handle(self._principal or self._identify(), message, self, body)
-        except (BadMessage, msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
+            if self._is_stranger:
+                self._take_turn(data)
+            else:
+                self._on_frames(self._frames.feed(data))
+        except (BadMessage, *DECODE_ERRORS) as error:
             self._connections.warn("a client sent an invalid request and was disconnected")
             self._reject(InvalidArgument(f"bad frame: {error}"))
+
+    def _on_frames(self, bodies: list[bytes]) -> None:
+        for body in bodies:
+            message = _decoder.decode(body)
+            if type(message) is messages.Ping:
+                self.send(messages.Pong(clock_ms()))
+            elif type(message) is messages.Hello:
+                self._on_hello(message)
+            else:
+                self._handler.handle(self._principal or self._identify(), message, self, body)
+
+    def _take_turn(self, data: bytes) -> None:
+        """Handle a few frames of a stranger. Each costs time, and memory until it is refused."""
+        bodies = self._frames.feed(data, STRANGER_FRAMES if self._next_turn is None else 0)
+        self._on_frames(bodies)
+        if bodies and self._try_login():
+            self._on_frames(self._frames.feed(b""))
+        elif len(bodies) == STRANGER_FRAMES and self._transport is not None:
+            self._transport.pause_reading()
+            delay_s = STRANGER_TURN_S * self._connections.strangers
+            self._next_turn = asyncio.get_running_loop().call_later(delay_s, self._on_next_turn)
+
+    def _on_next_turn(self) -> None:
+        self._next_turn = None
+        if self._transport is not None and not self._transport.is_closing():
+            if not self.congested:
+                self._transport.resume_reading()
+            self.data_received(b"")
+
+    def _try_login(self) -> bool:
+        """Stop being a stranger if the credentials are valid, which this replica may learn late."""
+        self._is_stranger = not self._handler.knows(self._principal or ANONYMOUS)
+        if not self._is_stranger:
+            self._connections.admit(self)
+        return not self._is_stranger
 
     def _on_hello(self, hello: messages.Hello) -> None:
         if hello.version != messages.VERSION:
@@ -112,7 +170,8 @@ class Connection(asyncio.Protocol):
             )
             self._reject(IncompatibleVersion(f"this replica speaks version {messages.VERSION}"))
         elif hello.relay:
-            if leader := self._handler.leader_address():
+            if not self._is_relayed and (leader := self._handler.leader_address()):
+                self._is_relayed = True
                 self._connections.start_relay(self, client_address(leader))
             else:
                 self.close()  # the client will ask again
@@ -122,13 +181,11 @@ class Connection(asyncio.Protocol):
     def _identify(self, token: str = "") -> Principal:
         """Collect the client's credentials. The handler decides what they are worth."""
         certificate = None
-        peer = None
         if self._transport is not None:
             certificate = self._transport.get_extra_info("peercert")  # only if it was verified
-            peer = self._transport.get_extra_info("peername")
         subject = dict(field for part in (certificate or {}).get("subject", ()) for field in part)
         self._principal = Principal.of(
-            token=token, common_name=subject.get("commonName", ""), address=peer[0] if peer else ""
+            token=token, common_name=subject.get("commonName", ""), address=self.host
         )
         self._handler.connected(self._principal, self)
         return self._principal
@@ -147,7 +204,7 @@ class Connection(asyncio.Protocol):
     @property
     def buffered_bytes(self) -> int:
         """How much memory the client uses here."""
-        return self._frames.buffered_bytes + self.unsent_bytes
+        return self._frames.buffered_bytes + self.unsent_bytes + self._unrelayed_bytes
 
     def send(self, message: Any) -> None:
         """Send a message, unless the client has gone."""
@@ -170,7 +227,14 @@ class Connection(asyncio.Protocol):
     async def relay(self, leader: Address) -> None:
         """Relay the connection to the leader, until either side closes it."""
         if self._transport is not None:
-            await relay(self._transport, leader, lambda: self._connections.touch(self))
+            await relay(self._transport, leader, self._on_relayed)
+
+    def _on_relayed(self, size: int, unsent_bytes: int) -> None:
+        self._unrelayed_bytes = unsent_bytes
+        self._connections.touch(self)
+        self._connections.count_traffic(size)
+        if self._is_stranger:
+            self._try_login()
 
 
 class Connections:
@@ -189,58 +253,97 @@ class Connections:
         self.limit = limit
         self._buffered_bytes_max = buffered_bytes_max
         self._events = events
-        self._open: dict[Connection, None] = {}  # the one that has been silent longest first
+        self._clients_max = limit - min(limit // 16 + 1, STRANGERS_MAX)  # leaves room to log in
+        self._clients: dict[Connection, None] = {}  # the one that has been silent longest first
+        self._strangers: dict[Connection, None] = {}  # the oldest first
+        self._strangers_at: Counter[str] = Counter()  # by host
+        self._relayed: set[Connection] = set()
         self._relays = TaskSet()
         self._traffic_bytes = 0  # since the memory was last checked
 
     def __len__(self) -> int:
-        return len(self._open)
+        return len(self._clients) + len(self._strangers)
+
+    @property
+    def strangers(self) -> int:
+        """How many connections have not logged in."""
+        return len(self._strangers)
 
     def add(self, connection: Connection) -> None:
-        """Add a client that has connected."""
-        self._open[connection] = None
-        self._enforce_limit()
+        """Add a new connection, as a stranger."""
+        self._strangers[connection] = None
+        self._strangers_at[connection.host] += 1
+        self._enforce_limits()
+
+    def admit(self, connection: Connection) -> None:
+        """Note that a stranger has logged in."""
+        if connection in self._strangers:
+            self._remove_stranger(connection)
+            self._clients[connection] = None
+            self._enforce_limits()
 
     def remove(self, connection: Connection) -> None:
         """Remove a connection that has ended."""
-        self._open.pop(connection, None)
+        self._clients.pop(connection, None)
+        self._relayed.discard(connection)
+        if connection in self._strangers:
+            self._remove_stranger(connection)
+
+    def _remove_stranger(self, connection: Connection) -> None:
+        del self._strangers[connection]
+        self._strangers_at[connection.host] -= 1
+        if not self._strangers_at[connection.host]:
+            del self._strangers_at[connection.host]
 
     def touch(self, connection: Connection) -> None:
         """Note that a client has sent something."""
-        if connection in self._open:
-            del self._open[connection]
-            self._open[connection] = None
+        if connection in self._clients:
+            del self._clients[connection]
+            self._clients[connection] = None
 
     def start_relay(self, connection: Connection, leader: Address) -> None:
         """Begin to relay a connection to the leader."""
-        self._relays.spawn(connection.relay(leader))
-        self._enforce_limit()
+        if connection in self._clients or connection in self._strangers:
+            self._relayed.add(connection)
+            self._relays.spawn(connection.relay(leader))
+            self._enforce_limits()
 
     def close(self) -> None:
         """Close all connections."""
-        for connection in list(self._open):
+        for connection in (*self._clients, *self._strangers):
             connection.close()
 
-    def _enforce_limit(self) -> None:
-        if len(self._open) + len(self._relays) > self.limit:
+    def _enforce_limits(self) -> None:
+        while len(self._clients) + len(self._clients.keys() & self._relayed) > self._clients_max:
             self.warn("too many clients: the connection that was idle longest is closed")
-            idle = next(iter(self._open))
-            del self._open[idle]
-            idle.abort()
+            self._evict(next(iter(self._clients)))
+        while len(self) + len(self._relayed) > self.limit or self.strangers > STRANGERS_MAX:
+            self.warn("too many connections have not logged in: the oldest are closed")
+            # Of the host that has most, so that a flood from there cannot keep others out.
+            ((busiest, _),) = self._strangers_at.most_common(1)
+            self._evict(next(each for each in self._strangers if each.host == busiest))
+
+    def _evict(self, connection: Connection) -> None:
+        self.remove(connection)  # `connection_lost` is called only later
+        connection.abort()
 
     def count_traffic(self, size: int) -> None:
         """Count bytes sent to clients or received from them. If clients use too much memory,
         disconnect those that use most."""
         self._traffic_bytes += size
-        if self._traffic_bytes < MEMORY_CHECK_BYTES:
-            return
-        self._traffic_bytes = 0
-        buffered = {connection: connection.buffered_bytes for connection in self._open}
-        while sum(buffered.values()) > self._buffered_bytes_max:
+        if self._traffic_bytes >= MEMORY_CHECK_BYTES:
+            self._traffic_bytes = 0
+            self._limit_memory(self._strangers, STRANGER_BYTES_MAX)
+            self._limit_memory(self._clients, self._buffered_bytes_max)
+
+    def _limit_memory(self, group: Iterable[Connection], bytes_max: int) -> None:
+        buffered = {connection: connection.buffered_bytes for connection in group}
+        excess = sum(buffered.values()) - bytes_max
+        while excess > 0:
             largest = max(buffered, key=buffered.__getitem__)
-            del buffered[largest]
+            excess -= buffered.pop(largest)
             self.warn("clients use too much memory: the connection that uses most is closed")
-            largest.abort()
+            self._evict(largest)
 
     def warn(self, text: str) -> None:
         """Log a warning that clients can cause, at a bounded rate."""

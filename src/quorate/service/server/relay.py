@@ -24,15 +24,15 @@ class _Forwarder(asyncio.Protocol):
         self,
         other: asyncio.Transport,
         on_lost: Callable[[Any], object],
-        on_data: Callable[[], object] = lambda: None,
+        on_data: Callable[[int, int], object] = lambda *_: None,
     ) -> None:
         self._other = other
         self._on_lost = on_lost
         self._on_data = on_data
 
     def data_received(self, data: bytes) -> None:
-        self._on_data()
         self._other.write(data)
+        self._on_data(len(data), self._other.get_write_buffer_size())
 
     def pause_writing(self) -> None:
         self._other.pause_reading()
@@ -54,10 +54,12 @@ class _Upstream(_Forwarder):
 
 
 async def relay(
-    client: asyncio.Transport, leader: Address, on_data: Callable[[], object] = lambda: None
+    client: asyncio.Transport,
+    leader: Address,
+    on_data: Callable[[int, int], object] = lambda *_: None,
 ) -> None:
     """Relay a client's connection to the leader, until either side closes it. Calls `on_data`
-    whenever the client sends something."""
+    with how many bytes the client has just sent, and how many wait to be passed on."""
     ended = asyncio.Event()
     try:
         upstream = await connect_tcp(

@@ -12,6 +12,7 @@ from typing import Any, Protocol, cast
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import cached_pid
 from quorate._util.net import connect_tcp, lenient_timeout
 from quorate._util.tls import TlsLayer
@@ -134,7 +135,7 @@ class Connection(asyncio.Protocol):
                     self.hello = message
                     self.hello_at = self.heard_at
                     self.greeted.set_result(True)
-        except (BadMessage, msgspec.DecodeError, UnicodeDecodeError, UsageError, TlsError):
+        except (BadMessage, *DECODE_ERRORS, UsageError, TlsError):
             self.close()
 
     def connection_lost(self, error: Exception | None) -> None:
