@@ -109,7 +109,10 @@ class Authenticator:
         return self._cache[name]
 
     def is_new_root(self, principal: Principal) -> bool:
-        """Whether a principal has the token of the configuration, which the store has not seen."""
+        """Whether a principal has the token of the configuration, which the store has not seen, or
+        root's certificate in a store that has had no users yet."""
+        if not principal.token_hash:
+            return principal.common_name == ROOT_USER and not self._machine.users.root_hashes
         is_configured = principal.token_hash == self._root_hash
         return is_configured and self._root_hash not in self._machine.users.root_hashes
 
