@@ -1,4 +1,4 @@
-"""Writes files safely, even as root in a directory that another user controls.
+"""Opens and writes files safely, even as root in a directory that another user controls.
 
 That user can leave a symbolic link where root is about to read or write, and so borrow root's
 rights. So root follows only its own links here.
@@ -47,41 +47,46 @@ def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
 
 def read_file(path: Path) -> bytes:
     """Return the content of a file. Raises OSError."""
-    if not _is_root():
-        return path.read_bytes()
-    with _opened(path) as descriptor, open(descriptor, "rb", closefd=False) as file:
+    with open(path, "rb", opener=open_file) as file:
         return file.read()
 
 
-def append_opener(path: str, flags: int) -> int:
-    """An `opener` for `open` that refuses a link in place of the file, such as of a log."""
-    file = Path(path)
-    with _opened(file.parent) as directory:
-        flags |= os.O_NOFOLLOW if _is_root() else 0
-        return os.open(file.name, flags, 0o666, dir_fd=directory)
+def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
+    """Like `os.open`, but root follows no link of another user. It is also an `opener` for `open`.
+
+    Raises OSError.
+    """
+    if not is_root():
+        return os.open(path, flags, mode)
+    try:
+        return _open_stepwise(Path(path), flags, mode)
+    except OSError as error:
+        error.filename = os.fspath(path)  # and not only one part of it
+        raise
 
 
 def check_links(path: Path) -> None:
     """As root, raise PermissionError if `path` leads through a link of another user."""
-    if _is_root():
+    if is_root():
         with contextlib.suppress(FileNotFoundError), _opened(path):
             pass
 
 
-def _is_root() -> bool:
+def is_root() -> bool:
+    """Whether this process has the rights of root."""
     return os.name == "posix" and os.geteuid() == 0
 
 
 @contextlib.contextmanager
 def _opened(path: Path) -> Iterator[int]:
-    descriptor = _open_stepwise(path) if _is_root() else os.open(path, os.O_RDONLY)
+    descriptor = open_file(path, os.O_RDONLY)
     try:
         yield descriptor
     finally:
         os.close(descriptor)
 
 
-def _open_stepwise(path: Path) -> int:
+def _open_stepwise(path: Path, flags: int, mode: int) -> int:
     """Open one part of the path after another, so that none can be swapped after its check."""
     parts = list(path.absolute().parts)
     current = os.open("/", os.O_RDONLY)
@@ -89,19 +94,33 @@ def _open_stepwise(path: Path) -> int:
     try:
         while parts:
             name = parts.pop(0)
-            found = os.stat(name, dir_fd=current, follow_symlinks=False)
-            if not stat.S_ISLNK(found.st_mode):
-                following = os.open(name, os.O_RDONLY | os.O_NOFOLLOW, dir_fd=current)
+            if (target := _link_target(name, current)) is None:
+                how = os.O_RDONLY | os.O_DIRECTORY if parts else flags
+                following = os.open(name, how | os.O_NOFOLLOW, mode, dir_fd=current)
                 os.close(current)
                 current = following
-            elif found.st_uid != 0:
-                why = f"{name} is a link of another user, which root does not follow"
-                raise PermissionError(errno.EACCES, why)
             elif (links := links + 1) > LINKS_MAX:
                 raise OSError(errno.ELOOP, os.strerror(errno.ELOOP))
             else:
-                parts[:0] = Path(os.readlink(name, dir_fd=current)).parts
+                parts[:0] = Path(target).parts
     except BaseException:
         os.close(current)
         raise
     return current
+
+
+def _link_target(name: str, directory: int) -> str | None:
+    """Where a link of root leads, or None if this is no link. Raises PermissionError otherwise."""
+    try:
+        found = os.stat(name, dir_fd=directory, follow_symlinks=False)
+    except FileNotFoundError:
+        return None
+    if not stat.S_ISLNK(found.st_mode):
+        return None
+    if found.st_uid == 0:
+        target = os.readlink(name, dir_fd=directory)
+        again = os.stat(name, dir_fd=directory, follow_symlinks=False)
+        if (again.st_ino, again.st_ctime_ns) == (found.st_ino, found.st_ctime_ns):  # not swapped
+            return target
+    why = f"{name} is a link of another user, which root does not follow"
+    raise PermissionError(errno.EACCES, why)

@@ -13,6 +13,7 @@ import shutil
 import sys
 from pathlib import Path
 
+from quorate._util.files import check_links, open_file
 from quorate.errors import StorageError
 
 with contextlib.suppress(ImportError):  # Windows cannot run nodes, but simulations
@@ -52,7 +53,7 @@ class Disk:
         """
         if self._directory and not os.path.samestat(self._directory, os.stat(path.parent)):
             raise OSError(errno.ENOENT, f"{path.parent} was replaced by another directory")
-        return os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
+        return open_file(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
 
     def open(self, path: Path) -> int:
         """Open an existing file.
@@ -63,7 +64,7 @@ class Disk:
         Returns:
             A file descriptor for reading and writing.
         """
-        return os.open(path, os.O_RDWR | os.O_CLOEXEC)
+        return open_file(path, os.O_RDWR | os.O_CLOEXEC)
 
     def allocate(self, fd: int, offset: int, length: int) -> None:
         """Add zeros at the end of a file, so that later writes there cannot run out of space.
@@ -126,7 +127,7 @@ class Disk:
         Args:
             path: The directory.
         """
-        fd = os.open(path, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+        fd = open_file(path, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
         try:
             os.fsync(fd)
         finally:
@@ -177,12 +178,12 @@ def open_directory(path: Path, disk: Disk) -> int:
     Raises StorageError if another process, or another node of this one, uses the directory.
     """
     try:
+        check_links(path)
         if not path.is_dir():
             path.mkdir(mode=0o700, parents=True)
             disk.sync_directory(path.parent)
-        with contextlib.suppress(PermissionError):  # a volume may belong to another user
-            path.chmod(0o700)
-        lock = os.open(path / "lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+        _make_private(path)
+        lock = open_file(path / "lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
@@ -196,3 +197,12 @@ def open_directory(path: Path, disk: Disk) -> int:
     except OSError as error:
         raise StorageError(f"cannot use {path} as a data directory: {error.strerror}") from error
     return lock
+
+
+def _make_private(directory: Path) -> None:
+    with contextlib.suppress(PermissionError):  # a volume may belong to another user
+        fd = open_file(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+        try:
+            os.fchmod(fd, 0o700)
+        finally:
+            os.close(fd)

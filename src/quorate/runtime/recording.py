@@ -20,6 +20,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.files import open_file
 from quorate.errors import UsageError
 from quorate.kernel import Actor, Effect, Event, Header, Map, Record, digest, encode_hook, roles_of
 from quorate.kernel.jsonl import lines
@@ -54,7 +55,7 @@ class TraceWriter:
             },
         )
         try:
-            self._file = path.open("xb", buffering=0)
+            self._file = open(path, "xb", buffering=0, opener=open_file)  # noqa: SIM115
         except OSError as error:
             raise UsageError(
                 f"cannot record to {path}: {error.strerror}; name a new file for each run"

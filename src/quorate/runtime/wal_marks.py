@@ -16,6 +16,7 @@ import secrets
 import struct
 from pathlib import Path
 
+from quorate._util.files import open_file, read_file
 from quorate.runtime.disk import Disk, identity, used_mark
 
 Position = tuple[int, int]
@@ -45,7 +46,7 @@ class SyncMarks:
             self._inner = self._disk.open(self._inner_path)
             return
         # The directory is new, or older files were copied over it. So `identity` must change.
-        lowest = min((each.read_bytes() for each in found), default=b"")  # valid for both logs
+        lowest = min(map(read_file, found), default=b"")  # valid for both logs
         self._inner = self._disk.create(self._inner_path)  # first, to get a new inode number
         self._disk.write(self._inner, lowest, 0)
         for each in found:
@@ -55,7 +56,7 @@ class SyncMarks:
         """Open or create the outer mark, unless the parent directory is not writable."""
         with contextlib.suppress(OSError):
             flags = os.O_RDWR | os.O_CREAT | os.O_CLOEXEC
-            self._outer = os.open(used_mark(self._directory), flags, 0o600)
+            self._outer = open_file(used_mark(self._directory), flags, 0o600)
 
     @property
     def identity(self) -> str:

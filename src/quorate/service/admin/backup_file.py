@@ -17,6 +17,8 @@ from typing import BinaryIO
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.files import open_file
 from quorate.errors import UsageError
 from quorate.runtime.disk import Disk, write_all
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
@@ -57,7 +59,7 @@ class BackupWriter:
         self._end = 0
         self._pending = MAGIC + _record(msgspec.msgpack.encode(info))
         flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC
-        self._fd = os.open(self._temporary, flags, 0o600)
+        self._fd = open_file(self._temporary, flags, 0o600)
 
     def add(self, body: bytes) -> None:
         """Add a record of the snapshot."""
@@ -94,18 +96,18 @@ def read_backup(path: Path) -> tuple[BackupInfo, StateMachine]:
         UsageError: If the file cannot be read, is no backup, or is damaged or incomplete.
     """
     try:
-        with path.open("rb") as file:
+        with open(path, "rb", opener=open_file) as file:
             _check(path, file)
             file.seek(len(MAGIC))
             records = _records(file)
-            info = msgspec.msgpack.decode(next(records), type=BackupInfo)
+            info = msgspec.msgpack.decode(next(records, b""), type=BackupInfo)
             if info.format != FORMAT:
                 raise msgspec.ValidationError(f"its format is {info.format}, not {FORMAT}")
-            header = decode_header(next(records))
+            header = decode_header(next(records, b""))
             return info, StateMachine.restored(header, map(decode_chunk, records))
     except OSError as error:
         raise UsageError(f"cannot read the backup {path}: {error.strerror}") from error
-    except msgspec.ValidationError as error:
+    except DECODE_ERRORS as error:
         raise UsageError(
             f"{path} is intact, but another version of Quorate wrote it: restore it with that "
             f"version ({error})"
@@ -129,5 +131,6 @@ def _check(path: Path, file: BinaryIO) -> None:
 
 
 def _records(file: BinaryIO) -> Iterator[bytes]:
+    size = os.fstat(file.fileno()).st_size
     while length := int.from_bytes(file.read(LENGTH_BYTES), "big"):
-        yield file.read(length)
+        yield file.read(min(length, size))  # `read` allocates as much as it is asked for

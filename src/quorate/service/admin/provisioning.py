@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from quorate._util.files import write_file
+from quorate._util.files import check_links, write_file
 from quorate.errors import UsageError
 from quorate.service.api.tokens import hash_token, new_token
 from quorate.service.config import (
@@ -57,6 +57,7 @@ def init_cluster(
     secret = secrets.token_hex(KEY_BYTES)
     configs = [with_http(members.of(node, secret)) for node in members.replicas]
     try:
+        check_links(directory)
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
         if any(path.name != "lost+found" for path in directory.iterdir()):
             raise UsageError(

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from quorate._util.files import check_links, write_file
 from quorate.errors import StorageError, UsageError
 from quorate.protocols.multi_paxos import Snapshot
 from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
@@ -38,9 +39,10 @@ async def restore(file: Path, folder: Path) -> BackupInfo:
     info, store = read_backup(file)
     staging = folder.with_name(f".{folder.name}.{secrets.token_hex(4)}.unfinished")
     try:
+        check_links(folder)
         staging.mkdir(mode=0o700)
-        (staging / ".gitignore").write_text("*\n")
-        (staging / LOCK_FILE).touch(mode=0o600)
+        write_file(staging / ".gitignore", b"*\n")
+        write_file(staging / LOCK_FILE, b"")
         config = folder_config(staging)
         config = replace(config, directory=str(staging / config.directory))
         await write_data_directory(store, config)

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from quorate._util.files import check_links, open_file, read_file
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Actor, Flexible, Majority, plan_of
 from quorate.protocols.multi_paxos import Vote
@@ -124,7 +125,7 @@ def _apply_votes(store: StateMachine, votes: dict[int, Vote]) -> int:
 def _locked(directory: Path) -> Iterator[None]:
     """Hold the directory's lock, so that no replica runs there. Raises UsageError if one does."""
     path = directory / "lock"
-    with path.open("rb") if path.exists() else contextlib.nullcontext() as lock:
+    with open(path, "rb", opener=open_file) if path.exists() else contextlib.nullcontext() as lock:
         try:
             if lock is not None:
                 fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
@@ -139,10 +140,16 @@ def _locked(directory: Path) -> Iterator[None]:
 @contextlib.contextmanager
 def _copied(directory: Path, copy: Path) -> Iterator[None]:
     """Make a temporary copy of the log, with links to the snapshots."""
+    check_links(directory)
+    check_links(copy)
     copy.mkdir(mode=0o700, parents=True)
     try:
         for file in (*directory.glob("*.wal"), *directory.glob("end*")):
-            shutil.copyfile(file, copy / file.name)
+            with (
+                open(file, "rb", opener=open_file) as source,
+                open(copy / file.name, "xb", opener=open_file) as target,
+            ):
+                shutil.copyfileobj(source, target)
         for file in snapshot_files(directory):
             (copy / file.name).symlink_to(file.absolute())
         yield
@@ -204,7 +211,7 @@ def _recover_snapshot(copy: Path) -> tuple[StateMachine, StorageError | None]:
 
 def _intact_records(file: Path) -> list[bytes]:
     """All intact records of a damaged file, including those after the damage."""
-    data = file.read_bytes()
+    data = read_file(file)
     bodies = []
     header, at = wal_segment.read_header(data)
     while (more := _NOT_ZERO.search(data, at)) is not None:
@@ -217,7 +224,7 @@ def _intact_records(file: Path) -> list[bytes]:
 
 def _first_record(log: Path) -> tuple[wal_segment.Header, set[str]]:
     """The header of a log, and the fields in its first record."""
-    data = log.read_bytes()
+    data = read_file(log)
     header, start = wal_segment.read_header(data)
     for body, _ in wal_segment.records(data, header.salt, start):
         return header, {field for step in _STEPS.decode(body) for _, field, *_ in step}

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any, BinaryIO, ClassVar, TypeVar
 
 from quorate._util.clock import now, use_boot_clock
-from quorate._util.files import append_opener
+from quorate._util.files import open_file, read_file
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.service.api.folder_layout import DirectoryLock, lock_directory
@@ -173,7 +173,7 @@ class Supervisor:
             return f"replica {node} ended: it was killed by {signal.Signals(-code).name}"
         path = self.directory / f"{node}.log"
         try:
-            text = path.read_bytes()[self._log_offsets[node] :].decode(errors="replace")
+            text = read_file(path)[self._log_offsets[node] :].decode(errors="replace")
         except OSError:  # the log was removed
             text = ""
         _, has_message, message = text.rpartition("quorate: ")
@@ -269,7 +269,7 @@ class Supervisor:
     def _open_log(self, node: NodeId) -> BinaryIO:
         path = self.directory / f"{node}.log"
         try:
-            return open(path, "ab", opener=append_opener)
+            return open(path, "ab", opener=open_file)
         except OSError as error:
             raise UsageError(f"cannot write to {path}: {error.strerror}") from error
 

@@ -14,6 +14,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
+from quorate._util.files import open_file
 from quorate._util.tasks import TaskSet
 from quorate.errors import StorageError
 from quorate.runtime import Node, wal_segment
@@ -116,7 +117,7 @@ class Scrubber:
 
 async def _intact_bytes(path: Path, end: int) -> int:
     """Return how far a file is intact, looking no further than `end`."""
-    with path.open("rb") as file:
+    with open(path, "rb", opener=open_file) as file:
         if hasattr(os, "posix_fadvise"):  # read the disk, not the page cache
             await asyncio.to_thread(os.posix_fadvise, file.fileno(), 0, end, os.POSIX_FADV_DONTNEED)
         ends = wal_segment.scan(file.fileno())

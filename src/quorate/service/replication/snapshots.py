@@ -20,8 +20,8 @@ from itertools import islice
 from pathlib import Path
 from typing import TypeVar
 
-import msgspec
-
+from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.files import open_file
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import Message
 from quorate.runtime import wal_segment
@@ -88,7 +88,7 @@ def _decode(decode: Callable[[bytes], T], body: bytes) -> T:
     """Decode a record. Raises UsageError if another version wrote it: nothing is damaged."""
     try:
         return decode(body)
-    except msgspec.ValidationError as error:
+    except DECODE_ERRORS as error:
         raise UsageError(
             "another version of Quorate wrote this snapshot of the store. Nothing is lost: start "
             f"that version again ({error})"
@@ -154,7 +154,7 @@ class SnapshotReader:
     def __init__(self, path: Path) -> None:
         self.slot = int(path.stem)
         self.path = path
-        with path.open("rb") as file:
+        with open(path, "rb", opener=open_file) as file:
             if not os.fstat(file.fileno()).st_size:
                 raise StorageError(f"{path} is empty: a part of the store is lost here")
             self._data = mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ)
@@ -223,7 +223,7 @@ class SnapshotStore:
         if not paths:
             return StateMachine()
         # Read it once: in a mapped file, a bad sector would end the process with SIGBUS.
-        with paths[-1].open("rb") as file:
+        with open(paths[-1], "rb", opener=open_file) as file:
             try:
                 read_all(file.fileno())
             except OSError as error:

@@ -28,6 +28,7 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from quorate._util.files import check_links, open_file
 from quorate.service.api.folder_layout import (
     DATA_PREFIX,
     HEALTH_SOCKET,
@@ -97,17 +98,18 @@ def acquire_folder(lock: int) -> bool:
 
 def stop_server(folder: Path, timeout_s: float) -> None:
     """Make the server of a folder stop cleanly, and wait for that up to `timeout_s` seconds."""
+    check_links(folder)
     deadline = time.monotonic() + timeout_s
     for name in (SOCKET, HEALTH_SOCKET):  # the server notices this within a second
         (folder / name).unlink(missing_ok=True)
-    with (folder / LOCK_FILE).open("r+") as lock:
+    with open(folder / LOCK_FILE, "r+", opener=open_file) as lock:
         while lock_holder(lock.fileno()) > 0 and time.monotonic() < deadline:
             time.sleep(POLL_INTERVAL_S)
 
 
 def kill_server(folder: Path) -> None:
     """Kill the server of a folder, and wait until its lock is free."""
-    with (folder / LOCK_FILE).open("r+") as lock:
+    with open(folder / LOCK_FILE, "r+", opener=open_file) as lock:
         while (holder := lock_holder(lock.fileno())) > 0:
             with contextlib.suppress(ProcessLookupError):  # it has just exited
                 os.kill(holder, signal.SIGKILL)
@@ -226,7 +228,7 @@ async def serve(folder: Path, lock: int) -> None:
 
 def _redirect_output() -> None:
     """Redirect the output to the log: the client that started this process waits for its end."""
-    log = os.open(LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
+    log = open_file(LOG_FILE, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
     os.dup2(log, 1)
     os.dup2(log, 2)
     os.close(log)
@@ -240,7 +242,7 @@ def enter_folder(folder: Path) -> int:
         os.setgroups([])
         os.setgid(owner.st_gid)
         os.setuid(owner.st_uid)
-    return os.open(LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+    return open_file(LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
 
 
 def _run_server(folder: Path, lock: int) -> None:

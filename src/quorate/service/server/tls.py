@@ -13,6 +13,7 @@ from cryptography import x509
 from cryptography.x509.oid import ExtendedKeyUsageOID
 
 from quorate._util import tls
+from quorate._util.files import check_links, read_file
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.config import Tls
@@ -22,11 +23,19 @@ log = logging.getLogger(__name__)
 RELOAD_S = 1.0
 """The interval between checks for changed files."""
 
+_CERTIFICATE_ERRORS = (
+    ValueError,
+    x509.InvalidVersion,
+    x509.DuplicateExtension,
+    x509.UnsupportedGeneralNameType,
+)
+
 
 class _Contexts:
     """The contexts for one version of the files. Raises ValueError or OSError if it is unusable."""
 
     def __init__(self, files: Tls, host: str) -> None:
+        check_links(Path(files.key or files.cert))  # OpenSSL opens it by its name
         own = _certificates(files.cert)
         self.authorities = [der for der in _certificates(files.ca or files.cert) if _is_ca(der)]
         if not own or not self.authorities:
@@ -140,19 +149,19 @@ class ReplicaTls:
     def _read(self) -> list[bytes]:
         names = self._files.cert, self._files.key, self._files.ca
         try:
-            return [Path(name).read_bytes() for name in names if name]
+            return [read_file(Path(name)) for name in names if name]
         except OSError:  # `_load` reports it
             return []
 
     def _load(self) -> _Contexts:
         try:
             return _Contexts(self._files, self._host)
-        except (OSError, ValueError) as error:
+        except (OSError, *_CERTIFICATE_ERRORS) as error:
             raise UsageError(f"cannot use the certificate {self._files.cert}: {error}") from error
 
 
 def _certificates(file: str) -> list[bytes]:
-    return tls.certificates_in(Path(file).read_text(encoding="ascii", errors="replace"))
+    return tls.certificates_in(read_file(Path(file)).decode("ascii", errors="replace"))
 
 
 def _is_ca(der: bytes) -> bool:
@@ -162,7 +171,7 @@ def _is_ca(der: bytes) -> bool:
 
 def _require_server_certificate(link: ssl.SSLObject) -> None:
     """Refuse a user's certificate. To OpenSSL, a replica that dials is just another client."""
-    with contextlib.suppress(ValueError, x509.ExtensionNotFound):
+    with contextlib.suppress(*_CERTIFICATE_ERRORS, x509.ExtensionNotFound):
         certificate = x509.load_der_x509_certificate(link.getpeercert(binary_form=True) or b"")
         usages = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
         if ExtendedKeyUsageOID.SERVER_AUTH in usages:

@@ -17,6 +17,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from quorate._util.files import check_links
 from quorate._util.threads import THREADS
 from quorate.errors import UsageError
 from quorate.service.api.folder_layout import SOCKET, lock_directory
@@ -98,6 +99,7 @@ def _short_path(folder: str) -> Iterator[str]:
 def _start_server_once(folder: str) -> None:
     """Start a process for the folder, unless another client has just done so. Raises OSError."""
     try:
+        check_links(Path(folder))
         with contextlib.suppress(FileExistsError):
             os.mkdir(folder, 0o700)
             Path(folder, ".gitignore").write_text("*\n")
