@@ -1,0 +1,54 @@
+"""From nothing to a lock on three hosts, by the guide's commands, and what the network sees."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from meta.source import ROOT
+
+pytestmark = pytest.mark.slow
+GUIDE = ROOT / "docs/guides/run-a-cluster.md"
+NAMESPACES = "--user --map-root-user --net --mount --pid --fork --kill-child"
+DATA = [b"greeting", b"good-morning", b"nightly-report"]
+"""The key, the value and the lock in the guide."""
+
+
+def follow_guide(directory: Path, *options: str) -> tuple[str, bytes, bytes]:
+    """Return what the commands have printed, and the traffic of clients and of peers."""
+    program = Path(__file__).with_name("three_hosts.py")
+    path = [str(Path(sys.executable).parent), os.environ["PATH"], "/usr/sbin"]
+    environment = {name: it for name, it in os.environ.items() if not name.startswith("QUORATE")}
+    done = subprocess.run(
+        ["unshare", *NAMESPACES.split(), sys.executable, "-P", program, GUIDE, *options],
+        cwd=directory,
+        env=environment | {"PATH": os.pathsep.join(path)},
+        capture_output=True,
+        text=True,
+        timeout=300,
+        check=False,
+    )
+    assert not done.stderr.startswith("unshare:"), f"user namespaces are needed: {done.stderr}"
+    assert done.returncode == 0, done.stderr
+    assert "locked" in done.stdout.splitlines()
+    clients, peers = (directory / f"{port}.capture" for port in (7001, 7101))
+    return done.stdout, clients.read_bytes(), peers.read_bytes()
+
+
+def test_the_guide_leads_to_a_lock_and_the_network_sees_no_secret(tmp_path: Path) -> None:
+    printed, *links = follow_guide(tmp_path)
+    token = re.findall(r"qrt_\w+", printed)[0].encode()
+    for traffic in links:
+        assert traffic.count(b"\x17\x03\x03") > 20  # the start of an encrypted record
+        assert [secret for secret in (*DATA, token) if secret in traffic] == []
+
+
+def test_without_tls_the_same_capture_shows_the_data(tmp_path: Path) -> None:
+    _, *links = follow_guide(tmp_path, "--insecure")
+    for traffic in links:
+        assert [secret for secret in DATA if secret in traffic] == DATA
