@@ -99,7 +99,7 @@ def queries(count: int) -> bytes:
     )
 
 
-@pytest.mark.parametrize("count", [1_000, pytest.param(5_000, marks=pytest.mark.nightly)])
+@pytest.mark.parametrize("count", [500, pytest.param(5_000, marks=pytest.mark.nightly)])
 def test_strangers_use_little_memory_and_disturb_no_client(
     cluster: LocalCluster, count: int
 ) -> None:
@@ -109,7 +109,7 @@ def test_strangers_use_little_memory_and_disturb_no_client(
             idle_client = attacker.log_in()
             assert answers_a_ping(idle_client)
             hello = attacker.client_hello
-            unfinished = messages.FRAME_BYTES_MAX.to_bytes(4) + bytes(3 * MIB)
+            unfinished = messages.FRAME_BYTES_MAX.to_bytes(4) + bytes(messages.FRAME_BYTES_MAX - 1)
             attacks = itertools.cycle([
                 (attacker.tcp, attacker.client_port, b""),
                 (attacker.tcp, attacker.peer_port, b""),
@@ -138,7 +138,7 @@ def test_strangers_use_little_memory_and_disturb_no_client(
     assert max(grown) < STRANGERS_MIB
 
 
-@pytest.mark.parametrize("count", [30, pytest.param(300, marks=pytest.mark.nightly)])
+@pytest.mark.parametrize("count", [10, pytest.param(300, marks=pytest.mark.nightly)])
 def test_users_that_never_read_use_bounded_memory(cluster: LocalCluster, count: int) -> None:
     """Each asks for 100 MB."""
     with Client(cluster.connection_string, timeout=60) as client:

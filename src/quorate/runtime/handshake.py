@@ -22,6 +22,7 @@ from collections.abc import Iterator
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.keys import Keys, key_in
@@ -208,7 +209,7 @@ class Link:
                 self._on_welcome(msgspec.msgpack.decode(frame, type=_Welcome))
             else:
                 self._on_confirm(msgspec.msgpack.decode(frame, type=_Confirm))
-        except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
+        except DECODE_ERRORS as error:
             raise BadMessage("an invalid handshake") from error
 
     def _on_hello(self, frame: bytes, hello: _Hello) -> None:

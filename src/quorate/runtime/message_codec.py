@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable, Iterator
 from functools import reduce
 from operator import or_
@@ -9,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import Message, NodeId, decode_hook, encode_hook
 from quorate.runtime.send_queue import ARRAY_OF_1
@@ -71,9 +73,10 @@ class MessageCodec:
         try:
             return self._decoder.decode(body)
         except Exception as error:  # of any type: the bytes are to blame
-            if self._strict or type(error) is not msgspec.ValidationError:
-                raise BadMessage("a frame that is not a list of our messages") from error
-            return list(self._decode_known(body))
+            if not self._strict and type(error) is msgspec.ValidationError:
+                with contextlib.suppress(*DECODE_ERRORS):
+                    return list(self._decode_known(body))
+            raise BadMessage("a frame that is not a list of our messages") from error
 
     def _decode_known(self, body: memoryview) -> Iterator[Envelope]:
         for envelope in msgspec.msgpack.decode(body, type=list[msgspec.Raw]):

@@ -14,6 +14,7 @@ from typing import Annotated, Any
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import UsageError
 from quorate.kernel import (
     Actor,
@@ -143,7 +144,7 @@ class Image:
         try:
             for step in _BODY.decode(body):
                 self._apply_step(step)
-        except (msgspec.MsgspecError, UnicodeDecodeError) as error:
+        except DECODE_ERRORS as error:
             raise _other_version(str(error)) from error
 
     def _apply_step(self, step: Iterable[_Entry]) -> None:

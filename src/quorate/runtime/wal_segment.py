@@ -28,6 +28,7 @@ from mmap import mmap
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import NodeId
 
@@ -80,7 +81,12 @@ def read_header(data: Data) -> tuple[Header, int]:
     text = data[_PREFIX.size : start]
     if len(text) < length or _digest(b"", 0, text) != digest:
         raise StorageError("offset 0: the header is damaged")
-    header = msgspec.msgpack.decode(text, type=Header)
+    try:
+        header = msgspec.msgpack.decode(text, type=Header)
+    except DECODE_ERRORS as error:
+        raise UsageError(
+            f"another version of Quorate wrote this: start it again ({error})"
+        ) from error
     if header.format > FORMAT:
         raise UsageError(
             "a newer version of Quorate wrote this. Nothing is lost: start that version again (its "

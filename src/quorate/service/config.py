@@ -49,6 +49,7 @@ from typing import Annotated, Any, Literal, TypeVar
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import read_file, write_file
 from quorate.errors import UsageError
 from quorate.service import environment
@@ -230,7 +231,11 @@ ConfigT = TypeVar("ConfigT", bound=Members)
 def address(text: str) -> Address:
     """Host and port of "host:port". Raises UsageError."""
     host, _, port = text.strip().rpartition(":")
-    if not HOST.fullmatch(host) or not port.isdigit() or not 0 < int(port) < 65536:
+    if (
+        not HOST.fullmatch(host)
+        or not re.fullmatch("[0-9]{1,5}", port)
+        or not 0 < int(port) < 65536
+    ):
         raise UsageError(
             f"{redact(text)!r} is not an address; write host:port, as in 127.0.0.1:7001"
         )
@@ -335,9 +340,7 @@ def _read(
             address(replica.client)
     except OSError as error:
         raise UsageError(f"cannot read {path}: {error.strerror}") from error
-    except (
-        tomllib.TOMLDecodeError, UnicodeDecodeError, msgspec.ValidationError, UsageError
-    ) as error:  # fmt: skip
+    except (tomllib.TOMLDecodeError, *DECODE_ERRORS, UsageError) as error:
         raise UsageError(f"{source}: {error}") from error
     for node, replica in config.replicas.items():
         if config.protocol == "pbft":

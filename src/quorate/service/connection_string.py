@@ -112,7 +112,7 @@ def _credentials(token: str, query: str) -> Credentials:
     for name, value in parse_qsl(query, keep_blank_values=True):
         if name == "ca" and _FINGERPRINT.fullmatch(value):
             pins.append(value)
-        elif name in FILE_OPTIONS and value:
+        elif name in FILE_OPTIONS and value and "\0" not in value:
             files[name] = os.path.abspath(os.path.expanduser(value))
         elif name == "insecure" and value in ("", "1", "true"):
             insecure = True

@@ -12,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import UsageError
 
 PREFIX = "QUORATE"
@@ -37,7 +38,7 @@ def override(
                 table = table.setdefault(each, {})
             try:
                 table[name] = msgspec.to_builtins(_parse(text, of))
-            except (msgspec.DecodeError, msgspec.ValidationError) as error:
+            except DECODE_ERRORS as error:
                 raise UsageError(f"${variable}: {error}") from error
 
 

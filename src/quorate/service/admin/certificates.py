@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
@@ -52,14 +53,15 @@ class Authority:
         try:
             key = serialization.load_pem_private_key(read_file(directory / CA_KEY_FILE), None)
             certificate = x509.load_pem_x509_certificate(read_file(directory / CA_FILE))
-        except (OSError, ValueError, TypeError) as error:
+            public_key = certificate.public_key()
+        except (OSError, ValueError, TypeError, x509.InvalidVersion, UnsupportedAlgorithm) as error:
             why = error.strerror if isinstance(error, OSError) else "they are damaged"
             raise UsageError(
                 f"cannot read {CA_FILE} and {CA_KEY_FILE} in {directory}: {why}. Certificates are "
                 "issued in the directory that `quorate init` has written"
             ) from error
         is_own = isinstance(key, ec.EllipticCurvePrivateKey)
-        if not is_own or key.public_key() != certificate.public_key():
+        if not is_own or key.public_key() != public_key:
             raise UsageError(f"{directory / CA_KEY_FILE} is not the key that `quorate init` made")
         assert isinstance(key, ec.EllipticCurvePrivateKey)
         return cls(certificate, key)

@@ -11,10 +11,11 @@ import re
 import shutil
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import check_links, open_file, read_file
 from quorate.errors import DataLost, StorageError, UsageError
 from quorate.kernel import Actor, Flexible, Majority, plan_of
@@ -28,7 +29,16 @@ from quorate.service.store.log_entry import decode_entry
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
 
 _NOT_ZERO = re.compile(rb"[^\0]")
-_STEPS = msgspec.msgpack.Decoder(list[list[list[Any]]])
+
+
+class _Change(msgspec.Struct, array_like=True):
+    """The start of an entry in a log of any protocol."""
+
+    role: str
+    field: str
+
+
+_STEPS = msgspec.msgpack.Decoder(list[list[_Change]])
 
 
 class Salvaged(NamedTuple):
@@ -92,6 +102,8 @@ def _read_directory(directory: Path, copy: Path) -> _Survivor:
             snapshot, snapshot_error = _recover_snapshot(copy)
     except StorageError as error:
         raise UsageError(describe(error.__cause__ or error)) from error
+    except DECODE_ERRORS as error:
+        raise UsageError(f"another version of Quorate wrote {directory} ({error})") from error
     except OSError as error:
         raise UsageError(f"cannot copy {error.filename or directory}: {error.strerror}") from error
     is_empty = not (snapshot.slot or replica.votes)
@@ -204,7 +216,7 @@ def _recover_snapshot(copy: Path) -> tuple[StateMachine, StorageError | None]:
         try:
             first, *chunks = _intact_records(snapshot_files(copy)[-1]) or [b""]
             header = decode_header(first)
-        except (StorageError, msgspec.DecodeError):  # the rest is useless without the header
+        except (StorageError, *DECODE_ERRORS):  # the rest is useless without the header
             raise error from None
         return StateMachine.restored(header, map(decode_chunk, chunks)), error
 
@@ -227,5 +239,5 @@ def _first_record(log: Path) -> tuple[wal_segment.Header, set[str]]:
     data = read_file(log)
     header, start = wal_segment.read_header(data)
     for body, _ in wal_segment.records(data, header.salt, start):
-        return header, {field for step in _STEPS.decode(body) for _, field, *_ in step}
+        return header, {change.field for step in _STEPS.decode(body) for change in step}
     return header, set()

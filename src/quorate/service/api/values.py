@@ -16,6 +16,8 @@ from typing import Annotated, Any, TypeVar, Union, get_args, get_origin
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
+
 T = TypeVar("T")
 Duration = float | timedelta
 """A length of time. A number counts seconds."""
@@ -111,7 +113,7 @@ def decode(raw: bytes, kind: type[T]) -> T:
         return msgspec.convert(raw.decode(), kind, strict=False)
     try:
         return msgspec.json.decode(raw, type=kind, strict=False, dec_hook=_construct)
-    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+    except DECODE_ERRORS as error:
         why = f": {error}" if isinstance(error, msgspec.ValidationError) else ""
     for text in _informal_spellings(raw):
         with suppress(msgspec.ValidationError):

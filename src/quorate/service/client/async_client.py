@@ -5,13 +5,13 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
-import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from operator import index
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
 
 import msgspec
 
+from quorate._util.decoding import decode_json
 from quorate._util.tasks import require_asyncio
 from quorate.service.api import messages
 from quorate.service.api.errors import ResultTruncated, Unavailable
@@ -945,7 +945,7 @@ class AsyncClient:
         """
         items = await self.range(prefix=group_prefix(group), timeout=timeout)
         items.sort(key=lambda item: item.create_revision)
-        return [json.loads(item.value) for item in items]
+        return [decode_json(item.value, Any) for item in items]
 
     # Functions that run in one of many processes.
 

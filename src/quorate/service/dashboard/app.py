@@ -11,7 +11,8 @@ from aiohttp import web
 from aiohttp.typedefs import Handler
 
 from quorate._util import local_page
-from quorate.errors import UsageError
+from quorate._util.decoding import decode_json
+from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import (
     Code,
     OutcomeUnknown,
@@ -49,7 +50,7 @@ def create_app(where: Where, client: AsyncClient, secret: str) -> web.Applicatio
         return _json({"data": await view(client, request.query)})
 
     async def act(request: web.Request) -> web.Response:
-        body = msgspec.json.decode(await request.read(), type=_JobRequest)
+        body = decode_json(await request.read(), _JobRequest)
         await JOB_ACTIONS[request.match_info["action"]](client, body.job)
         return _json({"data": None})
 
@@ -81,7 +82,7 @@ async def _explain_errors(request: web.Request, handler: Handler) -> web.StreamR
         return await handler(request)
     except (PermissionDenied, Unauthenticated) as error:
         return _error(HTTPStatus.FORBIDDEN, error.code, str(error))
-    except (UsageError, msgspec.DecodeError) as error:
+    except (UsageError, BadMessage) as error:
         return _error(HTTPStatus.BAD_REQUEST, Code.INVALID_ARGUMENT, str(error))
     except OutcomeUnknown as error:
         return _error(HTTPStatus.GATEWAY_TIMEOUT, error.code, f"{error}; it may have happened")

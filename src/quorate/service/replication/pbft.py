@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.kernel import Actor, NodeId, Output
 from quorate.properties.log import Installed
 from quorate.protocols.pbft.messages import Executed, Ordered
@@ -165,7 +166,7 @@ def _decode_requests(encoded: bytes) -> Requests | None:
     """The requests in an operation, or None unless every replica would read the same ones."""
     try:
         requests: Requests = _requests_decoder.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+    except DECODE_ERRORS:
         return None
     # Transactions and unknown fields may be nested so deeply that only some replicas can decode
     # them.

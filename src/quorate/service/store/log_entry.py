@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import StorageError
 from quorate.service.api.messages import Write
 from quorate.service.api.store_ids import RANDOM_BITS
@@ -105,7 +106,7 @@ def decode_entry(value: bytes) -> Entry:
     """The entry in a value of the log. Raises StorageError if another version wrote it."""
     try:
         return _decoder.decode(value)
-    except msgspec.ValidationError as error:
+    except DECODE_ERRORS as error:
         raise StorageError(
             "another version of Quorate wrote this log, which this one cannot read: install that "
             f"version again ({error})"

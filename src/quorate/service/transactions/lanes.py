@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 
 import msgspec
 
+from quorate._util.decoding import decode_json
 from quorate.service.api.errors import WrongStore
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import LANES_PREFIX
@@ -54,7 +55,8 @@ class LaneRecord(msgspec.Struct, frozen=True):
     @classmethod
     def of(cls, item: Item) -> LaneRecord:
         """The record in a lane's item."""
-        return msgspec.json.decode(item.value, type=cls)
+        record: LaneRecord = decode_json(item.value, cls)
+        return record
 
 
 @dataclass

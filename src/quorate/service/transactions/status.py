@@ -14,6 +14,8 @@ from typing import Annotated
 
 import msgspec
 
+from quorate._util.decoding import decode_json
+from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.client.recipes.lease import key_prefix
@@ -100,8 +102,8 @@ def decode_statuses(values: Iterable[bytes]) -> list[Status]:
     statuses: list[Status] = []
     for value in values:
         try:
-            statuses.append(msgspec.json.decode(value, type=Status))
-        except (ValueError, RecursionError):  # of a later version, or not written by us
+            statuses.append(decode_json(value, Status))
+        except BadMessage:  # of a later version, or not written by us
             log.debug("ignoring the status record %r", value[:100])
     return statuses
 

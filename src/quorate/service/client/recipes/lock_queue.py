@@ -23,7 +23,8 @@ from urllib.parse import unquote
 
 import msgspec
 
-from quorate.errors import UsageError
+from quorate._util.decoding import decode_json
+from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.items import Item
 from quorate.service.api.messages import Range
@@ -265,6 +266,15 @@ class Contender:
         return TimeoutError(f"lock {self.spec.name!r} is not free, and the time to wait is over")
 
 
+def holder_in(value: bytes) -> Holder:
+    """The process in a key of a queue. An invalid one must still be listed, and can be evicted."""
+    try:
+        holder: Holder = decode_json(value, Holder)
+    except BadMessage:
+        return Holder("unknown", 0, 0.0)
+    return holder
+
+
 async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
     """The holders and waiters that the user may see, by lock and in the order of its queue."""
     snapshot = await visible_snapshot(store, NAMESPACE.encode(), timeout)
@@ -272,8 +282,8 @@ async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
     entries = []
     ahead = Counter[str]()
     for item in sorted(items, key=lambda item: item.create_revision):
-        name = unquote(item.key.decode().removeprefix(NAMESPACE).rpartition("/")[0])
-        holder = msgspec.json.decode(item.value, type=Holder)
+        name = unquote(item.key.decode(errors="replace").removeprefix(NAMESPACE).rpartition("/")[0])
+        holder = holder_in(item.value)
         token = fencing_token(snapshot.store_id, item.create_revision)
         entries.append(QueueEntry(name, token, holder, holds=ahead[name] < holder.permits))
         ahead[name] += 1
@@ -291,7 +301,7 @@ async def evict_holders(store: Store, name: str, timeout: float | None) -> bool:
     holders = await _head_of_queue(store, prefix, 1, timeout)
     if not holders:
         return False
-    permits = msgspec.json.decode(holders[0].value, type=Holder).permits
+    permits = holder_in(holders[0].value).permits
     if permits > 1:
         holders = await _head_of_queue(store, prefix, permits, timeout)
     for holder in holders:  # by lease, so that a request that comes late cannot hit a successor

@@ -10,8 +10,7 @@ import uuid
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
-import msgspec
-
+from quorate._util.decoding import decode_json
 from quorate.service.client.fencing.tokens import storage_name
 from quorate.service.client.sql import Dialect, Row, SqlConnection
 from quorate.service.transactions.outbox.schema import KEYS, MESSAGES, now_ms, require_transaction
@@ -139,4 +138,4 @@ class MessageTable:
 def _message(row: Row) -> OutboxMessage:
     id, key, payload, created, failures, error = row
     sent = datetime.fromtimestamp(created / 1000, UTC)
-    return OutboxMessage(id, key, msgspec.json.decode(payload), sent, failures, error)
+    return OutboxMessage(id, key, decode_json(payload, Any), sent, failures, error)

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import secrets
 from collections import Counter
 from collections.abc import Callable, Mapping
 
-from quorate.errors import UsageError
+from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.api.items import Change
 from quorate.service.client.recipes.jobs.job_keys import (
@@ -21,6 +22,8 @@ from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunRe
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
 from quorate.service.client.recipes.store import Store, snapshot, visible_snapshot
+
+log = logging.getLogger(__name__)
 
 
 class JobControl:
@@ -43,9 +46,13 @@ class JobControl:
         histories = []
         for key, value in values.items():
             if key.endswith(b"/state"):
-                state = decode_state(value)
-                keys = JobKeys(self._store, state.name)
-                latest = keys.records_in(values, limit)
+                try:
+                    state = decode_state(value)
+                    keys = JobKeys(self._store, state.name)
+                    latest = keys.records_in(values, limit)
+                except BadMessage as error:  # one user must not hide the jobs of all others
+                    log.warning("ignoring the job at %r: %s", key, error)
+                    continue
                 histories.append((_status(state, folders[keys.workers], holders, latest), latest))
         return sorted(histories, key=lambda history: history[0].name)
 

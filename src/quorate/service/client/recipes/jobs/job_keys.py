@@ -15,6 +15,7 @@ from typing import TypeVar
 
 import msgspec
 
+from quorate._util.decoding import decode_json
 from quorate.service.api.errors import OutcomeUnknown, Overloaded, Unavailable
 from quorate.service.client.recipes.jobs.restart_policy import RETRY_S, log
 from quorate.service.client.recipes.jobs.state import JobState
@@ -52,7 +53,7 @@ class JobKeys:
         """The latest records in a snapshot of the job's keys, newest first."""
         numbers = range(decode_state(values[self.state]).recorded)[::-1][:limit]
         found = [values.get(self.record(number)) for number in numbers]
-        return [msgspec.json.decode(value, type=RunRecord) for value in found if value]
+        return [decode_json(value, RunRecord) for value in found if value]
 
     async def create(self, state: JobState) -> None:
         """Store the first state of the job, unless there is one."""
@@ -102,8 +103,9 @@ class JobKeys:
 
 
 def decode_state(value: bytes) -> JobState:
-    """The state in the value of a job's `state` key."""
-    return msgspec.json.decode(value, type=JobState)
+    """The state in the value of a job's `state` key. Raises BadMessage."""
+    state: JobState = decode_json(value, JobState)
+    return state
 
 
 def _log_skipped(job: str, records: list[RunRecord]) -> None:

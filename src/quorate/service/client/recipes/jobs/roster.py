@@ -13,6 +13,7 @@ from collections.abc import Callable
 
 import msgspec
 
+from quorate._util.decoding import decode_json
 from quorate.service.api.values import prefix_end
 from quorate.service.client.recipes.group import presence
 from quorate.service.client.recipes.jobs.job_keys import JobKeys, decode_state
@@ -95,7 +96,7 @@ class Roster:
                 elif item is None:
                     self._workers.pop(key, None)
                 else:
-                    self._workers[key] = msgspec.json.decode(item.value, type=Registration)
+                    self._workers[key] = decode_json(item.value, Registration)
         self.changed.set()
         self.changed = asyncio.Event()
 

@@ -1,0 +1,370 @@
+"""Whatever a decoder is given, it raises only the errors that it declares.
+
+Checksums and MACs would stop nearly all damage, so the content behind them is fuzzed, too.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import hashlib
+import re
+import ssl
+import tempfile
+from collections.abc import Callable
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any, NamedTuple
+from unittest import mock
+
+import msgspec
+import pytest
+from hypothesis import example, given, settings
+
+from meta.source import ROOT
+from quorate import InvalidArgument
+from quorate._util.decoding import decode_json
+from quorate.errors import BadMessage, StorageError, UsageError
+from quorate.protocols import multi_paxos
+from quorate.runtime import wal_segment
+from quorate.runtime.handshake import Cluster, Link
+from quorate.runtime.message_codec import MessageCodec
+from quorate.runtime.send_queue import ARRAY_OF_1, Reassembler
+from quorate.runtime.wal import Wal
+from quorate.service.admin import backup_file
+from quorate.service.admin.certificates import Authority
+from quorate.service.admin.restore import write_data_directory
+from quorate.service.admin.salvage import salvage
+from quorate.service.api import messages, values
+from quorate.service.api.users import Role, User
+from quorate.service.client.recipes.jobs.roster import Registration
+from quorate.service.client.recipes.jobs.state import Definition, JobState
+from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome, RunRecord
+from quorate.service.client.recipes.lock_queue import Holder, holder_in
+from quorate.service.client.rpc import connection
+from quorate.service.config import Tls, load_config
+from quorate.service.connection_string import ConnectionString
+from quorate.service.replication.pbft import _decode_requests
+from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.server import native
+from quorate.service.server.replica import initial_state
+from quorate.service.server.tls import ReplicaTls
+from quorate.service.store.log_entry import Entry, decode_entry
+from quorate.service.store.state_machine import StateMachine
+from service.fakes import config_of, first_write
+from service.fuzzing import damaged
+from service.secured import SecuredReplica
+
+pack = msgspec.msgpack.encode
+
+
+class Decoder(NamedTuple):
+    """A function that decodes bytes, and may use an empty directory.
+
+    Attributes:
+        samples: Returns valid inputs. It gets a directory, too.
+        errors: What the function may raise.
+        modules: The modules whose decoding it covers.
+    """
+
+    decode: Callable[[bytes, Path], object]
+    samples: Callable[[Path], list[bytes]]
+    errors: tuple[type[Exception], ...]
+    modules: list[str]
+
+
+DECODERS: dict[str, Decoder] = {}
+NOT_FUZZED = {
+    "service/client/rpc/pbft.py": "it decodes only what f + 1 replicas have sent alike",
+    "service/store/users.py": "it decodes what it has just encoded",
+    "service/transactions/sources.py": "it passes the program's own URL on to a database driver",
+}
+
+
+def fuzzed(
+    modules: str, samples: Callable[[Path], list[bytes]], *errors: type[Exception]
+) -> Callable[[Callable[[bytes, Path], object]], None]:
+    def register(decode: Callable[[bytes, Path], object]) -> None:
+        DECODERS[decode.__name__] = Decoder(decode, samples, errors, modules.split())
+
+    return register
+
+
+def framed(body: bytes) -> bytes:
+    return len(body).to_bytes(4) + body
+
+
+# Client and replica.
+
+WRITE = first_write(
+    messages.Put(b"key", b"value"),
+    messages.Delete(b"other"),
+    messages.SetRole(Role("role")),
+    messages.SetUser(User("user", ("role",))),
+)
+REQUESTS = [
+    WRITE,
+    messages.Query(1, [messages.Get(b"key"), messages.Range(b"a", b"z")]),
+    messages.Hello(token="token"),
+    messages.Unwatch(1),
+    messages.Status(),
+]
+ANSWERS = [
+    messages.Hello(leader="n1:7001", tls_cas=[b"ca"]),
+    messages.Hello(relay=True),
+    messages.Refused.of_frame(InvalidArgument("why")),
+    messages.Pong(1),
+]
+
+
+@fuzzed("service/server/native.py", lambda _: [*map(pack, REQUESTS)])
+def request_up_to_the_store(data: bytes, directory: Path) -> None:
+    async def main() -> None:
+        replica = await SecuredReplica(directory).start()
+        replica.handler._report = mock.Mock(return_value=messages.Done())
+        transport = mock.Mock(get_extra_info=lambda _: None, get_write_buffer_size=lambda: 0)
+        link = native.Connection(replica.handler, native.Connections(9, 1 << 30, mock.Mock()))
+        link.connection_made(transport)
+        link.data_received(messages.encode(messages.Hello(token="the token of root")))
+        link.data_received(framed(data))
+        await replica.write(replica.root, messages.NoOp())  # decides what was proposed before
+        await replica.handler.stop()
+
+    asyncio.run(main())
+
+
+@fuzzed("service/client/rpc/connection.py", lambda _: [*map(pack, ANSWERS)])
+def answer(data: bytes, _: Path) -> None:
+    async def main() -> None:
+        link = connection.Connection(lambda *_: None)
+        link.connection_made(mock.Mock())
+        link.data_received(framed(data) + messages.encode(messages.Hello(relay=True)) + data)
+
+    asyncio.run(main())
+
+
+@fuzzed("service/replication/pbft.py", lambda _: [pack(REQUESTS[:2])])
+def pbft_operation(data: bytes, _: Path) -> None:
+    _decode_requests(data)
+
+
+# Peers.
+
+
+def new_link(me: str, dial: str | None = None) -> Link:
+    return Link(me, Cluster("c", b"secret" * 4), None, dial=dial, frame_bytes_max=1 << 20)
+
+
+def handshake_frames(_: Path) -> list[bytes]:
+    return [new_link("n1", "n2").take_reply()[4:], pack([bytes(32)] * 2), pack([bytes(32)])]
+
+
+@fuzzed("runtime/handshake.py", handshake_frames, BadMessage)
+def peer_handshake(data: bytes, _: Path) -> None:
+    greeted = new_link("n2")
+    list(greeted.receive(new_link("n1", "n2").take_reply()))
+    for link in (new_link("n2"), new_link("n1", "n2"), greeted):  # one for each stage
+        with contextlib.suppress(BadMessage):
+            list(link.receive(framed(data) + data))
+        assert not link.open
+
+
+def new_codec() -> MessageCodec:
+    kinds = multi_paxos.Propose, multi_paxos.ReadIndex
+    return MessageCodec(kinds, None, lambda _: None, strict=False)
+
+
+def peer_frames(_: Path) -> list[bytes]:
+    return [ARRAY_OF_1 + new_codec().encode("n1", "n2", multi_paxos.Propose(b"value"))]
+
+
+@fuzzed("runtime/message_codec.py", peer_frames, BadMessage)
+def peer_message(data: bytes, _: Path) -> None:
+    if (whole := Reassembler().join(memoryview(data), 1 << 20)) is not None:
+        new_codec().decode(whole)
+
+
+# Settings and certificates.
+
+CONFIG = b"""cluster="c"\nnode="n1"\nsecret="0123456789abcdef"\ndirectory="~/n1"
+tls={cert="n1.pem"}\nlisten={client="*:1"}\nreplicas.n1={peer="h:1",client="[::1]:2"}"""
+STRINGS = [b"quorate://qrt_1@h:1,[::1]:2/c?ca_file=~/a&cert=b", b"h:1?insecure"]
+
+
+@fuzzed("service/connection_string.py", lambda _: STRINGS, UsageError)
+def connection_string(data: bytes, _: Path) -> None:
+    str(ConnectionString.parse(data.decode(errors="replace")))
+
+
+@fuzzed("service/config.py", lambda _: [CONFIG], UsageError)
+def configuration(data: bytes, directory: Path) -> None:
+    (directory / "n1.toml").write_bytes(data)
+    config = load_config(directory / "n1.toml")
+    config.client_listener()
+    config.peer_listener()
+
+
+@fuzzed("service/environment.py", lambda _: [b'{"n1":{"peer":"h:1","client":"h:2"}}'], UsageError)
+def environment(data: bytes, directory: Path) -> None:
+    (directory / "n1.toml").write_bytes(CONFIG)
+    load_config(directory / "n1.toml", {"QUORATE_REPLICAS": data.decode(errors="replace")})
+
+
+AUTHORITY = Authority.create("c")
+PEM = AUTHORITY.issue_replica("n1", ["n1"])
+CA_PEM = PEM[PEM.rindex(b"-----BEGIN CERTIFICATE") :]
+
+
+@fuzzed(
+    "service/server/tls.py service/admin/certificates.py",
+    lambda _: [ssl.PEM_cert_to_DER_cert(CA_PEM.decode())],
+    UsageError,
+)
+def certificate(data: bytes, directory: Path) -> None:
+    ca = ssl.DER_cert_to_PEM_cert(data).encode()
+    AUTHORITY.save(directory)
+    (directory / "ca.pem").write_bytes(ca)
+    with contextlib.suppress(UsageError):
+        Authority.load(directory)
+    (directory / "n1.pem").write_bytes(PEM.replace(CA_PEM, ca))
+    ReplicaTls(Tls(str(directory / "n1.pem")), "n1")
+
+
+# Files of data. Their samples are lists of records, which get valid checksums.
+
+ENTRY = pack(Entry(1, 1, 1, [WRITE]))
+FILE_ERRORS = StorageError, UsageError
+
+
+def records_of(pattern: str, directory: Path) -> list[Any]:
+    """The header and the records of a file of a small store."""
+    store = StateMachine()
+    store.apply(decode_entry(ENTRY))
+    data = directory / pattern[2:]
+    asyncio.run(write_data_directory(store, config_of(directory=data)))
+    content = next(data.glob(pattern)).read_bytes()
+    header, at = wal_segment.read_header(content)
+    bodies = [body for body, _ in wal_segment.records(content, header.salt, at) if body]
+    return [header, *map(msgspec.Raw, bodies)]
+
+
+def bodies_in(data: bytes) -> list[bytes]:
+    with contextlib.suppress(ValueError, RecursionError):
+        return [*map(bytes, msgspec.msgpack.decode(data, type=list[msgspec.Raw]))] or [data]
+    return [data]
+
+
+def segment(header: bytes, *bodies: bytes) -> bytes:
+    with mock.patch.object(msgspec.msgpack, "encode", return_value=header):
+        content = wal_segment.pack_header(mock.Mock())
+    with contextlib.suppress(*FILE_ERRORS):
+        salt = wal_segment.read_header(content)[0].salt
+        for body in bodies:
+            record = bytearray(wal_segment.BODY_AT) + body
+            wal_segment.seal(salt, len(content), record)
+            content += record
+    return content
+
+
+def log_records(directory: Path) -> list[bytes]:
+    return [pack(records_of("*.wal", directory))]
+
+
+@fuzzed("runtime/wal_segment.py runtime/state_codec.py", log_records, *FILE_ERRORS)
+def log_file(data: bytes, directory: Path) -> None:
+    (directory / "data").mkdir()
+    (directory / "data/000000000002.wal").write_bytes(segment(*bodies_in(data)) + bytes(1024))
+    Wal(directory / "data", cluster="c", initial=initial_state(config_of())).close()
+
+
+@fuzzed("service/admin/salvage.py", log_records, UsageError)
+def salvaged_log(data: bytes, directory: Path) -> None:
+    (directory / "000000000002.wal").write_bytes(segment(*bodies_in(data)) + bytes(1024))
+    with contextlib.suppress(UsageError):  # even the sample lacks its snapshot
+        salvage([directory], directory / "scratch")
+
+
+@fuzzed("service/store/log_entry.py", lambda _: [ENTRY], StorageError)
+def log_entry(data: bytes, _: Path) -> None:
+    decode_entry(data)
+
+
+@fuzzed(
+    "service/store/state_machine.py", lambda at: [pack(records_of("*.state", at))], *FILE_ERRORS
+)
+def snapshot_file(data: bytes, directory: Path) -> None:
+    (directory / "000000000001.state").write_bytes(segment(*bodies_in(data), b""))
+    SnapshotStore(directory).load()
+
+
+def backup_records(directory: Path) -> list[bytes]:
+    return [pack([backup_file.BackupInfo("c", 1, 1, 0.0), *records_of("*.state", directory)[1:]])]
+
+
+@fuzzed("service/admin/backup_file.py", backup_records, UsageError)
+def backup(data: bytes, directory: Path) -> None:
+    content = backup_file.MAGIC + b"".join(map(framed, (*bodies_in(data), b"")))
+    (directory / "backup").write_bytes(content + hashlib.sha256(content).digest())
+    backup_file.read_backup(directory / "backup")
+
+
+# Values in the store, which any user with the right may have written.
+
+DEFINITION = Definition(next(iter(JobKind)))
+NOW = datetime(2030, 1, 1, tzinfo=UTC)
+RECORDS = [
+    JobState("job", DEFINITION, 1, 0.0, 0.0),
+    Registration(DEFINITION, 1),
+    RunRecord(id="1", scheduled=NOW, ended=NOW, outcome=RunOutcome.SKIPPED),
+    Holder("host", 1, 0.0),
+]
+
+
+@fuzzed("_util/decoding.py", lambda _: [*map(msgspec.json.encode, RECORDS)], BadMessage)
+def record_of_a_job_or_lock(data: bytes, _: Path) -> None:
+    holder_in(data)
+    for kind in (*map(type, RECORDS), Any):
+        with contextlib.suppress(BadMessage):
+            decode_json(data, kind)
+
+
+@fuzzed("service/api/values.py", lambda _: [b'{"a":[1]}'], msgspec.ValidationError)
+def typed_value(data: bytes, _: Path) -> None:
+    values.decode(data, dict[str, Any])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", DECODERS)
+def test_a_decoder_raises_only_its_declared_errors(name: str, tmp_path: Path) -> None:
+    decoder = DECODERS[name]
+    samples = decoder.samples(tmp_path)
+
+    def decode(data: bytes) -> None:
+        with tempfile.TemporaryDirectory(dir=tmp_path) as directory:
+            decoder.decode(data, Path(directory))
+
+    @settings(max_examples=settings().max_examples // 3)
+    @given(damaged(samples))
+    @example(b"")
+    @example(b"[" * 5000)
+    @example(b"\x91" * 5000)
+    def fuzz(data: bytes) -> None:
+        with contextlib.suppress(*decoder.errors):
+            decode(data)
+
+    for sample in samples:  # otherwise the damage would hide behind another error
+        decode(sample)
+    fuzz()
+
+
+def test_no_decoder_is_forgotten() -> None:
+    decodes = re.compile(r"(msgpack|json|tomllib)\.(decode|Decoder|loads)\b|x509\.load|parse_qsl")
+    package = ROOT / "src/quorate"
+    found = {
+        str(file.relative_to(package))
+        for part in ("service", "runtime", "_util")
+        for file in (package / part).rglob("*.py")
+        if decodes.search(file.read_text())
+    }
+    covered = {module for decoder in DECODERS.values() for module in decoder.modules}
+    assert found == covered | NOT_FUZZED.keys(), "add it above, or use decode_json"
