@@ -44,7 +44,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
     "service.client.sql": set(),
     "service.transactions": {*API, "service.client"},
-    "service.dashboard": {*API, "service.client"},
+    "service.dashboard": {*API, "service.client", "service.transactions.status"},
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.store", "service.replication"},

@@ -16,6 +16,7 @@ from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.recipes.jobs.control import JobControl
 from quorate.service.client.recipes.lock_queue import QueueEntry
+from quorate.service.transactions.status import Status, read_statuses
 
 RUNS_SHOWN = 20
 KEYS_PER_PAGE = 50
@@ -49,6 +50,11 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     return [_lock(name, list(entries)) for name, entries in queues]
 
 
+async def transactions(client: AsyncClient, query: Query) -> list[Status]:
+    """The latest reports of outboxes, and of databases that take part in atomic commits."""
+    return await read_statuses(channel_of(client))
+
+
 async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:
     """A page of the keys below `prefix`, from `start` on. Both are percent-encoded.
 
@@ -71,7 +77,13 @@ async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:
     return {"total": total, "entries": entries[:KEYS_PER_PAGE], "next": following}
 
 
-VIEWS: dict[str, View] = {"user": user, "jobs": jobs, "locks": locks, "keys": keys}
+VIEWS: dict[str, View] = {
+    "user": user,
+    "jobs": jobs,
+    "locks": locks,
+    "transactions": transactions,
+    "keys": keys,
+}
 JOB_ACTIONS: dict[str, Callable[[AsyncClient, str], Awaitable[None]]] = {
     "trigger-job": AsyncClient.trigger_job,
     "pause-job": AsyncClient.pause_job,

@@ -6,11 +6,12 @@ import { $, html, render } from "./dom.js";
 import { Jobs } from "./jobs.js";
 import { Keys } from "./keys.js";
 import { Locks } from "./locks.js";
+import { Transactions } from "./transactions.js";
 
 const USER_INTERVAL_MS = 5000;
 
 const keys = new Keys();
-const panels = [new Jobs(), new Locks(), keys];
+const panels = [new Jobs(), new Locks(), new Transactions(), keys];
 
 const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   if (!data) return;
