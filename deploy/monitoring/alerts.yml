@@ -131,3 +131,31 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: "Run `quorate cert renew`, and copy the new files to the replicas."
+
+      # These ask only the leader, because a replica that is cut off has old records.
+      - alert: QuorateTransactionInDoubt
+        expr: max by (job) (quorate_transactions_in_doubt_oldest_seconds and quorate_server_is_leader == 1) > 60
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A transaction of {{ $labels.job }} has been in doubt for {{ $value | humanizeDuration }}"
+          description: "Its rows stay locked. Run `quorate tx list`."
+
+      - alert: QuorateOutboxLate
+        expr: max by (job) (quorate_outbox_backlog_oldest_seconds and quorate_server_is_leader == 1) > 300
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A message of {{ $labels.job }} has been waiting for {{ $value | humanizeDuration }}"
+          description: "Its receiver fails or hangs, or no relay runs. `quorate ui` names the outbox."
+
+      - alert: QuorateOutboxDeadMessages
+        expr: max by (job) (quorate_outbox_dead_messages and quorate_server_is_leader == 1) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The relays of {{ $labels.job }} have given up on {{ $value }} messages"
+          description: "They hold back their keys. Requeue or discard them."

@@ -34,3 +34,30 @@ tests:
         exp_samples:
           - labels: '{alertname="QuorateReplicaLagging", instance="c"}'
             value: 1
+
+  - name: the leader's records about outboxes and transactions count, and a follower's do not
+    interval: 1m
+    input_series:
+      - series: quorate_server_is_leader{job="quorate", instance="a"}
+        values: 1x10
+      - series: quorate_server_is_leader{job="quorate", instance="b"}
+        values: 0x10
+      - series: quorate_transactions_in_doubt_oldest_seconds{job="quorate", instance="a"}
+        values: 0+60x10
+      - series: quorate_outbox_backlog_oldest_seconds{job="quorate", instance="a"}
+        values: 0+60x10
+      - series: quorate_outbox_dead_messages{job="quorate", instance="a"}
+        values: 0x5 1x4
+      - series: quorate_outbox_dead_messages{job="quorate", instance="b"}
+        values: 1x10
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="QuorateTransactionInDoubt"}'
+            value: 1
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - labels: "{}"
+            value: 3
