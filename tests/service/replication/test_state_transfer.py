@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import errno
+import logging
+import re
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
@@ -12,6 +15,10 @@ from unittest import mock
 
 import pytest
 
+from quorate import AsyncClient, Unavailable
+from quorate._util import progress
+from quorate.service.client.rpc.admin import status
+from quorate.service.replication import compaction
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.snapshots import (
     FetchRecord,
@@ -20,7 +27,9 @@ from quorate.service.replication.state_transfer import StateTransfer
 from quorate.service.store import cursor
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed
+from service.members import add
 from service.replication.stores import saved, store_at
+from service.simulated import ENDPOINTS, start_replicas
 
 
 def on_a_host(program: Callable[[], Any]) -> Any:
@@ -78,3 +87,32 @@ def test_a_state_that_does_not_fit_on_disk_is_not_fetched_again_at_once() -> Non
         return loop.time() - began
 
     assert on_a_host(fetch) >= 1
+
+
+def test_a_new_member_reports_how_much_of_the_snapshot_it_has_copied(
+    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr(cursor, "CHUNK_ITEMS", 1)
+    monkeypatch.setattr(compaction, "LOG_BYTES_MIN", 1 << 10)
+    monkeypatch.setattr(progress, "LINE_INTERVAL_S", 0)
+    caplog.set_level(logging.INFO, "quorate")
+
+    async def scenario(world: World) -> None:
+        start_replicas(world)
+        async with AsyncClient(ENDPOINTS, timeout=20) as client:
+            for number in range(60):
+                await client.put(str(number), bytes(100))
+        adding = asyncio.create_task(add(world, "n4"))
+        seen = []
+        while not adding.done():
+            with contextlib.suppress(Unavailable):
+                seen.append((await status("n4:7001")).catching_up)
+        assert (await status("n4:7001")).catching_up is None
+        shares = [each.copied_bytes / each.total_bytes for each in seen if each]
+        assert shares == sorted(shares)
+        assert 0 < shares[0] < 0.5 < shares[-1] <= 1
+        logged = "\n".join(event.what for event in world.events)
+        assert re.search(r"copying a snapshot from n\d: \d+%", logged)
+
+    run = run_seed(scenario, 0)
+    assert run.error is None

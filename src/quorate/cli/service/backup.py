@@ -11,6 +11,7 @@ from typing import Annotated
 import typer
 
 from quorate._util import terminal
+from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.grow import grow_command
 from quorate.cli.service.init import Insecure
@@ -56,15 +57,16 @@ def backup_command(
         info = _salvage(survivor, file)
     else:
         require_store(endpoints)
-        with exit_on_service_error(endpoints):
-            info = asyncio.run(back_up(endpoints, file, timeout))
+        with exit_on_service_error(endpoints), progress_on_stderr() as on_progress:
+            info = asyncio.run(back_up(endpoints, file, timeout, on_progress=on_progress))
     _print(f"{file} has", info, json)
 
 
 def verify_command(file: BackupFile, json: terminal.Json = False) -> int:
     """Check a backup's checksum, and load it as a restore would. Exit code 1 if that fails."""
     try:
-        info, _ = read_backup(file)
+        with progress_on_stderr() as on_progress:
+            info, _ = read_backup(file, on_progress=on_progress)
     except UsageError as error:
         terminal.warn(f"quorate: {error}")
         return 1
@@ -93,7 +95,9 @@ def restore_command(
     not know who holds its locks.
     """
     replicas_on(split_endpoints(" ".join(hosts)) if hosts else [])  # fails before anything is made
-    _print(f"{folder} has", asyncio.run(restore(file, folder)))
+    with progress_on_stderr() as on_progress:
+        info = asyncio.run(restore(file, folder, on_progress=on_progress))
+    _print(f"{folder} has", info)
     if hosts:
         grow_command(folder, hosts, insecure)
 

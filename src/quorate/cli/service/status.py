@@ -7,11 +7,12 @@ import asyncio
 import msgspec
 
 from quorate._util import terminal
+from quorate._util.progress import percent
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.cli.service.options import Endpoints, replica_endpoints
 from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenticated
-from quorate.service.api.messages import Report
+from quorate.service.api.messages import Report, SnapshotTransfer
 from quorate.service.client.rpc.admin import survey_cluster
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.location import named_cluster, resolve_credentials
@@ -44,9 +45,17 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     else:
         terminal.table(HEADINGS, [_row(at, report) for at, report in by_endpoint.items()])
     reports = [report for report in by_endpoint.values() if report is not None]
+    for report in reports:
+        if report.catching_up is not None:
+            terminal.warn(f"{report.node} is catching up: {_progress(report.catching_up)}")
     for warning in sorted({report.warning for report in reports if report.warning}):
         terminal.warn(f"quorate: {warning}")
     return 0 if any(report.leads for report in reports) else UNAVAILABLE
+
+
+def _progress(transfer: SnapshotTransfer) -> str:
+    done = percent(transfer.copied_bytes, transfer.total_bytes)
+    return f"{done}% of a snapshot of {transfer.total_bytes / 1e6:,.1f} MB from {transfer.source}"
 
 
 def _row(endpoint: str, report: Report | None) -> tuple[str, ...]:

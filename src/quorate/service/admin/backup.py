@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.service.admin.backup_file import BackupInfo, BackupWriter
 from quorate.service.api import messages
@@ -26,13 +27,16 @@ SILENCE_S = 10.0
 """How long a replica may take for one answer before the backup begins again at another."""
 
 
-async def back_up(endpoints: Where, file: Path, timeout_s: float) -> BackupInfo:
+async def back_up(
+    endpoints: Where, file: Path, timeout_s: float, *, on_progress: OnProgress = no_progress
+) -> BackupInfo:
     """Save a running store at one revision, which includes every write acknowledged before.
 
     Args:
         endpoints: The cluster or folder.
         file: The backup. It appears only when it is complete.
         timeout_s: How long to begin new attempts. One that makes progress may take any time.
+        on_progress: Told how many keys are saved. Each attempt begins again at 0.
 
     Raises:
         RequestFailed: If no leader has sent a whole snapshot.
@@ -50,7 +54,7 @@ async def back_up(endpoints: Where, file: Path, timeout_s: float) -> BackupInfo:
         inbox = _Inbox()
         if (link := await search.connect(inbox.receive)) is not None:
             try:
-                return await _download(link, inbox, file)
+                return await _download(link, inbox, file, on_progress)
             except _Interrupted:
                 search.avoid()
             finally:
@@ -103,7 +107,7 @@ class _Inbox:
         raise answer.error()
 
 
-async def _download(link: Link, inbox: _Inbox, file: Path) -> BackupInfo:
+async def _download(link: Link, inbox: _Inbox, file: Path, on_progress: OnProgress) -> BackupInfo:
     # After a linearizable read, this replica has applied every write that was acknowledged.
     await inbox.ask(link, messages.Query(1, [messages.Get(b"")]))
     part: messages.SnapshotPart = await inbox.ask(link, messages.ReadSnapshot())
@@ -111,6 +115,7 @@ async def _download(link: Link, inbox: _Inbox, file: Path) -> BackupInfo:
     with _writing(file, info) as writer:
         while part.body:
             writer.add(part.body)
+            on_progress("saving the keys", part.keys_sent, part.keys)
             part = await inbox.ask(link, messages.ReadSnapshot())
     return info
 

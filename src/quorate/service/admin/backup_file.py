@@ -19,6 +19,7 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import open_file
+from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.runtime.disk import Disk, write_all
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
@@ -89,7 +90,9 @@ def _record(body: bytes) -> bytes:
     return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
 
-def read_backup(path: Path) -> tuple[BackupInfo, StateMachine]:
+def read_backup(
+    path: Path, *, on_progress: OnProgress = no_progress
+) -> tuple[BackupInfo, StateMachine]:
     """Return the description of a backup, and its store.
 
     Raises:
@@ -97,9 +100,10 @@ def read_backup(path: Path) -> tuple[BackupInfo, StateMachine]:
     """
     try:
         with open(path, "rb", opener=open_file) as file:
-            _check(path, file)
+            size = os.fstat(file.fileno()).st_size
+            _check(path, file, size, on_progress)
             file.seek(len(MAGIC))
-            records = _records(file)
+            records = _records(file, size, on_progress)
             info = msgspec.msgpack.decode(next(records, b""), type=BackupInfo)
             if info.format != FORMAT:
                 raise msgspec.ValidationError(f"its format is {info.format}, not {FORMAT}")
@@ -114,15 +118,16 @@ def read_backup(path: Path) -> tuple[BackupInfo, StateMachine]:
         ) from error
 
 
-def _check(path: Path, file: BinaryIO) -> None:
+def _check(path: Path, file: BinaryIO, size: int, on_progress: OnProgress) -> None:
     """Raise UsageError unless a file is a whole backup. Nothing is decoded before this."""
     if not MAGIC.startswith(file.read(len(MAGIC))):
         raise UsageError(f"{path} is not a backup: name a file that `quorate backup` has made")
     file.seek(0)
     checksum = hashlib.sha256()
-    covered = os.fstat(file.fileno()).st_size - CHECKSUM_BYTES
+    covered = size - CHECKSUM_BYTES
     for offset in range(0, covered, BLOCK_BYTES):
         checksum.update(file.read(min(BLOCK_BYTES, covered - offset)))
+        on_progress("checking the backup", file.tell(), covered)
     if covered <= 0 or file.read() != checksum.digest():
         raise UsageError(
             f"{path} is damaged or incomplete: its checksum does not match. Copy it again, or use "
@@ -130,7 +135,7 @@ def _check(path: Path, file: BinaryIO) -> None:
         )
 
 
-def _records(file: BinaryIO) -> Iterator[bytes]:
-    size = os.fstat(file.fileno()).st_size
+def _records(file: BinaryIO, size: int, on_progress: OnProgress) -> Iterator[bytes]:
     while length := int.from_bytes(file.read(LENGTH_BYTES), "big"):
         yield file.read(min(length, size))  # `read` allocates as much as it is asked for
+        on_progress("loading the backup", file.tell(), size)

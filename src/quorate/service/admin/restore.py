@@ -10,6 +10,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from quorate._util.files import check_links, write_file
+from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
 from quorate.protocols.multi_paxos import Snapshot
 from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, value_of
@@ -25,7 +26,7 @@ from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
 
 
-async def restore(file: Path, folder: Path) -> BackupInfo:
+async def restore(file: Path, folder: Path, *, on_progress: OnProgress = no_progress) -> BackupInfo:
     """Create a folder with the store of a backup. The folder appears only when it is complete.
 
     Raises:
@@ -36,7 +37,7 @@ async def restore(file: Path, folder: Path) -> BackupInfo:
             f"{folder} exists already: name a new folder, or stop the programs that use this one "
             "and move it away"
         )
-    info, store = read_backup(file)
+    info, store = read_backup(file, on_progress=on_progress)
     staging = folder.with_name(f".{folder.name}.{secrets.token_hex(4)}.unfinished")
     try:
         check_links(folder)
@@ -45,7 +46,7 @@ async def restore(file: Path, folder: Path) -> BackupInfo:
         write_file(staging / LOCK_FILE, b"")
         config = folder_config(staging)
         config = replace(config, directory=str(staging / config.directory))
-        await write_data_directory(store, config)
+        await write_data_directory(store, config, on_progress=on_progress)
         Disk().sync_directory(staging)
         staging.rename(folder)
         Disk().sync_directory(folder.parent)
@@ -58,7 +59,9 @@ async def restore(file: Path, folder: Path) -> BackupInfo:
     return info
 
 
-async def write_data_directory(store: StateMachine, config: Config) -> None:
+async def write_data_directory(
+    store: StateMachine, config: Config, *, on_progress: OnProgress = no_progress
+) -> None:
     """Write the files of a replica that is the only member of a new cluster, and has this store.
 
     Raises:
@@ -87,4 +90,4 @@ async def write_data_directory(store: StateMachine, config: Config) -> None:
             work()
         if wal.full:  # then the rewrite was skipped
             raise StorageError("the disk is full")
-        await SnapshotStore(directory).save(store, urgent=lambda: True)
+        await SnapshotStore(directory).save(store, urgent=lambda: True, on_progress=on_progress)

@@ -739,11 +739,12 @@ class Progress(msgspec.Struct, frozen=True, array_like=True, tag="G", gc=False):
 
 class SnapshotPart(msgspec.Struct, frozen=True, array_like=True, tag="B", gc=False):
     """A record of a snapshot of the store, which has `keys` keys at `revision`. An empty `body`
-    ends the snapshot."""
+    ends the snapshot. `keys_sent` counts the keys in this part and all earlier ones."""
 
     body: bytes
     revision: int
     keys: int
+    keys_sent: int = 0
 
 
 class Pong(msgspec.Struct, frozen=True, array_like=True, tag="P", gc=False):
@@ -832,6 +833,14 @@ class Latency(msgspec.Struct, frozen=True, gc=False):
     sum_s: float = 0.0
 
 
+class SnapshotTransfer(msgspec.Struct, frozen=True, gc=False):
+    """How much of a snapshot a replica has copied from the replica `source`, to catch up."""
+
+    source: str
+    copied_bytes: int
+    total_bytes: int
+
+
 class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     """The answer to Status.
 
@@ -865,6 +874,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         write_latency: The times from proposing writes until they were applied.
         read_latency: The times to confirm its leadership for reads.
         events: Its recent events, oldest first. Only administrators see refused logins.
+        catching_up: The snapshot that it is copying, if any.
     """
 
     node: str
@@ -896,6 +906,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     write_latency: Latency = Latency()
     read_latency: Latency = Latency()
     events: list[Event] = []
+    catching_up: SnapshotTransfer | None = None
 
     @property
     def leads(self) -> bool:

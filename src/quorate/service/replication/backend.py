@@ -225,6 +225,10 @@ class Backend(abc.ABC):
         """What the checks of the files have found."""
         return messages.ScrubStatus()
 
+    def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
+        """The snapshot that this replica is copying from another, if any."""
+        return None
+
     def leader_address(self) -> str:
         """Where clients should go instead of here; "" if this replica leads or knows no leader."""
         leader = self.status().leader

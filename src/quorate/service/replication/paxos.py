@@ -191,6 +191,9 @@ class PaxosBackend(Backend):
             return "this replica is fetching a snapshot to catch up"
         return super().unready_reason()
 
+    def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
+        return self._transfer.progress
+
     def scrub_status(self) -> messages.ScrubStatus:
         return self._scrubber.status()
 

@@ -16,9 +16,11 @@ def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]
     keys = len(machine.keyspace)
     with machine.snapshot() as (header, chunks):
         yield SnapshotPart(encode(header), revision, keys)
+        keys_sent = 0
         for chunk in chunks:
-            yield SnapshotPart(encode(chunk), revision, keys)
-    yield SnapshotPart(b"", revision, keys)
+            keys_sent += len(chunk.items)
+            yield SnapshotPart(encode(chunk), revision, keys, keys_sent)
+    yield SnapshotPart(b"", revision, keys, keys)
 
 
 class SnapshotStreams:

@@ -22,6 +22,7 @@ from typing import TypeVar
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import open_file
+from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
 from quorate.kernel import Message
 from quorate.runtime import wal_segment
@@ -65,13 +66,14 @@ class FetchRecord(Message, frozen=True):
 
 
 class Record(Message, frozen=True):
-    """Backend → backend: the record asked for, and the offset of the next one. If that snapshot is
-    gone, the first record of the latest one; slot 0 if there is none."""
+    """Backend → backend: the record asked for, the offset of the next one, and the size of the
+    file. If that snapshot is gone, the first record of the latest one; slot 0 if there is none."""
 
     slot: int
     offset: int
     body: bytes
     next: int
+    size_bytes: int = 0
 
     def answers(self, request: FetchRecord) -> bool:
         """Whether this answers `request`, and not an earlier request that was answered twice."""
@@ -192,7 +194,7 @@ class SnapshotReader:
             self.is_damaged = True
             return Record(0, 0, b"", 0)
         self._fetched_s = time.monotonic() if body else -KEEP_FETCHED_S
-        return Record(self.slot, offset, body, end)
+        return Record(self.slot, offset, body, end, self.size_bytes)
 
 
 def snapshot_bytes(machine: StateMachine) -> int:
@@ -236,7 +238,11 @@ class SnapshotStore:
         return StateMachine.restored(header, chunks)
 
     async def save(
-        self, machine: StateMachine, urgent: Callable[[], bool] = lambda: False
+        self,
+        machine: StateMachine,
+        urgent: Callable[[], bool] = lambda: False,
+        *,
+        on_progress: OnProgress = no_progress,
     ) -> tuple[int, bytes]:
         """Write a snapshot of `machine` as it is now, while it keeps running. Skips the pauses when
         `urgent()` is true. Returns the slot and the members. Raises OSError."""
@@ -245,11 +251,13 @@ class SnapshotStore:
             try:
                 writer.add(encode(header))
                 began = time.monotonic()
+                keys = len(machine.keyspace)
+                keys_written = 0
                 for chunk in chunks:
-                    records = [encode(chunk)]
-                    if urgent():
-                        records += map(encode, islice(chunks, URGENT_CHUNKS - 1))
-                    await asyncio.to_thread(writer.write, *records)
+                    batch = [chunk, *islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)]
+                    await asyncio.to_thread(writer.write, *map(encode, batch))
+                    keys_written += sum(len(each.items) for each in batch)
+                    on_progress("writing the store", keys_written, keys)
                     if not urgent():
                         await asyncio.sleep(
                             min(PAUSE_FACTOR * (time.monotonic() - began), PAUSE_S_MAX)

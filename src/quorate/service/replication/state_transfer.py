@@ -8,12 +8,13 @@ import time
 from collections.abc import Callable
 from functools import partial
 
+from quorate._util.progress import progress_lines
 from quorate._util.tasks import TaskSet
 from quorate.errors import QuorateError
 from quorate.kernel import Message, NodeId
 from quorate.protocols import reconfigurable_paxos
 from quorate.runtime import Node
-from quorate.service.api.messages import EventKind
+from quorate.service.api.messages import EventKind, SnapshotTransfer
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
 from quorate.service.store.state_machine import StateMachine
@@ -36,6 +37,9 @@ class StateTransfer:
         snapshots: Its snapshots.
         install: Called with a fetched state that is newer than the store.
         events: Is told of each transfer.
+
+    Attributes:
+        progress: How far the current transfer has come, or None if there is none.
     """
 
     def __init__(
@@ -55,6 +59,7 @@ class StateTransfer:
         self._events = events
         self._tasks = TaskSet()
         self._awaited: dict[NodeId, tuple[FetchRecord, asyncio.Future[Record]]] = {}
+        self.progress: SnapshotTransfer | None = None
 
     async def stop(self) -> None:
         """Abandon a transfer."""
@@ -66,8 +71,17 @@ class StateTransfer:
         self._tasks.spawn(self._fetch(source, slot, time.monotonic()))
 
     async def _fetch(self, source: NodeId, slot: int, began: float) -> None:
+        log_progress = progress_lines(partial(self._events.record, EventKind.SNAPSHOT))
+
+        async def ask(request: FetchRecord) -> Record | None:
+            record = await self._request(source, began, request)
+            if record is not None and record.slot >= slot:
+                self.progress = SnapshotTransfer(source, record.next, record.size_bytes)
+                log_progress(f"copying a snapshot from {source}", record.next, record.size_bytes)
+            return record
+
         try:
-            fetched = await self._snapshots.fetch(partial(self._request, source, began), slot)
+            fetched = await self._snapshots.fetch(ask, slot)
             if fetched is not None and fetched.slot > self._machine.slot:
                 self._install(fetched)
                 text = f"installed a snapshot of slot {self._machine.slot} from {source}"
@@ -77,6 +91,7 @@ class StateTransfer:
             self._events.record(EventKind.DISK, text, logging.ERROR)
             await asyncio.sleep(RETRY_S)  # otherwise it would fail again at once
         finally:
+            self.progress = None
             # The protocol waits for this even after a failure, and then asks again.
             done = reconfigurable_paxos.SnapshotRestored(self._machine.slot, self._machine.members)
             self._node.submit(self._me, done)

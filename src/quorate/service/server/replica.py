@@ -190,6 +190,7 @@ class Server:
             clients_max=self.connections.limit,
             linked=sorted(transport.peers & transport.linked),
             digest=machine.digest,
+            catching_up=self.backend.snapshot_transfer(),
             scrub=self.backend.scrub_status(),
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
             writes=statistics.writes,
