@@ -66,6 +66,7 @@ bench-service: $(READY)
 	$(PY) -m benchmarks.speed service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
 	$(PY) -m benchmarks.speed failover --json > benchmarks/results/failover.json
 	$(PY) -m benchmarks.speed store --json > benchmarks/results/store.json
+	$(PY) -m benchmarks.speed sizing --json > benchmarks/results/sizing.json
 
 # Takes ten minutes, too.
 bench-locks: $(READY)

@@ -4,7 +4,15 @@ import sys
 
 import typer
 
-from benchmarks.speed import byzantine_replicas, checker, failover, service, simulator, store
+from benchmarks.speed import (
+    byzantine_replicas,
+    checker,
+    failover,
+    service,
+    simulator,
+    sizing,
+    store,
+)
 from quorate.errors import QuorateError
 
 # Each command returns its exit code.
@@ -19,6 +27,7 @@ app.command("check")(checker.check_command)
 app.command("failover")(failover.failover_command)
 app.command("service")(service.service_command)
 app.command("simulate")(simulator.simulate_command)
+app.command("sizing")(sizing.sizing_command)
 app.command("store")(store.store_command)
 
 if __name__ == "__main__":

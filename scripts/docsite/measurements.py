@@ -26,6 +26,7 @@ def pages() -> dict[str, str]:
     """The pages, by their paths in the site."""
     parts = {
         "speed": _speed(),
+        "sizing": _sizing(),
         "locks": _locks(),
         "hand-over": _hand_over(),
         "service-under-faults": _faults(),
@@ -95,6 +96,39 @@ def _speed() -> Parts:
         "machine": service["machine"],
         "failover": table(("leader", "times", "p50", "p99"), gaps),
         "sizes": table(("what", "figure"), large_store),
+    }
+
+
+def _sizing() -> Parts:
+    found = load_result("sizing")
+    items = [
+        (
+            f"{row['count']:,} {row['item']}",
+            f"{row['bytes_each'] / 1000:.1f} kB",
+            f"{row['add_cpu_us'] / 1000:.2f} ms",
+            f"{row['empty_cpu_share']:.1%}",
+            f"{row['upkeep_cpu_share']:.1%}",
+        )
+        for row in found["items"]
+    ]
+    distances = [
+        (
+            *(f"{row[f'{name}_ms']:.0f} ms" for name in ("round_trip", "write", "read", "lock")),
+            round(row["writes_per_s"]),
+            ", ".join(f"{ms / 1000:.1f} s" for ms in sorted(row["failovers_ms"])),
+        )
+        for row in found["distances"]
+    ]
+    return found | {
+        "store": load_result("store"),
+        "empty_mb": found["items"][0]["empty_mb"],
+        "items": table(
+            ("items", "memory, each", "CPU to add one", "idle CPU: before", "after"), items
+        ),
+        "distances": table(
+            ("round trip", "write", "read", "lock and unlock", "writes/s", "leader killed"),
+            distances,
+        ),
     }
 
 
