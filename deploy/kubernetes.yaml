@@ -1,0 +1,101 @@
+# Three replicas on three nodes, with TLS and authentication, in the namespace "quorate":
+#     quorate init quorate-{0=quorate-0,1=quorate-1,2=quorate-2}.quorate.quorate.svc
+#     kubectl create namespace quorate
+#     kubectl -n quorate create secret generic quorate --from-file=cluster/quorate-{0,1,2}.{toml,pem}
+#     kubectl -n quorate apply -f deploy/kubernetes.yaml
+# First set `image` below. See docs/guides/deploy.md.
+apiVersion: v1
+kind: Service
+metadata:
+  name: quorate
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true # replicas become ready only after they have found each other
+  selector: { app.kubernetes.io/name: quorate }
+  ports:
+    - { name: client, port: 7001 }
+    - { name: peer, port: 7101 }
+    - { name: http, port: 7201 }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: quorate
+spec:
+  maxUnavailable: 1 # a drained node must leave a majority
+  selector:
+    matchLabels: { app.kubernetes.io/name: quorate }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: quorate
+spec:
+  serviceName: quorate
+  replicas: 3 # as many as `quorate init` was given: scaling does not change the members
+  podManagementPolicy: Parallel # the first pod cannot become ready alone
+  minReadySeconds: 10
+  selector:
+    matchLabels: { app.kubernetes.io/name: quorate }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: quorate }
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false # their variables could be taken for QUORATE_… settings
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app.kubernetes.io/name: quorate }
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: quorate
+          image: registry.example.com/quorate:0.1.0 # built from deploy/Dockerfile
+          args: [serve, --config, /etc/quorate/$(POD_NAME).toml]
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+          ports:
+            - { name: client, containerPort: 7001 }
+            - { name: peer, containerPort: 7101 }
+            - { name: http, containerPort: 7201 }
+          startupProbe: # allows ten minutes to load a large store
+            httpGet: { path: /livez, port: http }
+            periodSeconds: 2
+            failureThreshold: 300
+          livenessProbe: # does not need a leader, or an election could kill all replicas
+            httpGet: { path: /livez, port: http }
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: { path: /readyz, port: http }
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources: # see docs/measurements/sizing.md; a CPU limit would delay heartbeats
+            requests: { cpu: 500m, memory: 1Gi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: config, mountPath: /etc/quorate, readOnly: true }
+            - { name: data, mountPath: /var/lib/quorate }
+      volumes:
+        - name: config
+          secret: { secretName: quorate, defaultMode: 0440 }
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 20Gi }
