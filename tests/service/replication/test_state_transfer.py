@@ -108,11 +108,13 @@ def test_a_new_member_reports_how_much_of_the_snapshot_it_has_copied(
             with contextlib.suppress(Unavailable):
                 seen.append((await status("n4:7001")).catching_up)
         assert (await status("n4:7001")).catching_up is None
-        shares = [each.copied_bytes / each.total_bytes for each in seen if each]
+        transfers = [each for each in seen if each]
+        size = transfers[-1].total_bytes  # it starts again if the source saves a later snapshot
+        shares = [each.copied_bytes / size for each in transfers if each.total_bytes == size]
         assert shares == sorted(shares)
         assert 0 < shares[0] < 0.5 < shares[-1] <= 1
         logged = "\n".join(event.what for event in world.events)
-        assert re.search(r"copying a snapshot from n\d: \d+%", logged)
+        assert re.search(r"copying a snapshot from n\d: 100%", logged)
 
     run = run_seed(scenario, 0)
     assert run.error is None

@@ -6,7 +6,6 @@ import asyncio
 import logging
 import time
 from collections.abc import Callable
-from functools import partial
 
 from quorate._util.progress import progress_lines
 from quorate._util.tasks import TaskSet
@@ -18,6 +17,8 @@ from quorate.service.api.messages import EventKind, SnapshotTransfer
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
 from quorate.service.store.state_machine import StateMachine
+
+log = logging.getLogger(__name__)
 
 RETRY_S = 2.0
 """How long to wait for a record before asking again."""
@@ -71,7 +72,7 @@ class StateTransfer:
         self._tasks.spawn(self._fetch(source, slot, time.monotonic()))
 
     async def _fetch(self, source: NodeId, slot: int, began: float) -> None:
-        log_progress = progress_lines(partial(self._events.record, EventKind.SNAPSHOT))
+        log_progress = progress_lines(log.info)  # not events, which it would crowd out
 
         async def ask(request: FetchRecord) -> Record | None:
             record = await self._request(source, began, request)
