@@ -379,6 +379,7 @@ EXTRAS = {
     "numpy": "lab",
     "scipy": "lab",
     "matplotlib": "lab",
+    "aiohttp": "server",
     "cryptography": "server",
     "dask": "dask",
     "distributed": "dask",

@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenticated
-from quorate.service.api.messages import MemberRole, Report
+from quorate.service.api.messages import Latency, MemberRole, Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import ReplicaStatus, survey_cluster
 from quorate.service.config import is_path
@@ -73,9 +73,22 @@ def _replica(answer: ReplicaStatus, names: Mapping[str, str], newest: int) -> di
         "revision": report.revision,
         "clients": report.clients,
         "disk_free": report.disk_free,
-        "traffic": None,
+        "traffic": {
+            "writes": _counters(report.writes, report.write_latency),
+            "reads": _counters(report.reads, report.read_latency),
+        },
     }
 
 
+def _counters(count: int, latency: Latency) -> dict[str, float]:
+    return {"count": count, "timed": latency.count, "seconds": latency.sum_s}
+
+
 def _events(reports: Sequence[Report]) -> list[dict[str, Any]]:
-    return []
+    """The latest events of all replicas, newest first."""
+    events = [(event, report.node) for report in reports for event in report.events]
+    events.sort(key=lambda pair: pair[0].time, reverse=True)
+    return [
+        {"time": event.time, "node": node, "text": event.text}
+        for event, node in events[:EVENTS_SHOWN]
+    ]

@@ -22,9 +22,7 @@ export class Jobs extends Panel {
   }
 
   content(jobs) {
-    if (!jobs.length) {
-      return empty("No jobs to show. A job appears once a worker runs it: see ", code("client.cron"), ".");
-    }
+    if (!jobs.length) return this.none("jobs", "Define one with ", code("@client.cron"), ", and start a worker.");
     return table(HEADINGS, jobs.map((job) => this.#rows(job)));
   }
 
@@ -40,8 +38,8 @@ export class Jobs extends Panel {
       [name, note(scheduleOf(status))],
       [stateOf(status), note(workersOf(status))],
       bars(runs),
-      last && [`${last.outcome} ${format.relative(last.ended)}`, note(last.reason)],
-      status.next_time && [format.relative(status.next_time), note(format.clock(status.next_time))],
+      last && [`${last.outcome} ${format.relative(last.ended)}`, html("small", { title: last.reason }, last.reason)],
+      status.next_time && [dueText(status.next_time), note(format.clock(status.next_time))],
       this.#buttons(status, may_control),
     ];
     const details = html("tr", { class: "details" }, html("td", { colspan: HEADINGS.length }, history(runs)));
@@ -69,6 +67,8 @@ function scheduleOf({ kind, schedule, tz }) {
   if (kind === "singleton") return kind;
   return schedule.startsWith("every") ? schedule : `${schedule} (${tz})`;
 }
+
+const dueText = (time) => (Math.abs(format.age(time)) < 1.5 ? "due now" : `due ${format.relative(time)}`);
 
 function stateOf({ paused, running_since, overdue, workers, failures }) {
   const states = [

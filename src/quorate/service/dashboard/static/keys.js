@@ -11,16 +11,9 @@ const ROOT = { text: "", quoted: "" };
 export class Keys extends Panel {
   #prefix = ROOT;
   #start = "";
-  #readable = [];
 
   constructor() {
     super("keys", "Keys");
-  }
-
-  /** Offers the prefixes that a user with limited rights may read. */
-  offer(prefixes) {
-    this.#readable = prefixes;
-    this.draw();
   }
 
   parameters() {
@@ -37,7 +30,7 @@ export class Keys extends Panel {
     return html(
       "div",
       { class: "buttons" },
-      html("span", { class: "buttons" }, this.#readable.map((prefix) => this.#link(prefix))),
+      html("span", { class: "buttons" }, this.user.readable.map((prefix) => this.#link(prefix))),
       html("input", { type: "search", placeholder: "Prefix", "aria-label": "Prefix", spellcheck: "false", oninput }),
       html("button", up, "Up"),
     );

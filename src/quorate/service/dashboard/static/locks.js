@@ -3,7 +3,7 @@
 import { html } from "./dom.js";
 import * as format from "./format.js";
 import { Panel } from "./panel.js";
-import { badge, code, empty, note } from "./widgets.js";
+import { badge, code, note } from "./widgets.js";
 
 const WAITERS_SHOWN = 5;
 
@@ -18,7 +18,7 @@ export class Locks extends Panel {
   }
 
   content(locks) {
-    if (!locks.length) return empty("No locks to show. Try ", code("quorate lock demo -- sleep 60"), ".");
+    if (!locks.length) return this.none("locks", "Try ", code("quorate lock demo -- sleep 60"), ".");
     return html("ul", { class: "list" }, locks.map(lockItem));
   }
 }

@@ -10,14 +10,13 @@ import { Transactions } from "./transactions.js";
 
 const USER_INTERVAL_MS = 5000;
 
-const keys = new Keys();
-const panels = [new Jobs(), new Locks(), new Transactions(), keys];
+const panels = [new Jobs(), new Locks(), new Transactions(), new Keys()];
 
 const user = new Poller("user", USER_INTERVAL_MS, ({ data }) => {
   if (!data) return;
   const rights = data.admin ? "administrator" : "sees only what its roles allow";
   render($("#user"), data.name ? [html("b", {}, data.name), ` · ${rights}`] : "Authentication is off");
-  keys.offer(data.readable);
+  for (const panel of panels) panel.setUser(data);
 });
 
 for (const panel of panels) panel.draw();

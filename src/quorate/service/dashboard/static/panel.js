@@ -2,7 +2,7 @@
 
 import { Poller, post } from "./api.js";
 import { $, html, render } from "./dom.js";
-import { heading } from "./widgets.js";
+import { empty, heading } from "./widgets.js";
 
 const INTERVAL_MS = 2000;
 const TOAST_MS = 6000;
@@ -17,6 +17,7 @@ const explain = ({ code, message }) => (code in REFUSALS ? `${REFUSALS[code]}: $
 export class Panel {
   #data;
   #error;
+  user = { admin: true, readable: [] };
 
   constructor(view, title) {
     this.title = title;
@@ -34,6 +35,18 @@ export class Panel {
 
   refresh() {
     return this.poller.refresh();
+  }
+
+  /** Tells the panel who the user is, so that it can explain what is missing. */
+  setUser(user) {
+    this.user = user;
+    this.draw();
+  }
+
+  /** What to show in place of an empty list of things that need the lock right. */
+  none(things, ...hint) {
+    if (this.user.admin) return empty(`There are no ${things}. `, hint);
+    return empty(`There are no ${things} that ${this.user.name} may see. They need the lock right for their names.`);
   }
 
   draw() {
