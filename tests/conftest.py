@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
+import shutil
 import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -15,6 +16,8 @@ from hypothesis import settings
 from quorate.protocols import names
 
 if TYPE_CHECKING:
+    from playwright.sync_api import Browser
+
     from servers.server import Database, Server
 
 # The same examples in every run, and no time limit for each: a loaded machine or an unlucky draw
@@ -65,6 +68,20 @@ def pytest_collection_finish() -> None:
 def seeds() -> Callable[[int], int]:
     """The number of seeds to run: `enough` for a change, and many more in `make nightly`."""
     return lambda enough: max(enough, SEEDS // len(names()))  # each protocol has its share
+
+
+@pytest.fixture(scope="module")
+def browser() -> Iterator[Browser]:
+    """Headless Chromium."""
+    from playwright.sync_api import expect, sync_playwright
+
+    expect.set_options(timeout=60_000)  # the machine may be overloaded
+    program = shutil.which("chromium")
+    assert program, "Chromium is missing: sudo apt-get install chromium"
+    with sync_playwright() as playwright:
+        opened = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
+        yield opened
+        opened.close()
 
 
 @pytest.fixture

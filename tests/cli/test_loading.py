@@ -60,6 +60,7 @@ def test_a_server_loads_no_extra() -> None:
     ("package", "extra", "command"),
     [
         ("numpy", "lab", ["check", "paxos"]),
+        ("aiohttp", "server", ["ui"]),
         ("cryptography", "server", ["up", "--protocol", "pbft", "--dir", "data"]),
     ],
 )

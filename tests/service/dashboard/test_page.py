@@ -1,0 +1,173 @@
+"""The dashboard in Chromium, in front of a real cluster with TLS and authentication."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import threading
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Error, Page, expect
+
+from quorate import Client, LocalCluster
+from quorate._util.local_page import private_redirect
+from quorate.service.dashboard.server import DashboardServer
+
+pytestmark = pytest.mark.slow
+
+PATIENCE_S = 60
+HOSTILE = "<img src=x onerror=document.title='hacked'>"
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
+    with LocalCluster(tmp_path_factory.mktemp("cluster"), nodes=3, port=0, secure=True) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def root(cluster: LocalCluster) -> Iterator[Client]:
+    with cluster.client(timeout=PATIENCE_S) as client:
+        yield client
+
+
+@contextlib.contextmanager
+def dashboard(browser: Browser, where: str, *, timeout: float = PATIENCE_S) -> Iterator[Page]:
+    """The page, opened as `quorate ui` does. It must not fail, nor load anything from elsewhere."""
+    errors: list[Error] = []
+    loaded: list[str] = []
+    with (
+        DashboardServer(where, timeout=timeout) as server,
+        private_redirect(server.url) as redirect,
+        browser.new_page() as page,
+    ):
+        page.set_default_timeout(1000 * PATIENCE_S)
+        page.on("pageerror", lambda error: errors.append(error))
+        page.on("request", lambda request: loaded.append(request.url))
+        page.goto(redirect, wait_until="commit")
+        page.wait_for_url(server.url)
+        yield page
+    assert errors == []
+    assert [url for url in loaded if not url.startswith(server.url)] == [redirect]
+
+
+def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    started = threading.Semaphore(0)
+    stopped = threading.Event()
+
+    @root.singleton("mailer", ttl=PATIENCE_S)
+    def mailer(run: Any) -> None:
+        started.release()
+        while not run.should_stop:
+            run.sleep(1)
+        stopped.set()
+
+    @root.cron("0 0 29 2 *", name="report", attempts=1, ttl=PATIENCE_S)
+    def report(run: Any) -> None:
+        raise ValueError(HOSTILE)
+
+    root.start()
+    assert started.acquire(timeout=PATIENCE_S)
+    with dashboard(browser, cluster.connection_string) as page:
+        row = page.locator("[data-job=mailer]")
+        expect(row.locator(".badge")).to_have_text(["running"])
+        assert not stopped.is_set()
+        row.get_by_role("button", name="Pause").click()
+        assert stopped.wait(PATIENCE_S)
+        expect(row.locator(".badge")).to_have_text(["paused"])
+        row.get_by_role("button", name="Resume").click()
+        assert started.acquire(timeout=PATIENCE_S)
+
+        row = page.locator("[data-job=report]")
+        row.get_by_role("button", name="Run now").click()
+        row.get_by_role("button", name="report").click()
+        expect(page.locator(".details")).to_contain_text(f"ValueError: {HOSTILE}")
+        expect(page.locator(".details .badge")).to_have_text(["failed"])
+
+
+def test_hostile_names_are_shown_as_text(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    root.put(f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}")
+    with root.lock(HOSTILE, ttl=PATIENCE_S), dashboard(browser, cluster.connection_string) as page:
+        page.get_by_role("button", name="hostile/").click()
+        expect(page.locator("#keys td code")).to_have_text(
+            [f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}"]
+        )
+        expect(page.locator(".lock", has_text=HOSTILE).locator(".badge")).to_have_text(["holds"])
+        assert page.locator("main img, main script").count() == 0
+        with pytest.raises(Error, match="TrustedHTML"):  # even a mistake could not parse markup
+            page.evaluate("document.body.innerHTML = '<b>'")
+        page.set_viewport_size({"width": 360, "height": 700})
+        assert page.evaluate("document.documentElement.scrollWidth") == 360
+
+
+def test_a_restricted_user_sees_and_does_only_what_it_may(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    for name in ("shop-report", "audit", "payroll"):
+        root.cron("0 0 29 2 *", name=name, ttl=PATIENCE_S)(lambda run: None)
+    root.start()
+    root.put("shop/colour", "green")
+    root.put("vault/key", "hunter2")
+    root.users.set_role("shop", read=["shop/", "quorate/jobs/audit/"], lock=["shop-"])
+    root.users.set("ada", roles=["shop"])
+    token = root.users.create_token("ada")
+    where = re.sub("//.*@", f"//{token.secret}@", cluster.connection_string)
+    with root.lock("vault", ttl=PATIENCE_S), dashboard(browser, where) as page:
+        keys = page.locator("#keys")
+        expect(page.locator("#user")).to_contain_text("ada")
+        expect(page.locator("#locks")).to_contain_text("There are no locks that ada may see")
+        expect(keys).to_contain_text("Permission denied: user ada may not read all keys")
+        keys.get_by_role("button", name="shop/").click()
+        expect(keys.locator("td code")).to_have_text(["shop/colour", "green"])
+        keys.get_by_label("Prefix").fill("vault/")
+        expect(keys).to_contain_text("may not read all keys that begin with 'vault/'")
+        assert keys.locator("td").count() == 0
+
+        expect(page.locator(".disclosure")).to_have_text(["audit", "shop-report"])
+        page.locator("[data-job=shop-report]").get_by_role("button", name="Pause").click()
+        expect(page.locator("#toast")).to_have_text("Paused shop-report.")
+        expect(
+            page.locator("[data-job=audit]").get_by_role("button", name="Pause")
+        ).to_be_disabled()
+        for name in ("audit", "payroll"):
+            answer = page.request.post(f"{page.url}api/pause-job", data={"job": name})
+            assert answer.json()["error"]["code"] == "PERMISSION_DENIED"
+        assert [job.name for job in root.jobs() if job.paused] == ["shop-report"]
+
+        root.users.revoke_token(token.id)
+        expect(page.locator("#jobs")).to_contain_text("Not authenticated")
+        assert page.locator("[data-job]").count() == 0
+        expect(page.locator("#health")).to_have_text("Refused")
+
+
+def test_the_page_follows_an_election_and_says_when_there_is_no_leader(
+    browser: Browser, cluster: LocalCluster
+) -> None:
+    with dashboard(browser, cluster.connection_string, timeout=1) as page:
+        health = page.locator("#health")
+        leader = page.locator(".replica", has=page.get_by_text("leader", exact=True))
+        expect(health).to_have_text("Healthy")
+        expect(page.locator("#throughput .legend")).to_contain_text(re.compile("reads[1-9]"))
+        expect(page.locator("#latency .legend")).to_contain_text(re.compile(r"reads[\d.,]+ ms"))
+        expect(page.locator("#keys .content")).to_contain_text(re.compile("Key|no keys"))
+        old = cluster.leader()
+        expect(leader.locator("h2")).to_have_text([old])
+        try:
+            cluster.crash(old)
+            expect(page.locator(f"[data-node={old}] .badge")).to_have_text("no answer")
+            expect(health).to_have_text("Degraded")
+            new = cluster.leader()
+            expect(leader.locator("h2")).to_have_text([new])
+            expect(page.locator("#events")).to_contain_text(f"{new} is the leader now")
+
+            cluster.crash(new)
+            expect(page.locator("#alerts")).to_contain_text("The cluster has no leader: 1 of 3")
+            expect(page.locator("#keys")).to_contain_text("Not up to date")
+        finally:
+            cluster.start(wait=False)
