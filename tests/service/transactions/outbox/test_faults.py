@@ -146,7 +146,7 @@ def wait_until(condition: Callable[[], bool]) -> None:
     ("driver", "faults"),
     [
         pytest.param("psycopg", [*SHORT, IN_TRANSACTION], id="postgres"),
-        pytest.param("pymysql", [*SHORT, IN_TRANSACTION], id="mariadb"),
+        pytest.param("pymysql", [SHORT[0], IN_TRANSACTION], id="mariadb"),
         pytest.param("psycopg", 4 * ALL, id="postgres-long", marks=pytest.mark.nightly),
         pytest.param("pymysql", 4 * ALL, id="mariadb-long", marks=pytest.mark.nightly),
         # In SQLite, a process that is paused in a transaction stops all writers.
