@@ -8,12 +8,14 @@ import threading
 from collections.abc import Iterator
 from typing import Any
 
+import msgspec
 import pytest
 from playwright.sync_api import Browser, Error, Page, expect
 
 from quorate import Client, LocalCluster
 from quorate._util.local_page import private_redirect
 from quorate.service.dashboard.server import DashboardServer
+from quorate.service.transactions.status import InDoubtStatus, OutboxStatus, Status, status_key
 
 pytestmark = pytest.mark.slow
 
@@ -104,6 +106,24 @@ def test_hostile_names_are_shown_as_text(
             page.evaluate("document.body.innerHTML = '<b>'")
         page.set_viewport_size({"width": 360, "height": 700})
         assert page.evaluate("document.documentElement.scrollWidth") == 360
+
+
+def test_dead_messages_and_transactions_in_doubt_are_shown_until_they_are_mended(
+    browser: Browser, cluster: LocalCluster, root: Client
+) -> None:
+    def report(status: Status) -> None:
+        root.put(status_key(status), msgspec.json.encode(status))
+
+    report(OutboxStatus("orders", backlog=1200, oldest=1.0, dead=2))
+    report(InDoubtStatus("ledger", count=1, oldest=1.0, ids=("some-id",)))
+    with dashboard(browser, cluster.connection_string) as page:
+        badges = page.locator("#transactions .badge")
+        expect(badges).to_have_text(["in doubt", "2 dead", "late"])
+        expect(page.locator("[data-outbox=orders]")).to_contain_text("1,200 messages")
+        expect(page.locator("[data-database=ledger]")).to_contain_text("some-id")
+        report(OutboxStatus("orders"))
+        report(InDoubtStatus("ledger"))
+        expect(badges).to_have_text(["nothing in doubt", "empty"])
 
 
 def test_a_restricted_user_sees_and_does_only_what_it_may(
