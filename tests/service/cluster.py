@@ -6,6 +6,7 @@ import asyncio
 import contextlib
 import itertools
 import os
+import secrets
 import socket
 import time
 from collections.abc import AsyncIterator, Callable, Mapping
@@ -23,7 +24,9 @@ from service.counting import HANG_S
 
 # Below the ports that the system assigns, and different for each process that runs tests.
 _worker = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
-_starts = itertools.cycle(range(20_000 + _worker * 3_000, 22_800 + _worker * 3_000, 7))
+_ports = range(20_000 + _worker * 3_000, 22_800 + _worker * 3_000, 7)
+# A port stays free until a replica has started, so two runs of pytest must not begin at the same.
+_starts = itertools.islice(itertools.cycle(_ports), secrets.randbelow(len(_ports)), None)
 
 
 def free_port(count: int = 3) -> int:

@@ -13,10 +13,12 @@ from pathlib import Path
 from unittest import mock
 
 import pytest
+from msgspec.structs import replace
 
 from quorate.errors import UsageError
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.supervisor import Supervisor
+from quorate.service.api.messages import Report, Role
 
 IDLE = "import sys; sys.stdin.read()"
 
@@ -158,6 +160,17 @@ sys.stdin.read()
         supervisor = supervisor_of(tmp_path, "")
         supervisor.spawn()  # raises if the replica is still running
         supervisor.stop()
+
+
+def test_the_leader_of_another_cluster_at_the_same_ports_does_not_count(tmp_path: Path) -> None:
+    supervisor = supervisor_of(tmp_path, IDLE)
+    ours = Report("n1", supervisor.configs[0].cluster, Role.LEADER, "", "", 1, 1, 1, 1, 0, {})
+    answers = [[replace(ours, node="stranger", cluster="another")], [ours]]
+    supervisor.spawn()
+    with mock.patch("quorate.service.admin.supervisor.collect_reports", side_effect=answers):
+        leader = supervisor.wait_for_leader()
+    supervisor.stop()
+    assert leader == "n1"
 
 
 def test_stopping_a_cluster_does_not_wait_for_its_leader(tmp_path: Path) -> None:

@@ -285,6 +285,8 @@ class Supervisor:
             if 2 * len(exited) >= len(self.configs):  # the others are no majority
                 raise UsageError("; ".join(map(self.exit_reason, exited)))
             reports = await collect_reports(addresses(), 1.0, credentials=self.credentials)
+            # Another cluster may have had these ports while the replicas were starting.
+            reports = [report for report in reports if report.cluster == self.configs[0].cluster]
             if leaders := [report for report in reports if report.leads]:
                 # A former leader that is cut off may not know yet that it was replaced.
                 return max(leaders, key=_ballot_round).node
