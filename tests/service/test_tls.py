@@ -23,7 +23,7 @@ from quorate.service.admin.certificates import Authority
 from quorate.service.admin.provisioning import init_cluster
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports, send_request
-from quorate.service.config import Tls, address, load_config
+from quorate.service.config import Tls, address, load_config, save_config
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.server import native
 from quorate.service.server.main import serve
@@ -154,6 +154,30 @@ def test_a_new_member_gets_a_certificate(
     assert load_tls(load_config(like.with_name("n4.toml"))) is not None
     assert 'cert = "n1.pem"' in like.read_text()
     assert run(["member", "remove", "n4"]) == 0
+
+
+def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
+    cluster: LocalCluster,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    with cluster.client(30) as client:
+        client.put("before", "the replacement")
+    cluster.crash("n3")
+    cluster.leader()
+    save_config(load_config(cluster.directory / "n3.toml"), tmp_path / "n3.toml")
+    command = ["member", "replace", "n3", "--dir", str(tmp_path)]
+    monkeypatch.delenv("QUORATE", raising=False)
+    assert run(command) != 0
+    assert "QUORATE" in capsys.readouterr().err
+    monkeypatch.setenv("QUORATE", cluster.connection_string)
+    assert run(command) == 0
+    assert (cluster.directory / "n3/old-1").exists()
+    cluster.start()
+    eventually(lambda: run(["member", "lead", "n3"]) == 0)
+    with cluster.client(30) as client:
+        assert [item.value for item in client.range(prefix="before")] == [b"the replacement"]
 
 
 def test_a_replica_refuses_to_start_unprotected_or_with_a_bad_certificate(tmp_path: Path) -> None:

@@ -138,6 +138,10 @@ def replace_command(
     credentials = Credentials(insecure=config.insecure)
     if config.tls is not None or config.auth is not None:
         credentials = resolve_credentials(endpoints or os.environ.get("QUORATE") or directory)
+        if config.tls is not None and not credentials.uses_tls:
+            raise UsageError(
+                "this cluster has TLS: set QUORATE to its connection string. Nothing was changed"
+            )
     with exit_on_service_error(endpoints or str(file)):
         survivor = _check_replaceable(node, config, more_endpoints, credentials)
     data = Path(config.directory)
