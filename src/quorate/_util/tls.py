@@ -8,7 +8,6 @@ counted or evicted. It also drops the alert that tells the other side what is wr
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import hashlib
 import re
 import ssl
@@ -112,10 +111,11 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
             if data[0] != HANDSHAKE_RECORD:
                 self._below.write(self._plaintext_reply)
                 return self._fail(PlaintextError())
-        for start in range(0, len(data) or 1, CHUNK_BYTES):
-            if self._below.is_closing():
-                return
-            self._incoming.write(data[start : start + CHUNK_BYTES])
+        if len(data) > CHUNK_BYTES:
+            for start in range(0, len(data), CHUNK_BYTES):
+                self.data_received(data[start : start + CHUNK_BYTES])
+        elif not self._below.is_closing():
+            self._incoming.write(data)
             self._process()
 
     def connection_lost(self, error: Exception | None) -> None:
@@ -130,11 +130,14 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
     def _process(self) -> None:
         records: list[bytes] = []
         failure = None
+        has_ended = False
         try:
             if not self._is_secured:
                 self._shake_hands()
-            while self._incoming.pending and b"" not in records[-1:]:
-                records.append(self._tls.read(RECORD_BYTES))
+            while self._incoming.pending and not has_ended:
+                record = self._tls.read(RECORD_BYTES)
+                records.append(record)
+                has_ended = not record  # the other side has sent close_notify
         except ssl.SSLWantReadError:
             pass
         except ssl.SSLError as error:
@@ -142,7 +145,7 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
         self._flush()  # after a failure, this is the alert that tells the other side why
         if data := b"".join(records):
             self._protocol.data_received(data)
-        if b"" in records[-1:]:  # the other side has sent close_notify
+        if has_ended:
             self.close()
         if failure is not None:
             self._fail(failure)
@@ -167,11 +170,15 @@ class TlsLayer(asyncio.Protocol, asyncio.Transport):
     def write(self, data: bytes | bytearray | memoryview) -> None:
         if not self._is_secured:
             self._held.append(bytes(data))
-            return
-        with contextlib.suppress(ssl.SSLError):  # it has failed before, and is being closed
+        elif len(data) > CHUNK_BYTES:
             for start in range(0, len(data), CHUNK_BYTES):
-                self._tls.write(data[start : start + CHUNK_BYTES])
-                self._flush()
+                self.write(data[start : start + CHUNK_BYTES])
+        elif data:
+            try:
+                self._tls.write(data)
+            except ssl.SSLError:  # it has failed before, and is being closed
+                return
+            self._flush()
 
     def close(self) -> None:
         # No close_notify is needed: frames have lengths, so a cut cannot pass for an end.
