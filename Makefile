@@ -32,7 +32,8 @@ check: $(READY)
 	$(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
-NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live
+NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
+	nightly-soak
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
@@ -51,6 +52,8 @@ nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
+nightly-soak: $(READY)
+	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
 
 bench: $(READY)
 	$(PY) -m benchmarks.speed simulate
@@ -60,15 +63,16 @@ bench: $(READY)
 	$(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json
 	$(MAKE) bench-service
 
-# Takes ten minutes on two cores after scripts/peers has built etcd. Run nothing else meanwhile.
+# Takes a quarter of an hour on two cores after scripts/peers has built etcd. Run nothing else meanwhile.
 bench-service: $(READY)
 	bash scripts/peers
 	$(PY) -m benchmarks.speed service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
+	$(PY) -m benchmarks.speed security --etcd benchmarks/peers/bin --json > benchmarks/results/security.json
 	$(PY) -m benchmarks.speed failover --json > benchmarks/results/failover.json
 	$(PY) -m benchmarks.speed store --json > benchmarks/results/store.json
 	$(PY) -m benchmarks.speed sizing --json > benchmarks/results/sizing.json
 
-# Takes ten minutes, too.
+# Takes ten minutes.
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	PYTHONPATH=. $(PY) benchmarks/locks.py > benchmarks/results/locks.json

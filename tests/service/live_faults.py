@@ -1,7 +1,8 @@
 """The workload on real processes with uvloop, while they are killed, paused and cut off.
 
-Besides the promises of the workload, this checks that no replica exits by itself, and that no log
-has a traceback. No check depends on the speed of the machine.
+The cluster has TLS and authentication, and the clients are those of a user with few rights. Besides
+the promises of the workload, this checks that replicas serve renewed certificates, that none exits
+by itself, and that no log has a traceback. No check depends on the speed of the machine.
 
 To run it: `PYTHONPATH=tests python -m service.live_faults SECONDS [SEED]`. The seed decides the
 faults, but not their timing.
@@ -18,28 +19,37 @@ import os
 import random
 import shutil
 import signal
+import ssl
 import sys
 import tempfile
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import uvloop
+from msgspec.structs import replace
 
 from quorate import AsyncClient
+from quorate._util import tls
 from quorate.runtime.disk import used_mark
+from quorate.service.admin.certificates import CA_FILE, Authority
+from quorate.service.admin.provisioning import with_certificate
 from quorate.service.api.messages import PAGE_BYTES
+from quorate.service.config import address
+from quorate.service.connection_string import ConnectionString
 from quorate.testing import FaultyCluster
 from service.workload import replicas
 from service.workload.clients import Workload
 from service.workload.setting import Setting, Violated
 
 WAIT_MAX_S = 120.0
+RENEWAL_MAX_S = WAIT_MAX_S
 SIZES = (0,) * 80 + (1_000,) * 10 + (50_000,) * 9 + (400_000,)  # a snapshot or two each minute
 HISTORY_BYTES = 8 << 20  # so that it is compacted, and backups stay small
 LASTS_S = (0.1, 0.7, 2.0, 4.0)
-PAUSE_S = 1.5
 OVERLAP = 0.25
 """The share of faults during which another one strikes."""
 POLL_S = 0.1
@@ -47,20 +57,48 @@ REVISIONS_MIN = 300
 NODES = ("n1", "n2", "n3")
 SPARE = "n4"
 """The replica that is a member only now and then."""
+WRITABLE = ("bank/", "leased/", "register/", "nothing")
 
 Fault = Callable[[str], contextlib.AbstractAsyncContextManager[None]]
+Observer = Callable[[], Coroutine[Any, Any, None]]
+"""Runs beside the workload until it is cancelled."""
+
+
+@dataclass(frozen=True)
+class Plan:
+    """How hard a run is.
+
+    Attributes:
+        survivors: The replicas whose processes live through the run.
+        pause_s: The mean pause between two faults.
+        think_s: The mean pause of a busy client between two requests.
+        backup_s: The mean pause between two backups.
+        sizes: The sizes of values in bytes, from which one is drawn for each write.
+    """
+
+    survivors: tuple[str, ...]
+    pause_s: float
+    think_s: float
+    backup_s: float
+    sizes: tuple[int, ...]
+
+
+HARSH = Plan(survivors=(), pause_s=1.0, think_s=0.07, backup_s=10.0, sizes=SIZES)
 
 
 class Nemesis:
     """Causes faults. Each kind is a context that lasts as long as the fault."""
 
-    def __init__(self, cluster: FaultyCluster, setting: Setting, seed: int) -> None:
+    def __init__(self, cluster: FaultyCluster, setting: Setting, seed: int, plan: Plan) -> None:
         self._cluster = cluster
         self._setting = setting
         self._draw = random.Random(seed)
         self._spare = cluster.configs[-1]
+        self._plan = plan
         self._overlapping = (self.kill, self.pause, self.isolation, self.one_way_partition)
-        self._kinds = (*self._overlapping, self.restart, self.outage, self.member_change)
+        self._kinds = [*self._overlapping, self.restart, self.member_change, self.renewal]
+        if not plan.survivors:
+            self._kinds.append(self.outage)
 
     async def strike(self, seconds: float) -> None:
         """Cause faults for so many seconds, or on a slow machine until each kind has occurred, and
@@ -77,13 +115,13 @@ class Nemesis:
             or setting.counts["watched revisions"] < REVISIONS_MIN
         ):
             await self._await_progress()
-            await asyncio.sleep(self._draw.uniform(0, 2 * PAUSE_S))
+            await asyncio.sleep(self._draw.uniform(0, 2 * self._plan.pause_s))
             victim, other = await self._victims()
             faults = [(kinds.pop(), victim)]
             if self._draw.random() < OVERLAP and faults[0][0] != self.outage:
                 faults.append((self._draw.choice(self._overlapping), other))
             async with contextlib.AsyncExitStack() as stack:
-                for kind, node in faults:
+                for kind, node in self._sparing_survivors(faults):
                     logging.getLogger(__name__).warning("%s (%s)", kind.__name__, node)
                     setting.counts[kind.__name__.replace("_", " ")] += 1
                     await stack.enter_async_context(kind(node))
@@ -92,6 +130,15 @@ class Nemesis:
                 kinds = self._shuffled()
                 is_first_round = False
         setting.until_s = setting.now()
+
+    def _sparing_survivors(self, faults: list[tuple[Fault, str]]) -> list[tuple[Fault, str]]:
+        """The faults, with those that would end a survivor moved to a replica that may end."""
+        survivors = self._plan.survivors
+        by_node: dict[str, Fault] = {}  # one fault for each
+        for kind, node in faults:
+            is_spared = kind in (self.kill, self.restart) and node in survivors
+            by_node.setdefault(min({*NODES} - {*survivors}) if is_spared else node, kind)
+        return [(kind, node) for node, kind in by_node.items()]
 
     def _shuffled(self) -> list[Fault]:
         return self._draw.sample(self._kinds, len(self._kinds))
@@ -164,6 +211,24 @@ class Nemesis:
         yield
         await self._remove_spare()
 
+    @contextlib.asynccontextmanager
+    async def renewal(self, _: str) -> AsyncIterator[None]:
+        """All replicas get new keys and certificates, and must serve them on both ports."""
+        cluster = self._cluster
+        authority = Authority.load(cluster.directory)
+        for config in (*cluster.configs, self._spare):
+            with_certificate(config, authority, cluster.directory)
+        deadline_s = self._setting.now() + RENEWAL_MAX_S
+        for config in cluster.configs:
+            file = cluster.directory / f"{config.node}.pem"
+            replica = config.replicas[config.node]
+            for endpoint in (replica.client, replica.peer):
+                while not await _serves(endpoint, file):
+                    if self._setting.now() > deadline_s:
+                        raise Violated("renewal", f"{endpoint} does not serve the new {file.name}")
+                    await asyncio.sleep(2 * POLL_S)
+        yield
+
     async def _remove_spare(self) -> None:
         async with asyncio.timeout(2 * WAIT_MAX_S):
             await replicas.remove_member(self._setting, SPARE)
@@ -172,6 +237,21 @@ class Nemesis:
         data = Path(self._spare.directory)
         shutil.rmtree(data, ignore_errors=True)
         used_mark(data).unlink(missing_ok=True)
+
+
+async def _serves(endpoint: str, file: Path) -> bool:
+    """Whether a new connection is shown the certificate in this file."""
+    context = tls.new_context(server_side=False)
+    context.load_verify_locations(file.with_name(CA_FILE))
+    context.load_cert_chain(file)
+    try:
+        _, writer = await asyncio.open_connection(*address(endpoint), ssl=context)
+    except OSError:  # it is still starting
+        return False
+    link: ssl.SSLObject = writer.get_extra_info("ssl_object")
+    served = link.getpeercert(binary_form=True)
+    writer.transport.abort()
+    return served == tls.certificates_in(file.read_text())[0]
 
 
 def check_processes(cluster: FaultyCluster) -> None:
@@ -205,25 +285,20 @@ def logging_to(path: Path) -> Iterator[None]:
         handler.close()
 
 
-async def _limit_history(setting: Setting) -> None:
-    async with AsyncClient(setting.endpoints, timeout=WAIT_MAX_S) as client:
+async def _set_up(cluster: FaultyCluster) -> str:
+    """Limit the history, and create the user of the workload. Returns its connection string."""
+    root = ConnectionString.parse(cluster.connection_string)
+    async with AsyncClient(root, timeout=WAIT_MAX_S) as client:
         await client.set_limits(history_bytes=HISTORY_BYTES)
+        await client.users.set_role("workload", read=[""], write=WRITABLE, lock=["it"])
+        await client.users.set("worker", roles=["workload"])
+        token = await client.users.create_token("worker")
+    return replace(root, credentials=replace(root.credentials, token=token.secret)).reveal()
 
 
-async def _run(cluster: FaultyCluster, seconds: float, seed: int) -> Counter[str]:
-    setting = Setting(
-        cluster.endpoints,
-        time.monotonic,
-        Counter(),
-        timeout_s=2.0,
-        wait_max_s=WAIT_MAX_S,
-        think_s=0.07,
-        backup_s=10.0,
-        sizes=SIZES,
-        ballast_bytes=PAGE_BYTES * 2 // 5,
-    )
-    workload = Workload(setting, cluster.directory / "backup", has_folders=True)
-
+async def _run(
+    cluster: FaultyCluster, seconds: float, seed: int, plan: Plan, observers: Sequence[Observer]
+) -> Counter[str]:
     async def supervise() -> None:
         while True:
             check_processes(cluster)
@@ -231,37 +306,64 @@ async def _run(cluster: FaultyCluster, seconds: float, seed: int) -> Counter[str
 
     try:
         async with asyncio.TaskGroup() as tasks:
-            supervisor = tasks.create_task(supervise())
-            tasks.create_task(_limit_history(setting))
-            faults = tasks.create_task(Nemesis(cluster, setting, seed).strike(seconds))
+            observing = [tasks.create_task(observe()) for observe in (supervise, *observers)]
+            setting = Setting(
+                await _set_up(cluster),
+                cluster.connection_string,
+                time.monotonic,
+                Counter(),
+                timeout_s=2.0,
+                wait_max_s=WAIT_MAX_S,
+                think_s=plan.think_s,
+                backup_s=plan.backup_s,
+                sizes=plan.sizes,
+                ballast_bytes=PAGE_BYTES * 2 // 5,
+            )
+            workload = Workload(setting, cluster.directory / "backup", has_folders=True)
+            faults = tasks.create_task(Nemesis(cluster, setting, seed, plan).strike(seconds))
             await workload.run(lambda _, program: tasks.create_task(program()), faults)
-            supervisor.cancel()
+            for task in observing:
+                task.cancel()
     except ExceptionGroup as errors:
         raise errors.exceptions[0] from None
     check_processes(cluster)
     return setting.counts
 
 
-def run(cluster: FaultyCluster, seconds: float, seed: int) -> Counter[str]:
-    """Run the test on a new cluster of four. Returns how often each thing has happened."""
+def new_cluster(directory: Path) -> FaultyCluster:
+    """The cluster that `run` needs."""
+    return FaultyCluster(directory, len((*NODES, SPARE)), secure=True)
+
+
+def run(
+    cluster: FaultyCluster,
+    seconds: float,
+    seed: int,
+    *,
+    plan: Plan = HARSH,
+    observers: Sequence[Observer] = (),
+) -> Counter[str]:
+    """Run the test on a new cluster. Returns how often each thing has happened."""
     with logging_to(cluster.directory / "clients.log"), contextlib.ExitStack() as stack:
         stack.callback(cluster.stop)
         cluster.start(wait=False)
-        counts = uvloop.run(_run(cluster, seconds, seed))
+        counts = uvloop.run(_run(cluster, seconds, seed, plan, observers))
     check_logs(cluster.directory)
     return counts
 
 
-def main(seconds: float, seed: int) -> None:
-    """Print the counts. The data and the logs are kept if the test fails."""
+def main(test: Callable[[FaultyCluster, float, int], Mapping[str, object]]) -> None:
+    """Run a test as the command line says, and print its result. A failure keeps data and logs."""
+    seconds = float(sys.argv[1])
+    seed = int(sys.argv[2]) if sys.argv[2:] else random.randrange(1 << 32)
     directory = Path(tempfile.mkdtemp(prefix="quorate-live-"))
     print(f"seed {seed}; data and logs are in {directory}", file=sys.stderr, flush=True)
     began_s = time.monotonic()
-    counts = run(FaultyCluster(directory, 4), seconds, seed)
+    result = test(new_cluster(directory), seconds, seed)
     shutil.rmtree(directory)
     took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
-    print(json.dumps({"seed": seed, **took, "counts": dict(sorted(counts.items()))}, indent=1))
+    print(json.dumps({"seed": seed, **took, "result": dict(sorted(result.items()))}, indent=1))
 
 
 if __name__ == "__main__":
-    main(float(sys.argv[1]), int(sys.argv[2]) if sys.argv[2:] else random.randrange(1 << 32))
+    main(run)

@@ -82,8 +82,10 @@ async def scenario(
             lasts_s = (60.0,)
             think_s *= 5
         changes_members = world.draw.random() < MEMBERS_SHARE
+    anybody = ",".join(ENDPOINTS)
     setting = Setting(
-        ENDPOINTS,
+        anybody,
+        anybody,
         lambda: world.now,
         world.counts,
         timeout_s=TIMEOUT_S,

@@ -16,13 +16,13 @@ pytestmark = pytest.mark.slow
 
 HAPPENED = (
     *("kill", "restart", "outage", "pause", "isolation", "one way partition"),
-    *("member add", "member remove", "backups", "leases", "locks", "transfers"),
+    *("member add", "member remove", "renewal", "backups", "leases", "locks", "transfers"),
     *("history holds", "watched revisions", "checked"),
 )
 
 
-def test_real_replicas_keep_their_promises_through_a_minute_of_faults(tmp_path: Path) -> None:
-    counts = live_faults.run(FaultyCluster(tmp_path, 4), seconds=60, seed=0)
+def test_real_replicas_keep_their_promises_through_half_a_minute_of_faults(tmp_path: Path) -> None:
+    counts = live_faults.run(live_faults.new_cluster(tmp_path), seconds=30, seed=0)
     assert [name for name in HAPPENED if not counts[name]] == []
     assert not counts["history unknown"]
     assert not counts["unchecked"]
@@ -32,7 +32,7 @@ def sabotaged(directory: Path, code: str, monkeypatch: pytest.MonkeyPatch) -> Fa
     """A cluster whose processes run this code when they start."""
     (directory / "sitecustomize.py").write_text(code)
     monkeypatch.setenv("PYTHONPATH", str(directory), prepend=os.pathsep)
-    return FaultyCluster(directory / "cluster", 4)
+    return live_faults.new_cluster(directory / "cluster")
 
 
 DROP_ONE_EVENT = """
@@ -58,7 +58,23 @@ def test_a_store_that_drops_one_event_is_caught(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with pytest.raises(Violated, match=r"^(watch|mirror|snapshot): "):
-        live_faults.run(sabotaged(tmp_path, DROP_ONE_EVENT, monkeypatch), seconds=60, seed=0)
+        live_faults.run(sabotaged(tmp_path, DROP_ONE_EVENT, monkeypatch), seconds=30, seed=0)
+
+
+NEVER_RELOAD = """
+from quorate.service.server import tls
+
+tls.RELOAD_S = 1e6
+"""
+
+
+@pytest.mark.nightly
+def test_a_replica_that_keeps_its_old_certificate_is_caught(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(live_faults, "RENEWAL_MAX_S", 5.0)
+    with pytest.raises(Violated, match=r"^renewal: "):
+        live_faults.run(sabotaged(tmp_path, NEVER_RELOAD, monkeypatch), seconds=30, seed=0)
 
 
 def test_a_replica_that_exits_by_itself_is_caught(

@@ -31,7 +31,7 @@ class Backups:
 
     async def _back_up(self, _: AsyncClient) -> None:
         acknowledged = self._journal.acknowledged
-        info = await back_up(self._setting.endpoints, self._file, self._setting.timeout_s)
+        info = await back_up(self._setting.admin, self._file, self._setting.timeout_s)
         if info.revision < acknowledged:
             raise Violated("backup", f"it ends at revision {info.revision}, not {acknowledged}")
         _, store = read_backup(self._file)

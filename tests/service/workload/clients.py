@@ -113,7 +113,7 @@ class Workload:
     async def _finish(self) -> None:
         """Write the last key, and read everything. This must succeed: all faults are over."""
         setting = self._setting
-        async with AsyncClient(setting.endpoints, timeout=2 * setting.wait_max_s) as client:
+        async with AsyncClient(setting.user, timeout=2 * setting.wait_max_s) as client:
             try:
                 revision = await client.put(LAST_KEY, "")
                 items = await client.range(revision=revision)

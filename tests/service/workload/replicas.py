@@ -10,14 +10,20 @@ from quorate import ServiceError
 from quorate.errors import UsageError
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, MemberRole, Reconfigure, Report
+from quorate.service.location import resolve_credentials, resolve_endpoints
 from service.workload.setting import Setting, Violated
 
 POLL_S = 0.2
 
 
+async def _reports(setting: Setting) -> dict[str, Report]:
+    credentials = resolve_credentials(setting.admin)
+    return await reports_by_node(resolve_endpoints(setting.admin), credentials=credentials)
+
+
 async def leader_report(setting: Setting) -> Report | None:
     """The status of a replica that believes that it leads."""
-    reports = await reports_by_node(list(setting.endpoints))
+    reports = await _reports(setting)
     return next((report for report in reports.values() if report.leads), None)
 
 
@@ -36,7 +42,7 @@ async def remove_member(setting: Setting, node: str) -> None:
 async def transfer_leadership(setting: Setting, node: str) -> None:
     """Ask once that a member take over. Faults may prevent that."""
     with contextlib.suppress(ServiceError, UsageError):
-        await reconfigure(",".join(setting.endpoints), Reconfigure(MemberAction.LEAD, node))
+        await reconfigure(setting.admin, Reconfigure(MemberAction.LEAD, node))
 
 
 async def _change(
@@ -46,7 +52,7 @@ async def _change(
     while True:
         problem: object = request
         try:
-            await reconfigure(",".join(setting.endpoints), request)
+            await reconfigure(setting.admin, request)
         except (ServiceError, UsageError) as error:  # perhaps an earlier attempt has succeeded
             problem = error
         leader = await leader_report(setting)
@@ -62,7 +68,7 @@ async def converged(setting: Setting) -> list[Report]:
     """Wait until all members are in the same state, and return their reports."""
     deadline_s = setting.now() + 2 * setting.wait_max_s
     while True:
-        reports = await reports_by_node(list(setting.endpoints))
+        reports = await _reports(setting)
         for report in reports.values():
             if report.warning:
                 raise Violated("replicas", report.warning)

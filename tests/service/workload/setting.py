@@ -26,7 +26,8 @@ class Setting:
     """A cluster, and how it is used.
 
     Attributes:
-        endpoints: The addresses of its replicas.
+        user: The connection string of the clients.
+        admin: The one for backups and changes of members.
         now: The true time in seconds.
         counts: How often each thing has happened. The clients add to it.
         timeout_s: The timeout of the clients.
@@ -40,7 +41,8 @@ class Setting:
         successes: When each client has completed a step.
     """
 
-    endpoints: Sequence[str]
+    user: str
+    admin: str
     now: Callable[[], float]
     counts: Counter[str]
     timeout_s: float
@@ -55,7 +57,7 @@ class Setting:
 
     def client(self) -> AsyncClient:
         """A new client."""
-        return AsyncClient(self.endpoints, timeout=self.timeout_s)
+        return AsyncClient(self.user, timeout=self.timeout_s)
 
     async def repeat(
         self, name: str, step: Callable[[AsyncClient], Awaitable[object]], pause_s: float

@@ -123,7 +123,7 @@ class Watchers:
                 if LAST_KEY in values:
                     break
                 await asyncio.sleep(self._setting.think_s)
-        async with AsyncClient(self._setting.endpoints, timeout=self._setting.wait_max_s) as client:
+        async with AsyncClient(self._setting.user, timeout=self._setting.wait_max_s) as client:
             final = bank.balances_of(await client.range(prefix=bank.PREFIX))
         if balances != final:
             raise Violated("mirror", f"{name} ends with {balances}, not {final}")
