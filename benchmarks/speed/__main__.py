@@ -8,6 +8,7 @@ from benchmarks.speed import (
     byzantine_replicas,
     checker,
     failover,
+    security,
     service,
     simulator,
     sizing,
@@ -25,6 +26,7 @@ app = typer.Typer(
 app.command("byzantine")(byzantine_replicas.byzantine_command)
 app.command("check")(checker.check_command)
 app.command("failover")(failover.failover_command)
+app.command("security")(security.security_command)
 app.command("service")(service.service_command)
 app.command("simulate")(simulator.simulate_command)
 app.command("sizing")(sizing.sizing_command)

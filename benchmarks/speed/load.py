@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 import msgspec
 
@@ -28,6 +28,7 @@ class Load(msgspec.Struct, frozen=True, kw_only=True):
     per_second: float
     p50_ms: float
     p99_ms: float
+    cpu_us: float
 
 
 class _Callers:
@@ -66,15 +67,25 @@ async def load(
     operation: str = "put",
     value_bytes: int = 64,
     connections: int = 1,
+    used_s: Callable[[], float] = time.process_time,
 ) -> Load:
-    """Run `clients` concurrent callers over `connections` connections of this process."""
+    """Run `clients` concurrent callers over `connections` connections of this process.
+
+    `used_s` is the clock for processor time.
+    """
     links = [AsyncClient(endpoints, timeout=10) for _ in range(connections)]
     callers = _Callers(links, operation, b"x" * value_bytes)
     try:
-        await asyncio.gather(*(link.get(b"") for link in links))  # connect first
-        began = time.perf_counter() + WARM_S
+        for link in links:  # connect first
+            await link.get("key-")
+        warm_s = min(WARM_S, seconds / 3)
+        began = time.perf_counter() + warm_s
         work = (callers.run(number, began, began + seconds) for number in range(clients))
-        await asyncio.gather(*work)
+        working = asyncio.gather(*work)
+        await asyncio.sleep(warm_s)
+        before_s = used_s()
+        await working
+        cpu_s = used_s() - before_s
     finally:
         for link in links:
             await link.close()
@@ -90,6 +101,7 @@ async def load(
         per_second=len(latencies) / seconds,
         p50_ms=_percentile(latencies, 0.5),
         p99_ms=_percentile(latencies, 0.99),
+        cpu_us=round(1e6 * cpu_s / max(len(latencies), 1), 1),
     )
 
 

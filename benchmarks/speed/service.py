@@ -11,16 +11,17 @@ import contextlib
 import json as jsons
 import os
 import re
+import ssl
 import subprocess
 import tempfile
 import time
 import urllib.request
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from itertools import product
 from operator import itemgetter
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, NamedTuple
 
 import msgspec
 import typer
@@ -34,6 +35,13 @@ from quorate.service.admin.local_cluster import LocalCluster
 
 CALLERS = [1, 4, 16, 64, 256]
 START_S = 30.0
+
+
+class Etcd(NamedTuple):
+    """A running etcd cluster. `load` is the command that puts load on its leader."""
+
+    load: list[str]
+    replicas: list[subprocess.Popen[bytes]]
 
 
 def service_command(
@@ -53,10 +61,10 @@ def service_command(
     with contextlib.ExitStack() as stack:
         scratch = stack.enter_context(tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-"))
         ours = stack.enter_context(LocalCluster(Path(scratch) / "quorate", 3, 0))
-        theirs = etcd and stack.enter_context(_started(etcd.resolve(), Path(scratch) / "etcd"))
-        loads: list[Callable[..., dict[str, Any]]] = [partial(_load, ours)]
-        if etcd and theirs:
-            loads.append(partial(_etcd_load, etcd.resolve() / "etcdload", *theirs))
+        loads = [partial(load_quorate, ours, ours.connection_string)]
+        if etcd:
+            theirs = stack.enter_context(started_etcd(etcd.resolve(), Path(scratch) / "etcd"))
+            loads.append(partial(load_etcd, theirs))
         for operation, count in product(("put", "get"), callers or CALLERS):
             for connections in sorted({1, count}):
                 settings = {"clients": count, "connections": connections, "seconds": seconds}
@@ -78,35 +86,27 @@ def _median(rows: list[dict[str, Any]]) -> dict[str, Any]:
     return sorted(rows, key=itemgetter("per_second"))[len(rows) // 2]
 
 
-@contextlib.contextmanager
-def _processor_time(
-    row: dict[str, Any], replicas: Iterable[subprocess.Popen[bytes]]
-) -> Iterator[None]:
-    """Add the processor time of an operation, of all replicas and callers, to the row measured."""
-    before = _used_s(replicas)
-    began = time.perf_counter()
-    yield
-    used_s = _used_s(replicas) - before
-    lasted_s = time.perf_counter() - began
-    row["cpu_us"] = round(1e6 * used_s / lasted_s / row["per_second"], 1)
-
-
-def _used_s(replicas: Iterable[subprocess.Popen[bytes]]) -> float:
-    """The processor time of these processes, of this one, and of its children that have ended."""
-    paths = (Path(f"/proc/{replica.pid}/stat") for replica in replicas)
+def _used_s(processes: Iterable[subprocess.Popen[Any]]) -> float:
+    """The processor time of these processes, and of this one."""
+    paths = (Path(f"/proc/{process.pid}/stat") for process in processes)
     stats = [path.read_text().rpartition(")")[2].split() for path in paths if path.exists()]
     ticks = sum(int(stat[11]) + int(stat[12]) for stat in stats)
-    return ticks / os.sysconf("SC_CLK_TCK") + sum(os.times()[:4])
+    return ticks / os.sysconf("SC_CLK_TCK") + time.process_time()
 
 
 @contextlib.contextmanager
-def _started(
-    programs: Path, directory: Path
-) -> Iterator[tuple[str, list[subprocess.Popen[bytes]]]]:
-    """Three local etcd processes with default settings, and where clients reach their leader."""
+def started_etcd(
+    programs: Path, directory: Path, *, certificates: Path | None = None
+) -> Iterator[Etcd]:
+    """Three local etcd processes with default settings.
+
+    With `certificates`, the directory of a secure Quorate cluster, they use TLS as that does.
+    """
+    scheme, ports = ("https", (2480, 2479)) if certificates else ("http", (2380, 2379))
     peers, clients = (
-        {f"e{i}": f"http://127.0.0.1:{i}{port}" for i in (1, 2, 3)} for port in (2380, 2379)
+        {f"e{i}": f"{scheme}://127.0.0.1:{i}{port}" for i in (1, 2, 3)} for port in ports
     )
+    ca = str(certificates / "ca.pem") if certificates else ""
     directory.mkdir()
     processes: list[subprocess.Popen[bytes]] = []
     try:
@@ -121,10 +121,15 @@ def _started(
                 "--initial-cluster": ",".join(f"{name}={url}" for name, url in peers.items()),
                 "--log-level": "error",
             }
+            if certificates:
+                files = ("--cert-file", "--key-file", "--peer-cert-file", "--peer-key-file")
+                flags |= dict.fromkeys(files, str(certificates / "n1.pem"))
+                flags["--peer-trusted-ca-file"] = ca  # peers must then show a certificate
             command = [str(programs / "etcd"), *(word for pair in flags.items() for word in pair)]
             quiet = subprocess.DEVNULL
             processes.append(subprocess.Popen(command, stdout=quiet, stderr=quiet))
-        yield _leader(list(clients.values())), processes
+        leader = _leader(list(clients.values()), ca)
+        yield Etcd([str(programs / "etcdload"), "-endpoints", leader, "-ca", ca], processes)
     except FileNotFoundError as error:
         raise UsageError(f"there is no etcd in {programs}: scripts/peers builds it") from error
     finally:
@@ -133,55 +138,55 @@ def _started(
             process.wait()
 
 
-def _leader(urls: list[str]) -> str:
+def _leader(urls: list[str], ca: str) -> str:
     """The address of the leader, at which etcd is fastest. Raises UsageError if there is none."""
+    context = ssl.create_default_context(cafile=ca) if ca else None
     end = time.monotonic() + START_S
     while time.monotonic() < end:
         for url in urls:
             with contextlib.suppress(OSError):
                 ask = urllib.request.Request(f"{url}/v3/maintenance/status", data=b"{}")
-                with urllib.request.urlopen(ask, timeout=1) as answer:
+                with urllib.request.urlopen(ask, timeout=1, context=context) as answer:
                     status = jsons.load(answer)
                 if status.get("leader") == status["header"]["member_id"]:
-                    return url.removeprefix("http://")
+                    return url
         time.sleep(0.1)
     raise UsageError(f"etcd has no leader after {START_S:.0f} s")
 
 
-def _load(cluster: LocalCluster, operation: str, **settings: Any) -> dict[str, Any]:
-    row: dict[str, Any] = {"system": "quorate"}
-    with _processor_time(row, cluster.processes.values()):
-        row |= msgspec.structs.asdict(run(load(cluster.endpoints, operation=operation, **settings)))
-    return row
-
-
-def _etcd_load(
-    program: Path,
-    endpoint: str,
-    replicas: list[subprocess.Popen[bytes]],
-    operation: str,
-    *,
-    clients: int,
-    connections: int,
-    seconds: float,
+def load_quorate(
+    cluster: LocalCluster, connection: str, operation: str, **settings: Any
 ) -> dict[str, Any]:
+    """Measure one load on Quorate, by the user of a connection string."""
+    used_s = partial(_used_s, cluster.processes.values())
+    measured = run(load(connection, operation=operation, used_s=used_s, **settings))
+    return {"system": "quorate", **msgspec.structs.asdict(measured)}
+
+
+def load_etcd(
+    etcd: Etcd, operation: str, *, clients: int, connections: int, seconds: float
+) -> dict[str, Any]:
+    """Measure one load on etcd."""
     settings = {"clients": clients, "conns": connections, "op": operation, "secs": seconds}
     words = [word for name, value in settings.items() for word in (f"-{name}", str(value))]
-    row: dict[str, Any] = {
+    with subprocess.Popen([*etcd.load, *words], stdout=subprocess.PIPE, text=True) as callers:
+        assert callers.stdout is not None
+        callers.stdout.readline()  # they have connected
+        before_s = _used_s((*etcd.replicas, callers))
+        figures = dict(re.findall(r"(\S+?)=([\d.]+)", callers.stdout.readline()))
+        cpu_s = _used_s((*etcd.replicas, callers)) - before_s
+    if callers.returncode:
+        raise UsageError(f"{etcd.load[0]} has failed: scripts/peers builds it anew")
+    return {
         "system": "etcd",
         "operation": operation,
         "clients": clients,
         "connections": connections,
         "value_bytes": 64,
         "seconds": seconds,
+        "failed": int(figures["errs"]),
+        "per_second": float(figures["ops/s"]),
+        "p50_ms": float(figures["p50"]),
+        "p99_ms": float(figures["p99"]),
+        "cpu_us": round(1e6 * cpu_s / int(figures["completed"]), 1),
     }
-    with _processor_time(row, replicas):
-        ran = subprocess.run(
-            [program, "-endpoints", endpoint, *words], capture_output=True, text=True, check=True
-        )
-        figures = dict(re.findall(r"(\S+?)=([\d.]+)", ran.stdout))
-        row["failed"] = int(figures["errs"])
-        row["per_second"] = float(figures["ops/s"])
-        row["p50_ms"] = float(figures["p50"])
-        row["p99_ms"] = float(figures["p99"])
-    return row

@@ -3,8 +3,11 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"flag"
 	"fmt"
+	"os"
 	"sort"
 	"strings"
 	"sync"
@@ -20,15 +23,30 @@ func main() {
 	secs := flag.Float64("secs", 8, "")
 	size := flag.Int("size", 64, "value bytes")
 	op := flag.String("op", "put", "put | get (linearizable) | sget (serializable)")
+	ca := flag.String("ca", "", "a PEM file with the CA, for TLS")
 	flag.Parse()
+	config := clientv3.Config{Endpoints: strings.Split(*eps, ","), DialTimeout: 5 * time.Second}
+	if *ca != "" {
+		pem, err := os.ReadFile(*ca)
+		if err != nil {
+			panic(err)
+		}
+		config.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		config.TLS.RootCAs.AppendCertsFromPEM(pem)
+	}
 	var cs []*clientv3.Client
 	for i := 0; i < *conns; i++ {
-		c, err := clientv3.New(clientv3.Config{Endpoints: strings.Split(*eps, ","), DialTimeout: 5 * time.Second})
+		c, err := clientv3.New(config)
 		if err != nil {
+			panic(err)
+		}
+		// Connect first, so that the handshake is not measured.
+		if _, err := c.Get(context.Background(), "key-"); err != nil {
 			panic(err)
 		}
 		cs = append(cs, c)
 	}
+	fmt.Println("connected")
 	val := strings.Repeat("x", *size)
 	end := time.Now().Add(time.Duration(*secs * float64(time.Second)))
 	var mu sync.Mutex
@@ -73,5 +91,5 @@ func main() {
 	el := time.Since(t0).Seconds()
 	sort.Float64s(lat)
 	q := func(p float64) float64 { return lat[int(p*float64(len(lat)-1))] }
-	fmt.Printf("op=%s clients=%d conns=%d ops/s=%.0f p50=%.2fms p99=%.2fms errs=%d\n", *op, *clients, *conns, float64(len(lat))/el, q(.5), q(.99), errs)
+	fmt.Printf("op=%s clients=%d conns=%d ops/s=%.0f p50=%.2fms p99=%.2fms errs=%d completed=%d\n", *op, *clients, *conns, float64(len(lat))/el, q(.5), q(.99), errs, len(lat))
 }
