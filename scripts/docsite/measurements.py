@@ -96,7 +96,37 @@ def _speed() -> Parts:
         "machine": service["machine"],
         "failover": table(("leader", "times", "p50", "p99"), gaps),
         "sizes": table(("what", "figure"), large_store),
+        **_security(),
     }
+
+
+def _security() -> Parts:
+    found = load_result("security")
+    rows: list[tuple[object, ...]] = [
+        (
+            {"put": "writes", "get": "reads"}[row["operation"]],
+            f"{row['clients']} / {row['connections']}",
+            {"quorate": "Quorate", "etcd": "etcd"}[row["system"]],
+            *_plain_and_secured(row["per_second"]),
+            *_plain_and_secured(row["cpu_us"]),
+        )
+        for row in found["rows"]
+    ]
+    headings = (
+        *("", "callers / connections", "system"),
+        *("per second, plain → secured", "change", "CPU µs, plain → secured", "change"),
+    )
+    return {
+        "security": table(headings, rows),
+        "security_run": f"{found['times']} rounds of {found['seconds']:g} s",
+        "security_load": found["load_average"],
+    }
+
+
+def _plain_and_secured(figure: dict[str, Any]) -> tuple[str, str]:
+    ratios = figure["ratio"], min(figure["ratios"]), max(figure["ratios"])
+    median, least, most = (f"{100 * (ratio - 1):+.0f}" for ratio in ratios)
+    return f"{figure['plain']:,.0f} → {figure['secured']:,.0f}", f"{median} % ({least} to {most})"
 
 
 def _sizing() -> Parts:
