@@ -100,12 +100,16 @@ class SqlAlchemyConnection(_SqlAlchemyResource):
 class SqlAlchemySession(_SqlAlchemyResource):
     """A `Session`, or the one within an `AsyncSession`. Each of its connections is a branch."""
 
-    _is_leaving = False
+    def __init__(self, commit: Commit, target: Any) -> None:
+        super().__init__(commit, target)
+        self._is_leaving = False
+        self._has_ended_early = False
+        self._steps: list[Step] = []
 
     def join(self) -> None:
         self._listen(self._target, "after_begin", self._after_begin)
         self._listen(self._target, "before_commit", self._before_commit)
-        self._steps: list[Step] = []
+        self._listen(self._target, "after_transaction_end", self._after_end)
 
     def _after_begin(self, _session: Any, _transaction: Any, connection: Any) -> None:
         if connection not in self._branches:  # a savepoint begins, too
@@ -116,7 +120,16 @@ class SqlAlchemySession(_SqlAlchemyResource):
         if not (self._is_leaving or session.in_nested_transaction()):
             raise Refused("do not commit here: leave the transaction() block")
 
+    def _after_end(self, _session: Any, transaction: Any) -> None:
+        # No branch would notice the loss of changes that were never flushed.
+        self._has_ended_early |= transaction.parent is None
+
     def around_commit(self, commit: Step) -> None:
+        if self._has_ended_early:
+            raise Aborted(
+                "nothing was committed: a session was closed or rolled back within the block; "
+                "open it outside of the block"
+            )
         # The commit runs within Session.commit: after its hooks and its flush, which may write.
         self._is_leaving = True
         self._steps.append(commit)

@@ -95,6 +95,15 @@ def test_two_sessions_and_two_connections(accounts: Accounts, coordinator: Coord
     assert accounts.moved() == (3, 3)
 
 
+def test_a_session_that_is_closed_with_unflushed_changes_votes_no(
+    accounts: Accounts, coordinator: Coordinator, session: Session
+) -> None:
+    with pytest.raises(quorate.Aborted, match="closed"), coordinator.transaction() as tx, session:
+        tx.enlist(accounts.connect(accounts.postgres)).execute(WITHDRAW.format(0))
+        tx.enlist(session).add(There(id=100, balance=1))
+    assert accounts.moved() == (0, 0)
+
+
 def test_a_before_commit_hook_is_part_of_the_transaction(
     accounts: Accounts, coordinator: Coordinator, session: Session
 ) -> None:
