@@ -136,10 +136,10 @@ def main() -> None:
         page = browser.new_page(viewport=WIDE, device_scale_factor=1.5)
         page.goto(server.url)
         page.wait_for_timeout(1000 * arguments.seconds)
-        keys = page.locator("#keys")
-        keys.evaluate("element => element.hidden = true")  # the picture would be too tall
+        lower = page.locator("#events ~ section")  # with these, the picture would be too tall
+        lower.evaluate_all("all => all.forEach(section => section.hidden = true)")
         page.screenshot(path=PICTURE, full_page=True)
-        keys.evaluate("element => element.hidden = false")
+        lower.evaluate_all("all => all.forEach(section => section.hidden = false)")
         if arguments.variants:
             save_variants(page, cluster, arguments.variants)
 
