@@ -1,0 +1,73 @@
+"""One fault at a chosen step of one transfer."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass
+
+from service.transactions.harness.bank import Audit
+from service.transactions.harness.site import Site, seconds_until
+from service.transactions.harness.steps import Step
+
+
+class StepFault(enum.StrEnum):
+    """What happens while the coordinator is at the step."""
+
+    KILL = "coordinator killed"
+    PAUSE = "coordinator paused"
+    KILL_POSTGRES = "PostgreSQL killed"
+    KILL_MARIADB = "MariaDB killed"
+    KILL_LEADER = "store's leader killed"
+    KILL_WITH_LEADER = "coordinator and store's leader killed"
+
+
+@dataclass(frozen=True)
+class Trial:
+    """The result of a fault at a step.
+
+    Attributes:
+        free_s: Seconds until the transfer's rows were unlocked, from the fault or, if a database
+            was killed, from its restart. None if they stayed locked.
+        audit: The state of the bank at the end, when a paused coordinator has continued.
+    """
+
+    fault: StepFault
+    step: Step
+    free_s: float | None
+    audit: Audit
+
+    @property
+    def problems(self) -> list[str]:
+        """What is wrong; empty if nothing is."""
+        return self.audit.problems + (["rows stay locked"] if self.free_s is None else [])
+
+
+def run_trial(site: Site, fault: StepFault, step: Step) -> Trial:
+    """Strike one transfer. Another process runs recovery; a killed coordinator never returns."""
+    site.reset()
+    survivor = site.survivor(hold=[Step.SWEEPING])  # so that it cannot abort the transfer early
+    teller = site.teller_at(step)
+    is_killed = fault in (StepFault.KILL, StepFault.KILL_WITH_LEADER)
+    if fault in (StepFault.KILL_LEADER, StepFault.KILL_WITH_LEADER):
+        site.store.crash("leader")
+    if is_killed:
+        teller.kill()
+    elif fault is StepFault.PAUSE:
+        teller.pause()
+    elif fault is StepFault.KILL_LEADER:
+        teller.release(step)
+    else:
+        server = site.servers.postgres if fault is StepFault.KILL_POSTGRES else site.servers.mariadb
+        server.kill()
+        teller.release(step)
+        seconds_until(teller.has_answer)
+        server.start()
+    survivor.release(Step.SWEEPING)
+    free_s = site.seconds_until_free()
+    if fault is StepFault.PAUSE:
+        teller.resume()
+        teller.release(step)
+    if not is_killed:
+        teller.answer()
+    site.store.start()
+    return Trial(fault, step, free_s, site.audit())
