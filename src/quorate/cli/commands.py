@@ -143,10 +143,32 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Remove the records of a retired job.",
             ["quorate jobs forget nightly"],
         ),
+        "tx list": Command(
+            f"{SERVICE}.transactions:list_command",
+            "List transactions that are in doubt.",
+            [
+                "quorate tx list",
+                "quorate tx list --database orders=env:ORDERS --database ledger=env:LEDGER",
+            ],
+        ),
+        "tx show": Command(
+            f"{SERVICE}.transactions:show_command",
+            "Show the outcome of a transaction.",
+            ["quorate tx show q1.5f3a.9c41.7 --database orders=env:ORDERS"],
+        ),
+        "tx resolve": Command(
+            f"{SERVICE}.transactions:resolve_command",
+            "Finish a transaction that is in doubt.",
+            ["quorate tx resolve q1.5f3a.9c41.7 --database orders=env:ORDERS"],
+        ),
         "doctor": Command(
             f"{SERVICE}.doctor:doctor_command",
-            "Find out what is wrong with a cluster or job.",
-            ["quorate doctor --endpoints host1,host2,host3"],
+            "Find out what is wrong with a cluster, job or database.",
+            [
+                "quorate doctor --endpoints host1,host2,host3",
+                "quorate doctor postgresql://app@db1/orders",
+                "quorate doctor env:DATABASE_URL",
+            ],
         ),
         "init": Command(
             f"{SERVICE}.init:init_command",
@@ -364,6 +386,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
 """The commands by name, in the sections of `quorate --help`."""
 
 GROUPS = {
+    "tx": "See and finish transactions across databases.",
     "member": "Show and change the members of a cluster.",
     "cert": "Issue and renew certificates.",
     "user": "Show and change the users of a cluster.",

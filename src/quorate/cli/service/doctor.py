@@ -3,15 +3,33 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Sequence
+from typing import Annotated
+
+import typer
 
 from quorate._util import terminal
+from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, replica_endpoints
+from quorate.service import transactions
+from quorate.service.admin.diagnosis import Finding
 from quorate.service.admin.examination import examine, examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.location import named_cluster, resolve_credentials
 
+Dsn = Annotated[
+    str | None,
+    typer.Argument(
+        metavar="[DSN]",
+        help="The URL of a database to check instead, or env:VARIABLE to read it from the "
+        "environment.",
+    ),
+]
 
-def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
+
+def doctor_command(
+    dsn: Dsn = None, endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False
+) -> int:
     """Check each replica, and say what is wrong and what to do. Exit code 1 if anything is wrong.
 
     This finds missing replicas, a missing leader and its cause, broken links, replicas whose data
@@ -20,7 +38,12 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     damaged ones.
 
     It names each job that keeps failing, hangs, or has no worker.
+
+    With the URL of a database, it checks only whether that can take part in atomic commit, and
+    names each setting to change.
     """
+    if dsn is not None:
+        return _check_database(read_url(dsn), json)
     findings, answers = asyncio.run(
         examine(
             replica_endpoints(endpoints),
@@ -33,9 +56,7 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     if json:
         terminal.print_json(findings)
     elif findings:
-        for finding in findings:
-            print(terminal.wrapped(f"✗ {finding.problem}", "  "))
-            print(terminal.wrapped(f"  → {finding.advice}", "    "))
+        _print_findings(findings)
     else:
         reports = {report.node: report for report in answers}
         leader = next(node for node, report in reports.items() if report.leads)
@@ -44,3 +65,22 @@ def doctor_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
         )
         terminal.say(f"✓ {who}, and nothing is wrong.")
     return 1 if findings else 0
+
+
+def _check_database(url: str, json: bool) -> int:
+    with exit_on_database_error([url]):
+        problems = transactions.check_database(url)
+    findings = [Finding(problem.reason, problem.remedy) for problem in problems]
+    if json:
+        terminal.print_json(findings)
+    elif findings:
+        _print_findings(findings)
+    else:
+        terminal.say("✓ This database can take part in atomic commit.")
+    return 1 if findings else 0
+
+
+def _print_findings(findings: Sequence[Finding]) -> None:
+    for finding in findings:
+        print(terminal.wrapped(f"✗ {finding.problem}", "  "))
+        print(terminal.wrapped(f"  → {finding.advice}", "    "))

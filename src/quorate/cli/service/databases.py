@@ -1,0 +1,75 @@
+"""How commands take the URLs of databases, and keep their passwords out of messages."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+from collections.abc import Iterable, Iterator
+from typing import Annotated
+from urllib.parse import unquote
+
+import typer
+
+from quorate.cli.service.failures import UNAVAILABLE, fail
+from quorate.errors import UsageError
+
+DRIVERS = {"psycopg", "pymysql"}
+_NAMED = re.compile(r"([\w.-]+)=(.*)", re.DOTALL)
+_PASSWORD = re.compile(r"://[^:/]*:(.*)@|[?&]\w*(?:password|passwd)=([^&]*)", re.DOTALL)
+
+NamedUrls = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--database",
+        envvar="QUORATE_DATABASES",
+        metavar="NAME=URL",
+        help="A database. Repeat this for each. In place of the URL, env:VARIABLE reads it from "
+        "the environment, which keeps a password out of the list of processes.",
+    ),
+]
+
+
+def read_url(argument: str) -> str:
+    """Return the URL that an argument is, or names as env:VARIABLE. Raises UsageError."""
+    if not argument.startswith("env:"):
+        return argument
+    variable = argument.removeprefix("env:")
+    if not os.environ.get(variable):
+        raise UsageError(f"the environment variable {variable} is not set: set it to a URL")
+    return os.environ[variable]
+
+
+def read_named_urls(arguments: Iterable[str] | None) -> dict[str, str]:
+    """Return the URLs of --database by name. Raises UsageError."""
+    urls = {}
+    for argument in arguments or ():
+        match = _NAMED.fullmatch(argument)
+        if match is None or match[1] in urls:
+            raise UsageError("give each database a name of its own, as in --database orders=URL")
+        urls[match[1]] = read_url(match[2])
+    return urls
+
+
+@contextlib.contextmanager
+def exit_on_database_error(urls: Iterable[str]) -> Iterator[None]:
+    """End the command if a driver fails, or cannot read a URL."""
+    try:
+        yield
+    except (UsageError, typer.Exit):
+        raise
+    except Exception as error:
+        is_of_driver = type(error).__module__.partition(".")[0] in DRIVERS
+        if not (is_of_driver or isinstance(error, ValueError | TypeError | TimeoutError)):
+            raise
+        reason = _without_passwords(" ".join(str(error).split()), urls)
+        raise typer.Exit(fail(f"cannot use the database: {reason}", UNAVAILABLE)) from None
+
+
+def _without_passwords(text: str, urls: Iterable[str]) -> str:
+    """A driver quotes parts of a URL that it has misread, as when a password has a bare @ or /."""
+    passwords = [match[1] or match[2] or "" for url in urls for match in _PASSWORD.finditer(url)]
+    parts = {part for each in passwords for part in re.split(r"[@/?#:,&=\s]", each)}
+    for secret in sorted({*parts, *map(unquote, parts)} - {""}, key=len, reverse=True):
+        text = text.replace(secret, "***")
+    return text

@@ -1,0 +1,184 @@
+"""`quorate tx`: see and finish transactions across databases that are in doubt."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Annotated, Any
+
+import typer
+
+from quorate._util import terminal
+from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
+from quorate.cli.service.failures import exit_on_service_error, fail
+from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.errors import UsageError
+from quorate.service.api.messages import STATUS_PREFIX
+from quorate.service.client.sync_client import Client
+from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.transactions.coordinator import Coordinator
+from quorate.service.transactions.errors import Refused
+from quorate.service.transactions.ids import TransactionId
+from quorate.service.transactions.recovery import Outcome, PreparedBranch
+from quorate.service.transactions.status import InDoubtStatus, decode_statuses
+
+REFUSED = 1
+
+Id = Annotated[str, typer.Argument(help="The id of the transaction, or the name of a branch.")]
+
+
+def list_command(
+    databases: NamedUrls = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """List the transactions that are prepared in databases and hold locks. This changes nothing.
+
+    With --database, it asks the databases, and shows the decision on each branch. Commits that are
+    running are among them. MariaDB does not tell the age of a branch.
+
+    Without --database, it shows what the recovery of running programs last reported to the store.
+    """
+    urls = read_named_urls(databases)
+    if not urls:
+        _list_reports(endpoints, timeout, json)
+        return
+    with _coordinator(urls, endpoints, timeout) as coordinator:
+        branches = coordinator.in_doubt()
+    if json:
+        terminal.print_json([_data(branch) for branch in branches])
+    elif branches:
+        _print_branches(branches)
+    else:
+        terminal.say("No transaction is in doubt.")
+
+
+def show_command(
+    id: Id,
+    databases: NamedUrls = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> None:
+    """Show the outcome of a transaction, and where it is still prepared.
+
+    A transaction that is prepared and undecided stays so. For any other, the answer is final:
+    committed, aborted, or unknown if the decision has been forgotten.
+    """
+    transaction = TransactionId.parse(id)
+    id = str(transaction or id)
+    with _coordinator(_required(databases), endpoints, timeout) as coordinator:
+        branches = [branch for branch in coordinator.in_doubt() if branch.id == id]
+        outcome = branches[0].outcome if branches else coordinator.outcome(id)
+    if json:
+        data = [_data(branch) for branch in branches]
+        terminal.print_json({"id": id, "outcome": outcome.value, "branches": data})
+    elif branches:
+        _print_branches(branches)
+    else:
+        terminal.say(f"The outcome is: {outcome.value}. No branch is prepared in these databases.")
+
+
+def resolve_command(
+    id: Id,
+    adopt: Annotated[
+        bool,
+        typer.Option(
+            "--adopt",
+            help="Finish a transaction of a store that is lost: commit if some database has, and "
+            "otherwise roll back. First stop all programs of that store, and name all of their "
+            "databases.",
+        ),
+    ] = False,
+    databases: NamedUrls = None,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 5.0,
+    json: terminal.Json = False,
+) -> int:
+    """Finish a transaction as the store has decided. One that is undecided is aborted.
+
+    Any running program with a coordinator does this by itself. Use this command if there is none.
+    The exit code is 1 if it is refused.
+    """
+    with _coordinator(_required(databases), endpoints, timeout) as coordinator:
+        try:
+            outcome = coordinator.resolve(id, adopt=adopt)
+        except Refused as refusal:
+            return fail(str(refusal), REFUSED)
+    if json:
+        terminal.print_json({"id": id, "outcome": outcome.value})
+    else:
+        terminal.say(f"The outcome is: {outcome.value}. No branch is prepared in these databases.")
+    return 0
+
+
+def _required(databases: Sequence[str] | None) -> dict[str, str]:
+    if not databases:
+        raise UsageError("name each database with --database NAME=URL, or in QUORATE_DATABASES")
+    return read_named_urls(databases)
+
+
+@contextlib.contextmanager
+def _client(endpoints: str, timeout: float) -> Iterator[Client]:
+    require_store(endpoints)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+        yield client
+
+
+@contextlib.contextmanager
+def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Iterator[Coordinator]:
+    with exit_on_database_error(urls.values()), _client(endpoints, timeout) as client:
+        try:
+            coordinator = Coordinator(client, urls, recover=False)
+        except Refused as refusal:
+            raise UsageError(str(refusal)) from None
+        with coordinator:
+            yield coordinator
+
+
+def _list_reports(endpoints: str, timeout: float, json: bool) -> None:
+    with _client(endpoints, timeout) as client:
+        statuses = decode_statuses(item.value for item in client.range(prefix=STATUS_PREFIX))
+    reports = [status for status in statuses if isinstance(status, InDoubtStatus)]
+    if json:
+        terminal.print_json(reports)
+        return
+    if reports:
+        terminal.table(("database", "in doubt", "oldest", "ids"), map(_report_row, reports))
+        print()
+    subject = "This is what recovery last reported" if reports else "Recovery has reported nothing"
+    terminal.say(f"{subject}. To ask the databases, use --database NAME=URL.")
+
+
+def _report_row(report: InDoubtStatus) -> tuple[str, ...]:
+    oldest = "" if report.oldest is None else _age(time.time() - report.oldest)
+    return report.name, str(report.count), oldest, "\n".join(report.ids)
+
+
+def _print_branches(branches: Sequence[PreparedBranch]) -> None:
+    rows = [(each.id, each.database, _age(each.age), _decision(each)) for each in branches]
+    terminal.table(("transaction", "database", "age", "decision"), rows)
+    if any(branch.foreign for branch in branches):
+        print()
+        terminal.say(
+            "A foreign transaction began with another store. Use that store or, if it is lost for "
+            "good, see `quorate tx resolve --help`."
+        )
+
+
+def _decision(branch: PreparedBranch) -> str:
+    if branch.foreign:
+        return "foreign"
+    return "none" if branch.outcome is Outcome.UNKNOWN else branch.outcome.value
+
+
+def _age(seconds: float) -> str:
+    """A branch in MariaDB has the age 0 when a process first sees it."""
+    return f"{seconds:,.1f}s" if seconds > 0 else ""
+
+
+def _data(branch: PreparedBranch) -> dict[str, Any]:
+    return dataclasses.asdict(branch) | {"outcome": branch.outcome.value}
