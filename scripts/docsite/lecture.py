@@ -48,6 +48,8 @@ def _section(heading: str, should_run: Callable[[Claim], bool]) -> str:
 def _claim(claim: Claim, run: bool) -> str:
     protocols = [f"[{find(name).title}](../protocols/{name}.md)" for name in claim.protocols]
     about = [escape(claim.source), *protocols, f"`quorate lecture {claim.name}`"]
+    if claim.example:
+        about.append(f"on real systems: `{claim.example}`")
     parts = [
         f"{escape(claim.says)}\n{{ .claim #{claim.name} }}\n",
         f"{' · '.join(about)}\n{{ .source }}\n",

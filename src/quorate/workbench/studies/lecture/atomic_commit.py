@@ -19,6 +19,7 @@ from quorate.workbench.studies.lecture.claim import Claim, Finding
 from quorate.workbench.studies.lecture.evidence import checked, scripted, simulated
 from quorate.workbench.traces.cost import measure
 
+BANK = "examples/bank"
 TWO_PHASE = "two_phase_commit"
 THREE_PHASE = "three_phase_commit"
 PAXOS_COMMIT = "paxos_commit"
@@ -310,6 +311,7 @@ CLAIMS = (
         says="If the coordinator fails before it commits, participants wait until it recovers.",
         source=f"{BERNSTEIN}, section 7.4",
         protocols=(TWO_PHASE,),
+        example=BANK,
         show=lambda: (
             scripted(
                 "it fails when it has all votes, before it commits",
@@ -347,6 +349,7 @@ CLAIMS = (
         says="A node that fails after the outcome is determined carries it out on recovery.",
         source=f"{BERNSTEIN}, section 7.4",
         protocols=(TWO_PHASE,),
+        example=BANK,
         show=lambda: (
             scripted(
                 "a participant fails before it learns the outcome, and recovers",
@@ -521,6 +524,7 @@ CLAIMS = (
         says="A leader that fails blocks two-phase commit, unless a quorum knows what it decided.",
         source=f"{GRAY}, section 4",
         protocols=(TWO_PHASE, REPLICATED),
+        example=BANK,
         show=lambda: (
             checked(
                 "a coordinator that stops for good",

@@ -34,7 +34,8 @@ class Finding(msgspec.Struct, frozen=True, kw_only=True):
 
 class Claim(msgspec.Struct, frozen=True, kw_only=True):
     """A statement of the lecture under the heading `section`, in our words, with the paper that it
-    goes back to, the protocols that it is about, and the runs that show it."""
+    goes back to, the protocols that it is about, and the runs that show it. `example` is
+    the folder of the repository, if any, that shows it on real systems."""
 
     name: str
     section: str
@@ -42,6 +43,7 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
     source: str
     protocols: tuple[str, ...]
     show: Callable[[], tuple[Finding, ...]]
+    example: str = ""
 
 
 def verdict_of(findings: tuple[Finding, ...]) -> str:

@@ -110,6 +110,8 @@ def _show(claim: Claim, findings: tuple[Finding, ...]) -> None:
     terminal.entry(
         "Code", ", ".join(f"quorate show {name} --source" for name in claim.protocols), 9
     )
+    if claim.example:
+        terminal.entry("Example", f"{claim.example}, on real systems", 9)
     terminal.entry("Verdict", verdict_of(findings), 9)
     runs = count(1)
     for finding in findings:
@@ -138,6 +140,7 @@ def _data(claim: Claim, findings: tuple[Finding, ...]) -> dict[str, Any]:
         "section": claim.section,
         "says": claim.says,
         "source": claim.source,
+        "example": claim.example or None,
         "protocols": claim.protocols,
         "verdict": verdict_of(findings),
         "findings": [
