@@ -3,7 +3,7 @@ PY := .venv/bin/python
 RUN := .venv/.run
 READY := .venv/.ready
 
-.PHONY: run test check nightly bench bench-service bench-locks docs fmt lock setup
+.PHONY: run test check nightly bench bench-service bench-locks bench-commit docs fmt lock setup
 
 setup: $(READY)
 $(RUN): requirements-run.lock pyproject.toml scripts/setup
@@ -33,7 +33,7 @@ check: $(READY)
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
-	nightly-soak
+	nightly-soak nightly-commit
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
@@ -52,6 +52,8 @@ nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
+nightly-commit: $(READY)
+	PYTHONPATH=tests $(PY) -m service.transactions.harness.campaigns
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
 
@@ -76,6 +78,9 @@ bench-service: $(READY)
 bench-locks: $(READY)
 	bash scripts/lock-peers
 	PYTHONPATH=. $(PY) benchmarks/locks.py > benchmarks/results/locks.json
+
+bench-commit: $(READY)
+	PYTHONPATH=.:tests $(PY) benchmarks/commit.py > benchmarks/results/commit.json
 
 # Runs every claim of the lecture, which takes minutes; QUICK=1 leaves those runs out.
 docs: $(READY)

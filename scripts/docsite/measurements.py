@@ -30,6 +30,7 @@ def pages() -> dict[str, str]:
         "locks": _locks(),
         "hand-over": _hand_over(),
         "service-under-faults": _faults(),
+        "atomic-commit": _atomic_commit(),
         "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
         "checkers": _checkers(),
         "what-seeds-find": _campaigns(),
@@ -249,6 +250,82 @@ def _hand_over() -> Parts:
     ]
     headings = ("", "after SIGTERM: median", "max", "without a worker: median", "max")
     return {**found, "table": table(headings, rows)}
+
+
+def _atomic_commit() -> Parts:
+    steps, speed = load_result("commit-steps"), load_result("commit")
+    guards = [
+        (row["rule"], ", ".join(row["without"]) or "nothing")
+        for row in load_result("commit-guards")["rows"]
+    ]
+    speeds = [
+        (
+            row["method"],
+            row["threads"],
+            row["per_s"],
+            f"{row['ratio']:.2f} ({row['ratio_min']:.2f}–{row['ratio_max']:.2f})",
+            f"{row['cpu_ms']:.2f}",
+        )
+        for row in speed["rows"]
+    ]
+    return {
+        **speed,
+        **_commit_transfers(),
+        "steps": _commit_steps(steps["rows"]),
+        "steps_load": steps["load"],
+        "guards": table(("rule", "without it"), guards),
+        "speed": table(("", "threads", "transfers/s", "× two plain commits", "CPU ms"), speeds),
+    }
+
+
+def _commit_steps(rows: list[dict[str, Any]]) -> str:
+    plain = {row["fault"]: row for row in rows if row["method"] == "twophase"}
+    lines = []
+    for row in rows:
+        if row["method"] == "quorate":
+            other = plain.get(row["fault"])
+            theirs = ("–", "–", "–")
+            if other:
+                theirs = (
+                    f"{other['failed']} of {other['trials']}",
+                    other["halves"],
+                    other["locked"],
+                )
+            ours = (f"{row['failed']} of {row['trials']}", _seconds_until_free(row))
+            lines.append((row["fault"], *ours, *theirs))
+    headings = ("", "Quorate: failed", "rows free after: median, max", "SQLAlchemy: failed")
+    return table((*headings, "in one database only", "rows stay locked"), lines)
+
+
+def _commit_transfers() -> Parts:
+    if not (RESULTS / "commit-transfers.json").exists():
+        return {"transfers": ""}
+    found = load_result("commit-transfers")
+    runs = found["rows"]
+    names = [
+        f"Quorate, store of {run['replicas']}" if run["method"] == "quorate" else "SQLAlchemy"
+        for run in runs
+    ]
+    counts = {
+        "transfers committed": "committed",
+        "in one database only": "halves",
+        "money made or lost": "money",
+        "false answers": "lies",
+        "branches left prepared": "prepared",
+    }
+    rows = [
+        ("faults", *(sum(run["struck"].values()) for run in runs)),
+        *((label, *(run[name] for run in runs)) for label, name in counts.items()),
+        (
+            "branches ended after: median, max",
+            *("never" if run["locked"] else _seconds_until_free(run) for run in runs),
+        ),
+    ]
+    return {"transfers": table(("", *names), rows), "transfers_load": found["load"]}
+
+
+def _seconds_until_free(row: dict[str, Any]) -> str:
+    return f"{row['free_median_s']:.1f} s, {row['free_max_s']:.1f} s"
 
 
 def _faults() -> Parts:
