@@ -19,14 +19,17 @@ from quorate._util import tls
 from quorate.service.api import messages
 from quorate.service.config import address
 from quorate.service.connection_string import ConnectionString
+from quorate.service.server import native
 from quorate.service.server.replica import raise_file_limit
 
 pytestmark = pytest.mark.slow
 MIB = 1 << 20
 CLIENTS_MIB = 256
 """The default limit of the buffers for all clients."""
-STRANGERS_MIB = 200
-"""The most that strangers may add to a replica: their buffers, and the state of TLS for each."""
+STRANGERS_MIB = 96
+"""The most for the buffers of strangers, including what arrives between two checks."""
+TLS_MIB = 0.2
+"""The most for the state of TLS of one connection."""
 
 
 class Attacker:
@@ -135,7 +138,7 @@ def test_strangers_use_little_memory_and_disturb_no_client(
             assert answers_a_ping(idle_client)
             grown = [now - then for now, then in zip(peak_mib(cluster), before, strict=True)]
     print(f"replicas grew by {grown} MiB; the slowest write took {slowest_s:.3f} s")
-    assert max(grown) < STRANGERS_MIB
+    assert max(grown) < STRANGERS_MIB + TLS_MIB * min(count, native.STRANGERS_MAX)
 
 
 @pytest.mark.parametrize("count", [10, pytest.param(300, marks=pytest.mark.nightly)])
