@@ -23,6 +23,7 @@ import ssl
 import sys
 import tempfile
 import time
+import warnings
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -346,6 +347,9 @@ def run(
     """Run the test on a new cluster. Returns how often each thing has happened."""
     with logging_to(cluster.directory / "clients.log"), contextlib.ExitStack() as stack:
         stack.callback(cluster.stop)
+        # If this warning is an error, as under pytest, uvloop hangs forever when it is closed.
+        stack.enter_context(warnings.catch_warnings())
+        warnings.filterwarnings("default", "unclosed resource", ResourceWarning)
         cluster.start(wait=False)
         counts = uvloop.run(_run(cluster, seconds, seed, plan, observers))
     check_logs(cluster.directory)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import random
 import socket
 import ssl
@@ -151,10 +150,14 @@ class Connection(asyncio.Protocol):
             return False  # the replica accepts nothing from this client
         self.greeted = self._loop.create_future()
         self.write(messages.Hello(relay=True))
-        with contextlib.suppress(TimeoutError):
+        try:
             async with lenient_timeout(timeout_s):
                 return await self.greeted and self.hello.leads and self.hello.cluster == cluster
-        return False
+        except TimeoutError:
+            return False
+        except asyncio.CancelledError:  # the client is closing, and does not own this link yet
+            self.abort()
+            raise
 
     @property
     def _usable(self) -> asyncio.Transport | None:
