@@ -326,4 +326,4 @@ def test_a_folder_with_two_stores_is_refused(tmp_path: Path) -> None:
 
 def test_clients_are_told_why_a_folder_cannot_be_served(folder: Path) -> None:
     folder.write_text("a file")
-    expect_unavailable(folder, "Not a directory")
+    expect_unavailable(folder / "inside", "Not a directory")
