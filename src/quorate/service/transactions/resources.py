@@ -143,7 +143,13 @@ class SqlAlchemySession(_SqlAlchemyResource):
     def leave(self, *, committed: bool) -> None:
         self._stop_listening()
         try:
-            self._target.rollback()
+            if not committed:
+                self._target.rollback()
+            elif interrupted := self._target.get_transaction():
+                # Session.commit has failed after the decision. A rollback would tell hooks and
+                # objects the opposite of the truth, and warn of connections that have committed.
+                interrupted.close()
+                self._target.expire_all()
         except Exception:
             for _ in range(len(self._branches) + 1):  # each broken connection may fail one attempt
                 with contextlib.suppress(Exception):

@@ -125,6 +125,29 @@ def test_no_error_escapes_after_the_decision(
     assert accounts.moved() == (2, 2)
 
 
+def test_a_session_is_not_rolled_back_when_its_last_connection_breaks_after_the_decision(
+    accounts: Accounts, coordinator: Coordinator, session: Session, recwarn: pytest.WarningsRecorder
+) -> None:
+    commits = itertools.count(1)
+    rollbacks: list[Session] = []
+
+    def break_second(connection: sa.Connection) -> None:
+        if next(commits) == 2:
+            connection.invalidate()
+
+    for table in Here, There:
+        sa.event.listen(session.get_bind(table), "commit", break_second)
+    sa.event.listen(session, "after_soft_rollback", lambda session, _: rollbacks.append(session))
+    with coordinator.transaction() as tx:
+        move(tx.enlist(session))
+        session.add(opened := Here(id=100, balance=0))
+    assert [str(each.message) for each in recwarn if each.category is sa.exc.SAWarning] == []
+    assert (rollbacks, opened in session) == ([], True)
+    with coordinator.transaction() as tx:
+        move(tx.enlist(session))
+    assert accounts.moved() == (2, 2)
+
+
 def test_a_session_skips_a_repeated_key(
     accounts: Accounts, coordinator: Coordinator, session: Session
 ) -> None:
