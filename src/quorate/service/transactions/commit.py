@@ -245,9 +245,12 @@ class Commit:
 
     def _is_key_committed(self) -> bool:
         key_id = self._key_id
-        return key_id is not None and self._offload(
-            self._databases.any_confirms, lambda each: each.has_key(key_id), RECEIPT_WAIT_S
-        )
+        try:
+            return key_id is not None and self._offload(
+                self._databases.any_confirms, lambda each: each.has_key(key_id), RECEIPT_WAIT_S
+            )
+        except Exception:  # any error but InDoubt would tell the caller that nothing is committed
+            return False
 
     def end_branches(self) -> None:
         """End the branches that are left, as far as the outcome is known."""

@@ -14,6 +14,7 @@ import pytest
 
 import quorate
 from quorate import Aborted, Coordinator, Damaged, InDoubt, Outcome
+from quorate.service.transactions.databases import Databases
 from quorate.service.transactions.dialects import PostgreSql
 from quorate.service.transactions.lanes import PREFIX, Lanes
 from service.transactions.commit.accounts import DEPOSIT, WITHDRAW, Accounts, after, until
@@ -116,6 +117,19 @@ def test_a_lost_answer_in_one_phase_is_in_doubt_unless_there_is_a_key(
     assert coordinator.outcome(withdraw("order 7").id) is Outcome.COMMITTED
     assert accounts.moved() == (2, 0)
     assert not accounts.client.range(prefix=PREFIX)
+
+
+def test_a_lost_answer_is_in_doubt_if_the_key_cannot_be_looked_up(
+    accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Databases, "any_confirms", fail(RuntimeError("can't start new thread")))
+    with (
+        after("end_unprepared", fail(psycopg.OperationalError()), PostgreSql),
+        pytest.raises(InDoubt) as doubt,
+        coordinator.transaction(key="order 7") as tx,
+    ):
+        tx.enlist(accounts.connect(accounts.postgres)).execute(WITHDRAW.format(0))
+    assert (doubt.value.id, accounts.moved()) == (tx.id, (1, 0))
 
 
 def test_an_unanswered_decision_is_read_back(
