@@ -115,7 +115,13 @@ class Coordinator:
 
         Returns:
             The transaction, in which the block enlists its sessions or connections.
+
+        Raises:
+            TypeError: If `key` is not text, or is empty.
         """
+        # An empty key is usually a missing one, and would make all such calls look repeated.
+        if not isinstance(key, str | None) or key == "":
+            raise TypeError(f"an idempotency key is text that is not empty, or None; not {key!r}")
         # With different timeouts, one side of a deadlock survives.
         lock_s = self._timeouts.lock_s * random.uniform(0.75, 1.25)
         return GlobalTransaction(self._services(), self._timeouts._replace(lock_s=lock_s), key)

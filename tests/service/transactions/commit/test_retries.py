@@ -25,6 +25,13 @@ def test_a_key_commits_once_in_whichever_order_the_databases_are_used(
     assert accounts.moved() == (1, 1)
 
 
+def test_a_key_is_text_that_is_not_empty(coordinator: Coordinator) -> None:
+    keys: list[Any] = ["", 7]
+    for key in keys:
+        with pytest.raises(TypeError, match="text that is not empty"):
+            coordinator.transaction(key=key)
+
+
 @pytest.mark.parametrize("step", ["_prepare", "_decide"])
 def test_with_a_key_in_doubt_means_call_again(accounts: Accounts, step: str) -> None:
     id = accounts.leave_behind(step, key="order 7")
