@@ -33,7 +33,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.config": {"service.api.tokens", "service.environment"},
     "service.environment": set(),
     "service.connection_string": {"service.config"},
-    "service.location": CONFIG,
+    "service.location": {*CONFIG, "service.api.tokens"},
     "service.api": {"service.config"},
     "service.api.pbft_credentials": {*API, *CORE},
     "service.client": API,

@@ -34,6 +34,21 @@ def test_a_malformed_string_is_refused_without_its_token(text: str) -> None:
     assert "s3cret" not in str(caught.value)
 
 
+@pytest.mark.parametrize(
+    "text", ["qrt_s3cret", "qrt_s3cret@host:1", "quorate://qrt_s3cret", "quorate://qrt_s3cret.a:1"]
+)
+def test_a_token_is_not_taken_for_the_name_of_a_host_or_cluster(text: str) -> None:
+    with pytest.raises(UsageError, match="quorate://TOKEN@") as caught:
+        AsyncClient(text)
+    assert "s3cret" not in str(caught.value)
+
+
+def test_a_string_in_bytes_is_refused_without_its_token() -> None:
+    with pytest.raises(TypeError, match="name a folder") as caught:
+        AsyncClient(TEXT.encode())  # type: ignore[arg-type]
+    assert "s3cret" not in str(caught.value)
+
+
 def test_a_token_on_the_command_line_gets_a_warning(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["get", "key", "--endpoints", TEXT, "--timeout", "0.1"]) == 3
     errors = capsys.readouterr().err

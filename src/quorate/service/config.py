@@ -231,6 +231,8 @@ ConfigT = TypeVar("ConfigT", bound=Members)
 def address(text: str) -> Address:
     """Host and port of "host:port". Raises UsageError."""
     host, _, port = text.strip().rpartition(":")
+    if host.startswith(TOKEN_PREFIX):  # errors and logs show the names of hosts
+        raise UsageError("a token is not an address; write quorate://TOKEN@host1:7001,host2:7001")
     if (
         not HOST.fullmatch(host)
         or not re.fullmatch("[0-9]{1,5}", port)

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from quorate._util.files import read_file
 from quorate.errors import UsageError
+from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 from quorate.service.config import (
     CLUSTER_FILE,
     CONNECTION_FILE,
@@ -17,12 +18,13 @@ from quorate.service.config import (
     Members,
     is_path,
     load_members,
+    redact,
 )
 from quorate.service.connection_string import NO_CREDENTIALS, SCHEME, ConnectionString, Credentials
 
 STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
-CONNECTION_STRING = re.compile(rf"{SCHEME}|[^/]*\?|.*\?ca=")
+CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
 """Text that is meant as a connection string. It must never be taken for a new folder."""
 Where = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
 """How a caller names a store; see `locate`."""
@@ -54,7 +56,8 @@ def locate(where: Where) -> Location:
     if not isinstance(where, str):
         endpoints = list(where) if isinstance(where, Iterable) else [where]
         if any(not isinstance(each, str) for each in endpoints):
-            raise TypeError(f"name a folder, or replicas as in host1:7001, not {where!r}")
+            shown = redact(repr(where))
+            raise TypeError(f"name a folder, or replicas as in host1:7001, not {shown}")
         return endpoints
     where = where.strip(STRAY_CHARACTERS)
     if CONNECTION_STRING.match(where):
