@@ -9,11 +9,13 @@ import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
+from unittest import mock
 
 import pytest
 from hypothesis import settings
 
 from quorate.protocols import names
+from quorate.service.admin import bootstrap
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -35,6 +37,15 @@ def pytest_configure() -> None:
     inherit that, and a test that presses Ctrl-C would wait forever."""
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         signal.signal(signal.SIGINT, signal.default_int_handler)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _ports_of_this_worker() -> Iterator[None]:
+    """A port that a cluster has chosen looks free until its replica starts, and while that is
+    killed. So each process that runs tests chooses from a range of its own."""
+    first = 10_000 + 1_000 * int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
+    with mock.patch.object(bootstrap, "FREE_PORTS", range(first, first + 1_000)):
+        yield
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
