@@ -9,12 +9,12 @@ import pytest
 from quorate.testing import FaultKind, run_seed, simulate
 from service.seeded_faults import scenario
 
-SEEDS = 8  # in each part, so that pytest's workers share them; `make nightly` runs 5,000
+SEEDS = 20  # in each part, so that pytest's workers share them; `make nightly` runs 5,000
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("at_once", "part"), [*((1, part) for part in range(4)), *((2, part) for part in range(8))]
+    ("at_once", "part"), [*((1, part) for part in range(2)), *((2, part) for part in range(3))]
 )
 def test_the_service_keeps_its_promises_whatever_fails(at_once: int, part: int) -> None:
     seeds = range(part * SEEDS, (part + 1) * SEEDS)
