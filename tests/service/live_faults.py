@@ -49,7 +49,6 @@ from service.workload.setting import Setting, Violated
 WAIT_MAX_S = 120.0
 RENEWAL_MAX_S = WAIT_MAX_S
 SIZES = (0,) * 80 + (1_000,) * 10 + (50_000,) * 9 + (400_000,)  # a snapshot or two each minute
-HISTORY_BYTES = 8 << 20  # so that it is compacted, and backups stay small
 LASTS_S = (0.1, 0.7, 2.0, 4.0)
 OVERLAP = 0.25
 """The share of faults during which another one strikes."""
@@ -75,6 +74,7 @@ class Plan:
         think_s: The mean pause of a busy client between two requests.
         backup_s: The mean pause between two backups.
         sizes: The sizes of values in bytes, from which one is drawn for each write.
+        history_bytes: The limit of the history, so that it is compacted, and backups stay small.
     """
 
     survivors: tuple[str, ...]
@@ -82,6 +82,7 @@ class Plan:
     think_s: float
     backup_s: float
     sizes: tuple[int, ...]
+    history_bytes: int = 8 << 20
 
 
 HARSH = Plan(survivors=(), pause_s=1.0, think_s=0.07, backup_s=10.0, sizes=SIZES)
@@ -286,11 +287,11 @@ def logging_to(path: Path) -> Iterator[None]:
         handler.close()
 
 
-async def _set_up(cluster: FaultyCluster) -> str:
+async def _set_up(cluster: FaultyCluster, plan: Plan) -> str:
     """Limit the history, and create the user of the workload. Returns its connection string."""
     root = ConnectionString.parse(cluster.connection_string)
     async with AsyncClient(root, timeout=WAIT_MAX_S) as client:
-        await client.set_limits(history_bytes=HISTORY_BYTES)
+        await client.set_limits(history_bytes=plan.history_bytes)
         await client.users.set_role("workload", read=[""], write=WRITABLE, lock=["it"])
         await client.users.set("worker", roles=["workload"])
         token = await client.users.create_token("worker")
@@ -309,7 +310,7 @@ async def _run(
         async with asyncio.TaskGroup() as tasks:
             observing = [tasks.create_task(observe()) for observe in (supervise, *observers)]
             setting = Setting(
-                await _set_up(cluster),
+                await _set_up(cluster, plan),
                 cluster.connection_string,
                 time.monotonic,
                 Counter(),

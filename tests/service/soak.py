@@ -18,6 +18,7 @@ PLAN = live_faults.Plan(
     pause_s=5.0,
     think_s=0.15,
     backup_s=60.0,
+    history_bytes=1 << 20,  # it must be full within the first quarter, or it looks like a leak
     # The workload leaves keys behind. With larger values, they would pass for a leak.
     sizes=(0,) * 5 + (1_000,) * 4 + (10_000,),
 )
