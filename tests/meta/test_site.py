@@ -112,7 +112,7 @@ def test_the_site_is_complete_searchable_and_playable(site: Path, page: Page) ->
     assert list(undocumented(site)) == []
 
     page.get_by_role("button", name="Search").first.click()
-    page.get_by_role("combobox").fill("idempotency")
+    page.get_by_role("combobox").fill("one worker of many")
     result = page.locator("a[href*='one-worker-of-many.html?h=']").first
     expect(result).to_be_visible(timeout=TIMEOUT_MS)
     result.click()

@@ -12,6 +12,7 @@ import sys
 from typing import Any, NamedTuple
 from unittest import mock
 
+from quorate.service.client.recipes.jobs import worker
 from quorate.service.client.recipes.jobs.roster import Registration, Roster
 from quorate.service.client.recipes.jobs.state import Definition, JobState, Run
 from quorate.service.client.recipes.jobs.worker import Turn, Worker
@@ -45,6 +46,10 @@ def never_goes_back(is_newest: Any) -> Any:
         return not is_older and is_newest(self, mine)
 
     return mutant
+
+
+def locks_its_host(lock_spec: Any) -> Any:
+    return lambda store, name, ttl_s: lock_spec(store, socket.gethostname(), ttl_s)
 
 
 def counts_attempts(run_id: Any) -> Any:
@@ -104,7 +109,7 @@ GUARDS = {
         (JobState, "skip_late_runs", nothing), "punctual", seed=10
     ),
     "all workers use one lock": Guard(
-        (Definition, "lock_name", lambda _: lambda *_: socket.gethostname()), "exclusion", seed=18
+        (worker, "LockSpec", locks_its_host), "exclusion", seed=18
     ),
     "a worker that stops releases the lock": Guard(
         (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3
