@@ -6,7 +6,7 @@ READY := .venv/.ready
 .PHONY: run test check nightly bench bench-service bench-locks bench-commit docs fmt lock setup
 
 setup: $(READY)
-$(RUN): requirements-run.lock pyproject.toml scripts/setup
+$(RUN): requirements-run.lock requirements-installer.lock pyproject.toml scripts/setup
 	bash scripts/setup run && touch $@
 $(READY): requirements.lock pyproject.toml scripts/setup scripts/fetch_pyodide.py
 	bash scripts/setup && touch $(RUN) $@
@@ -96,3 +96,4 @@ lock: $(READY)
 	$(PY) -m pip install -q uv
 	$(LOCK) --group dev --all-extras pyproject.toml -o requirements.lock
 	$(LOCK) --group run pyproject.toml -c requirements.lock -o requirements-run.lock
+	$(LOCK) --group installer -o requirements-installer.lock
