@@ -17,6 +17,7 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, Client, LocalCluster, TlsError, Unauthenticated
 from quorate._util import tls
+from quorate._util.files import write_file
 from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.service.admin.certificates import Authority
@@ -236,3 +237,23 @@ def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
         return await world.host("client").run(program)
 
     assert run_seed(scenario, 0).result == pytest.approx(native.HANDSHAKE_S, abs=1)
+
+
+def test_a_replica_starts_although_its_certificate_is_renewed_while_it_loads(
+    cluster: LocalCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    authority = Authority.load(cluster.directory)
+    file = tmp_path / "n1.pem"
+    old = tmp_path / "old.pem"
+    write_file(file, authority.issue_replica("n1", ["127.0.0.1"]))
+    load_cert_chain = ssl.SSLContext.load_cert_chain
+
+    def renew_before_the_key(context: ssl.SSLContext, *_: object, **__: object) -> None:
+        monkeypatch.undo()
+        file.rename(old)
+        write_file(file, authority.issue_replica("n1", ["127.0.0.1"]))
+        load_cert_chain(context, old, file)
+
+    monkeypatch.setattr(ssl.SSLContext, "load_cert_chain", renew_before_the_key)
+    assert ReplicaTls(Tls(str(file)), "127.0.0.1").expires > time.time()
+    assert old.exists()

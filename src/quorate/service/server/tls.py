@@ -84,8 +84,16 @@ class ReplicaTls:
     def __init__(self, files: Tls, host: str) -> None:
         self._files = files
         self._host = host
-        self._content = self._read()
-        self._contexts = self._load()
+        while True:
+            self._content = self._read()
+            try:
+                self._contexts = self._load()
+                return
+            except UsageError:
+                # OpenSSL opens the file once for the certificate and once for the key. A renewal
+                # between the two makes them differ, although each version of the file is right.
+                if self._read() == self._content:
+                    raise
 
     @property
     def expires(self) -> float:
