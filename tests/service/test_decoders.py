@@ -44,7 +44,7 @@ from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
 from quorate.service.config import Tls, load_config
 from quorate.service.connection_string import ConnectionString
-from quorate.service.replication.pbft import _decode_requests
+from quorate.service.replication.pbft.execution import _decode_requests
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.server import native
 from quorate.service.server.replica import initial_state
@@ -75,7 +75,7 @@ class Decoder(NamedTuple):
 
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
-    "service/client/rpc/pbft.py": "it decodes only what f + 1 replicas have sent alike",
+    "service/client/rpc/pbft/link.py": "it decodes only what f + 1 replicas have sent alike",
     "service/store/users.py": "it decodes what it has just encoded",
     "service/transactions/sources.py": "it passes the program's own URL on to a database driver",
 }
@@ -143,7 +143,7 @@ def answer(data: bytes, _: Path) -> None:
     asyncio.run(main())
 
 
-@fuzzed("service/replication/pbft.py", lambda _: [pack(REQUESTS[:2])])
+@fuzzed("service/replication/pbft/execution.py", lambda _: [pack(REQUESTS[:2])])
 def pbft_operation(data: bytes, _: Path) -> None:
     _decode_requests(data)
 

@@ -21,7 +21,7 @@ from quorate.service.api.pbft_credentials import CHECKPOINT_INTERVAL
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members
-from quorate.service.replication.pbft import PbftBackend
+from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
@@ -119,8 +119,8 @@ def lies(server: Server) -> None:
     """Make a server report black instead of green."""
     backend = server.backend
     assert isinstance(backend, PbftBackend)
-    honest = backend.execute
-    backend.execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
+    honest = backend.executor.execute
+    backend.executor.execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
 
 
 def answers_late(server: Server) -> None:

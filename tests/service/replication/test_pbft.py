@@ -23,9 +23,9 @@ from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft_credentials import Answers, replica_group
 from quorate.service.client.async_client import AsyncClient, channel_of
-from quorate.service.client.rpc.pbft import PbftConnector
+from quorate.service.client.rpc.pbft.link import PbftConnector
 from quorate.service.config import Members, load_config, load_members
-from quorate.service.replication.pbft import PbftBackend
+from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
@@ -108,7 +108,7 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
 def test_an_idle_client_gives_up_its_connections(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.IDLE_S", 0.05)
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.link.IDLE_S", 0.05)
 
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as client:
@@ -130,8 +130,8 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
         """No retransmissions and no view changes, however slow this machine is."""
         return msgspec.structs.replace(replica_group(members), resends=False, views_max=-1)
 
-    monkeypatch.setattr("quorate.service.replication.pbft.replica_group", quiet)
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.replica_group", quiet)
+    monkeypatch.setattr("quorate.service.replication.pbft.backend.replica_group", quiet)
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.link.replica_group", quiet)
 
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:
@@ -157,7 +157,7 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
     def told(
         client: str, write: messages.Write
     ) -> messages.Written | messages.Answer | messages.Refused:
-        answer = backend.execute(Operation(client, 1, messages.encode_body([write])))
+        answer = backend.executor.execute(Operation(client, 1, messages.encode_body([write])))
         [message] = msgspec.msgpack.decode(answer, type=Answers)
         return message
 
@@ -181,7 +181,9 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 5 + b"\x90",  # a query, followed by nested data
         b"\x91\x94\xa1q\x01\x90" + b"\x91" * 100_000 + b"\x90",
     ):
-        [told] = msgspec.msgpack.decode(backend.execute(Operation("c", 1, op)), type=Answers)
+        [told] = msgspec.msgpack.decode(
+            backend.executor.execute(Operation("c", 1, op)), type=Answers
+        )
         assert told == messages.Refused(
             RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, "not a list of requests"
         )
@@ -194,7 +196,7 @@ def test_a_deeply_nested_transaction_has_the_same_outcome_on_every_replica(tmp_p
         if frames:
             return revision_after(nesting, frames - 1, directory)
         backend = backend_in(directory)
-        backend.execute(Operation("c", 1, operations[nesting]))
+        backend.executor.execute(Operation("c", 1, operations[nesting]))
         return backend.machine.revision
 
     put = messages.Write(7, 1, 1, 0, [messages.OpenSession(), messages.Put(b"a", b"")])
@@ -218,7 +220,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
         messages.Query(7, [messages.Get(b"B")]),
         messages.Write(7, 5, 1, 0, [messages.Delete(b"A")]),
     ]
-    told = backend.execute(Operation("c", 1, messages.encode_body(asked)))
+    told = backend.executor.execute(Operation("c", 1, messages.encode_body(asked)))
     first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Answers)
     assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
     assert second == messages.Refused(
@@ -252,7 +254,7 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
 
 def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) -> None:
     backend = backend_in(tmp_path)
-    backend.execute(
+    backend.executor.execute(
         Operation(
             "c", 1, messages.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession()])])
         )
@@ -260,7 +262,8 @@ def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) ->
     for number in range(2, 200):
         put = messages.Write(7, number, number, 0, [messages.Put(b"%d" % number, bytes(500_000))])
         [told] = msgspec.msgpack.decode(
-            backend.execute(Operation("c", number, messages.encode_body([put]))), type=Answers
+            backend.executor.execute(Operation("c", number, messages.encode_body([put]))),
+            type=Answers,
         )
     assert told == messages.Written(7, 199, [Code.STORE_FULL])
     assert 40 << 20 < len(backend.machine.to_bytes()) < Limits().frame_bytes - LATEST_BYTES_MAX
@@ -270,7 +273,7 @@ def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     """Otherwise, a short request with a thousand ranges would keep all replicas busy."""
     backend = backend_in(tmp_path)
     put = messages.Put(b"k", bytes(messages.VALUE_BYTES_MAX))
-    backend.execute(
+    backend.executor.execute(
         Operation(
             "c",
             1,
@@ -279,7 +282,7 @@ def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:
     )
     asked = [messages.Query(number, [messages.Range(b"", b"", 0)] * 1000) for number in range(100)]
     with mock.patch.object(backend.machine, "read", side_effect=backend.machine.read) as read:
-        backend.execute(Operation("c", 2, messages.encode_body(asked)))
+        backend.executor.execute(Operation("c", 2, messages.encode_body(asked)))
     assert 0 < read.call_count < 100
 
 
@@ -297,7 +300,7 @@ def test_large_answers_can_be_read_at_once(tmp_path: Path) -> None:
 def test_a_refusal_reaches_only_the_client_that_asked(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.service.replication.pbft.ANSWER_BYTES_MAX", 1000)
+    monkeypatch.setattr("quorate.service.replication.pbft.execution.ANSWER_BYTES_MAX", 1000)
 
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as one:

@@ -43,7 +43,7 @@ FILES_MAX = 65_536
 def backend_class(config: Config) -> type[Backend]:
     """The backend for a cluster's protocol."""
     if config.protocol == "pbft":
-        from quorate.service.replication.pbft import PbftBackend  # it needs an optional package
+        from quorate.service.replication.pbft.backend import PbftBackend  # it needs an extra
 
         return PbftBackend
     return PaxosBackend

@@ -80,10 +80,10 @@ class ServiceHandle:
         resolve_credentials(where)  # raises now if their file cannot be read
         self._pin = ClusterPin(where, cluster.cluster if cluster else "")
         if cluster is not None and cluster.protocol == "pbft":
-            from quorate.service.client.rpc import pbft  # slow to import: it runs the protocol
+            from quorate.service.client.rpc.pbft import link  # slow to import: it runs the protocol
 
-            pbft.check_usable(cluster)
-            self.new_connector = partial(pbft.PbftConnector, cluster)
+            link.check_usable(cluster)
+            self.new_connector = partial(link.PbftConnector, cluster)
         else:
             self.new_connector = partial(LeaderSearch, addresses, self._pin)
 

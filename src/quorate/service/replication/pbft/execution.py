@@ -1,9 +1,7 @@
-"""The backend on PBFT, which is correct even if some replicas and any clients lie.
+"""Executes the operations on which the replicas of PBFT have agreed.
 
-Clients are nodes of the protocol, named by their public keys. They talk to the protocol's replicas,
-not to the handler: what one replica admits or refuses by itself proves nothing. An operation is a
-list of requests. Reads are ordered like writes, so they need no special treatment. Each replica
-validates the requests when it executes them, all in the same way.
+An operation is a list of requests. Each replica validates the requests when it executes them, all
+in the same way.
 """
 
 from __future__ import annotations
@@ -11,23 +9,15 @@ from __future__ import annotations
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate.kernel import Actor, NodeId, Output
-from quorate.properties.log import Installed
-from quorate.protocols.pbft.messages import Executed, Ordered
-from quorate.protocols.pbft.replica import Replica
+from quorate.kernel import NodeId
 from quorate.protocols.pbft.state import Operation
-from quorate.runtime import Limits
 from quorate.service.api import messages
 from quorate.service.api.errors import InvalidArgument, Overloaded, RequestFailed, Unsupported
-from quorate.service.api.messages import Refused, Role, encode_body
-from quorate.service.api.pbft_credentials import Requests, node_credentials, replica_group
-from quorate.service.config import Config
-from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
+from quorate.service.api.messages import Refused, encode_body
+from quorate.service.api.pbft_credentials import Requests
 from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.store.users import Caller
 
-CLIENTS_MAX = 1_000
 ANSWER_BYTES_MAX = 1 << 20
 """The most that the answers to one operation may have together, apart from the items that writes
 return. The budget of the operation limits those."""
@@ -35,67 +25,21 @@ PAGE_BYTES = ANSWER_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
 """The most that the result of a command needs in an answer, unless it has items."""
-LOG_BYTES_MIN = 16 << 20
-"""The log is not compacted below this size."""
 QUOTA_BYTES = 40 << 20
 HISTORY_CHANGES = 1_000
 HISTORY_BYTES = 2 << 20
 """The limits of the store. A replica that was away gets the whole state in one message, which can
 have 64 MB, and each checkpoint encodes it."""
 
-_NO_SINGLE_REPLICA = (
-    "no single replica can be trusted here: clients need the cluster.toml of this cluster"
-)
 _NO_ROOM = "the answers to earlier requests have left no room"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
 
 
-class PbftBackend(Backend):
-    """Executes the operations on which the replicas have agreed."""
+class Executor:
+    """Applies operations to a store, with the same answers on every correct replica."""
 
-    @staticmethod
-    def initial_state(config: Config) -> Actor:
-        return Replica(config.node, replica_group(config))
-
-    @staticmethod
-    def credentials(config: Config) -> Credentials:
-        cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
-        return Credentials(cluster, authenticator, Limits(guests=CLIENTS_MAX))
-
-    def status(self) -> ProtocolStatus:
-        replica = self.node.actor
-        assert isinstance(replica, Replica)
-        if replica.leaving is not None:
-            role = Role.CHANGING_VIEW
-            leader = ""
-        else:
-            role = Role.PRIMARY if replica.leads else Role.BACKUP
-            leader = replica.group.primary(replica.view)
-        return ProtocolStatus(role, leader, str(replica.view), replica.last, replica.stable_seq)
-
-    def write(
-        self,
-        requester: Requester,
-        write: messages.Write,
-        encoded: bytes,
-        caller: Caller | None = None,
-    ) -> None:
-        raise Unsupported(_NO_SINGLE_REPLICA)
-
-    def query(self, requester: Requester, query: messages.Query) -> None:
-        raise Unsupported(_NO_SINGLE_REPLICA)
-
-    def on_output(self, role: NodeId, output: Output) -> None:
-        if type(output) is Ordered:
-            self.note_leader(self.status().leader)
-            results = tuple([self.execute(operation) for operation in output.operations])
-            self.machine.slot = output.seq
-            checkpoint = self.machine.to_bytes() if output.due else b""
-            self.submit(Executed(output.turn, results, checkpoint))
-            if output.due and self.node.log_bytes > max(LOG_BYTES_MIN, 8 * len(checkpoint)):
-                self.node.compact()
-        elif type(output) is Installed:
-            self.machine.install(StateMachine.from_bytes(output.state))
+    def __init__(self, machine: StateMachine) -> None:
+        self.machine = machine
 
     def execute(self, operation: Operation) -> bytes:
         """Execute the requests in an operation, and return their encoded answers."""

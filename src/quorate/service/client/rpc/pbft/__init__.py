@@ -1,0 +1,1 @@
+"""The client of a Byzantine cluster, which no single replica can deceive."""

@@ -1,0 +1,1 @@
+"""The backend on PBFT, which is correct even if some replicas and any clients lie."""

@@ -1,0 +1,84 @@
+"""The backend on PBFT, which is correct even if some replicas and any clients lie.
+
+Clients are nodes of the protocol, named by their public keys. They talk to the protocol's replicas,
+not to the handler: what one replica admits or refuses by itself proves nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from quorate.kernel import Actor, NodeId, Output
+from quorate.properties.log import Installed
+from quorate.protocols.pbft.messages import Executed, Ordered
+from quorate.protocols.pbft.replica import Replica
+from quorate.runtime import Limits, Node
+from quorate.service.api import messages
+from quorate.service.api.errors import Unsupported
+from quorate.service.api.messages import Role
+from quorate.service.api.pbft_credentials import node_credentials, replica_group
+from quorate.service.config import Config
+from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
+from quorate.service.replication.pbft.execution import Executor
+from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
+
+CLIENTS_MAX = 1_000
+LOG_BYTES_MIN = 16 << 20
+"""The log is not compacted below this size."""
+
+_NO_SINGLE_REPLICA = (
+    "no single replica can be trusted here: clients need the cluster.toml of this cluster"
+)
+
+
+class PbftBackend(Backend):
+    """Executes the operations on which the replicas have agreed."""
+
+    def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
+        super().__init__(config, make_node)
+        self.executor = Executor(self.machine)
+
+    @staticmethod
+    def initial_state(config: Config) -> Actor:
+        return Replica(config.node, replica_group(config))
+
+    @staticmethod
+    def credentials(config: Config) -> Credentials:
+        cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
+        return Credentials(cluster, authenticator, Limits(guests=CLIENTS_MAX))
+
+    def status(self) -> ProtocolStatus:
+        replica = self.node.actor
+        assert isinstance(replica, Replica)
+        if replica.leaving is not None:
+            role = Role.CHANGING_VIEW
+            leader = ""
+        else:
+            role = Role.PRIMARY if replica.leads else Role.BACKUP
+            leader = replica.group.primary(replica.view)
+        return ProtocolStatus(role, leader, str(replica.view), replica.last, replica.stable_seq)
+
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    def query(self, requester: Requester, query: messages.Query) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    def on_output(self, role: NodeId, output: Output) -> None:
+        if type(output) is Ordered:
+            self.note_leader(self.status().leader)
+            results = tuple([self.executor.execute(operation) for operation in output.operations])
+            self.machine.slot = output.seq
+            checkpoint = self.machine.to_bytes() if output.due else b""
+            self.submit(Executed(output.turn, results, checkpoint))
+            if output.due and self.node.log_bytes > max(LOG_BYTES_MIN, 8 * len(checkpoint)):
+                self.node.compact()
+        elif type(output) is Installed:
+            self.machine.install(StateMachine.from_bytes(output.state))
