@@ -68,6 +68,11 @@ def _nothing(*_: object) -> None:
     pass
 
 
+def monotonic_ms() -> int:
+    """The clock that `Timed` actors read by default."""
+    return time.monotonic_ns() // 1_000_000
+
+
 class Node:
     """Runs an actor on real sockets, timers and a disk.
 
@@ -93,6 +98,7 @@ class Node:
         host_messages: The types of the messages that hosts send each other by `tell`.
         on_message: Called with the peer and each message from that peer's host.
         on_sync: Called after each sync of the log, with its duration in seconds.
+        clock_ms: The clock that `Timed` actors read, in milliseconds.
 
     Attributes:
         actor: The current state of the actor.
@@ -149,6 +155,7 @@ class Node:
         host_messages: tuple[type, ...] = (),
         on_message: Callable[[NodeId, Message], None] = _nothing,
         on_sync: Callable[[float], None] = _nothing,
+        clock_ms: Callable[[], int] = monotonic_ms,
     ) -> None:
         self.actor = initial
         self.transport = Transport(
@@ -165,6 +172,7 @@ class Node:
         self._roles = frozenset(role.me for role in roles_of(initial))
         self._hosts = {} if hosts is None else hosts
         self._timed = any(isinstance(role, Timed) for role in roles_of(initial))
+        self._clock_ms = clock_ms
         self._on_output = on_output
         self._on_stop = on_stop
         self._on_message = on_message
@@ -379,7 +387,7 @@ class Node:
 
     def _step(self, event: Event) -> None:
         if self._timed:
-            event = At(time.monotonic_ns() // 1_000_000, event)
+            event = At(self._clock_ms(), event)
         try:
             self.actor, effects = self.actor.step(event)
         except Exception as error:

@@ -148,6 +148,18 @@ class Timing(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             )
 
 
+class Clocks(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [clocks] of PBFT, in seconds. It has to be the same on every replica.
+
+    Attributes:
+        max_skew: The most by which the times of day on two correct replicas differ.
+        max_delay: The longest time that a message takes between two of them.
+    """
+
+    max_skew: Annotated[float, msgspec.Meta(ge=0.001, le=60)] = 0.25
+    max_delay: Annotated[float, msgspec.Meta(ge=0.1, le=60)] = 0.5
+
+
 class Limits(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The table [limits]: what all clients together may cost this replica.
 
@@ -176,6 +188,7 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     protocol: Protocol = "multi_paxos"
     signed: bool = False
     insecure: bool = False
+    clocks: Clocks = Clocks()
     replicas: dict[str, Replica]
 
     def clients(self) -> dict[str, str]:
@@ -314,6 +327,8 @@ def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
         raise UsageError(f"{source}: pbft has no users yet: remove the table [auth]")
     if config.protocol == "pbft" and config.timing != Timing():
         raise UsageError(f"{source}: pbft has no heartbeats: remove the table [timing]")
+    if config.protocol != "pbft" and config.clocks != Clocks():
+        raise UsageError(f"{source}: only pbft compares clocks: remove the table [clocks]")
     if config.protocol == "pbft":
         _check_key(source, "the secret", config.secret)
     elif len(config.secret) < SECRET_MIN:

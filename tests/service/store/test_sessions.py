@@ -122,14 +122,3 @@ def test_short_lived_clients_do_not_keep_others_out(monkeypatch: pytest.MonkeyPa
     advance(store, 60_001, kind=EntryKind.PURGE_SESSIONS)
     assert write(store, 1, OpenSession(), session=1) == applied(0)
     assert write(store, 2, Put(b"a", b"")) == applied(1)  # the oldest session is still open
-
-
-def test_there_is_always_room_for_a_session_if_no_time_passes(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """No time passes with PBFT. Otherwise, no new client could ever write again."""
-    monkeypatch.setattr(sessions, "SESSIONS_MAX", 2)
-    store = StateMachine()
-    found = [write(store, 1, OpenSession(), session=session) for session in range(30)]
-    assert found == [[DONE]] * 30
-    assert write(store, 2, Put(b"a", b""), session=0) == Code.SESSION_EXPIRED

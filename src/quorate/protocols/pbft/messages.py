@@ -16,7 +16,17 @@ from quorate.kernel import (
     Threshold,
 )
 from quorate.kernel.signatures import C
-from quorate.protocols.pbft.state import NULL, Batch, Operation, Sealed, Snapshot, Vote, digest
+from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.state import (
+    NULL,
+    Batch,
+    Operation,
+    Sealed,
+    Snapshot,
+    Stamp,
+    Vote,
+    digest,
+)
 
 
 class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -33,6 +43,7 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     tentative: bool = False  # replicas reply before a request is committed
     reads: bool = False  # read-only operations are not ordered
     paced: bool = False  # a primary that is slow is replaced
+    clock: Clock | None = None  # batches have an agreed time; this needs a `TimedReplica`
 
     @property
     def nodes(self) -> tuple[NodeId, ...]:
@@ -101,6 +112,7 @@ class Ordered(Output, frozen=True):
     seq: int
     operations: tuple[Operation, ...]
     due: bool
+    stamp: Stamp | None = None
 
 
 class Invoke(Message, frozen=True):
@@ -118,6 +130,10 @@ class Executed(Message, frozen=True):
     body: bytes
 
 
+class Tick(Message, frozen=True):
+    """Host → replica: the agreed time has to advance, even if no client has a request."""
+
+
 class Request(Message, frozen=True):
     """Client → replica: an operation to execute once."""
 
@@ -130,13 +146,14 @@ class Read(Message, frozen=True):
     timestamp: int
 
 
-class PrePrepare(Message, frozen=True):
+class PrePrepare(Message, frozen=True, omit_defaults=True):
     """Primary → backups: assigns a sequence number to a batch of requests in this view."""
 
     view: int
     seq: int
     digest: bytes
     batch: Batch
+    stamp: Stamp | None = None
 
 
 class Prepare(Message, frozen=True):
@@ -203,10 +220,11 @@ class Status(Message, frozen=True):
     missing: tuple[bytes, ...]
 
 
-class MissingBatch(Message, frozen=True):
+class MissingBatch(Message, frozen=True, omit_defaults=True):
     """Replica → replica: a batch of requests that it misses."""
 
     batch: Batch
+    stamp: Stamp | None = None
 
 
 class Fetch(Message, frozen=True):

@@ -11,7 +11,7 @@ NSDI 2009, section 4.2.
 
 from __future__ import annotations
 
-from quorate.kernel import Actor, Context, Map, NodeId, Signed, Stable
+from quorate.kernel import Actor, Context, Map, NodeId, Signed, Stable, Timed
 from quorate.properties.log import Installed
 from quorate.properties.replication import (
     Committed,
@@ -21,6 +21,7 @@ from quorate.properties.replication import (
     Tried,
     equivocation,
 )
+from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     Commit,
@@ -37,6 +38,7 @@ from quorate.protocols.pbft.messages import (
     Request,
     State,
     Status,
+    Tick,
     ViewChange,
     ViewChangeAck,
     ViewChangeBody,
@@ -49,6 +51,7 @@ from quorate.protocols.pbft.state import (
     Operation,
     Sealed,
     Snapshot,
+    Stamp,
     Vote,
     batch_digest,
     batch_of,
@@ -81,6 +84,7 @@ class Replica(Actor):
     pre_prepared: Stable[Map[int, tuple[Vote, ...]]] = Map()  # otherwise it could vote twice
     prepared: Stable[Map[int, Vote]] = Map()  # otherwise a new view could miss a committed request
     batches: Stable[Map[bytes, Batch]] = Map()  # otherwise the requests of a new view could be lost
+    stamps: Stable[Map[bytes, Stamp]] = Map()  # those of the batches, if the group has a clock
     checkpoints: Stable[Map[int, Snapshot]] = Map({0: Snapshot()})  # the stable one and later ones
     bodies: Stable[Map[int, bytes]] = Map()  # the host's part of these checkpoints
 
@@ -94,10 +98,12 @@ class Replica(Actor):
     prepares: Votes = Map()
     commits: Votes = Map()
     pending: Map[NodeId, Sealed] = Map()  # the open request of each client
+    arrivals: Map[NodeId, int] = Map()  # the clock when each came, if the group has a clock
 
     # The timeout of the primary.
     timer_running: bool = False
     attempts: int = 0  # view changes since a request was last executed
+    entered_ms: int = 0  # the clock when the view started
 
     # Pre-prepares whose requests this replica cannot authenticate, with their senders.
     unverified: Map[int, tuple[NodeId, PrePrepare]] = Map()
@@ -172,6 +178,8 @@ class Replica(Actor):
         if timer == "pace":
             return self.check_pace(ctx)
         self.timer_running = False
+        if self.group.clock and not self.leaving and self.is_catching_up():
+            return self.start_timer(ctx)  # its requests wait for this replica, not for the primary
         self.start_view_change(ctx, self.view + 1)
 
     def restart_timer(self, ctx: Context) -> None:
@@ -216,6 +224,8 @@ class Replica(Actor):
             return False
         if operation.timestamp > self.state.answer(operation.client).timestamp:
             self.pending = self.pending.put(operation.client, sealed)
+            if self.group.clock:
+                self.arrivals = self.arrivals.put(operation.client, self.now_ms(ctx))
             if self.leaving is None:
                 self.start_timer(ctx)
         return True
@@ -237,11 +247,13 @@ class Replica(Actor):
             for digest in map(self.accepted, open_seqs)
             for sealed in self.batches.get(digest or b"") or ()
         }
-        waiting = [sealed for _, sealed in self.pending.sorted() if sealed.content not in ordered]
+        waiting = [sealed for sealed in self.queue() if sealed.content not in ordered]
         if waiting:
             batch = batch_of(waiting)
-            ctx.broadcast(self.others, PrePrepare(self.view, seq, batch_digest(batch), batch))
-            self.pre_prepare(ctx, seq, batch)
+            stamp = self.new_stamp(ctx)
+            proposal = PrePrepare(self.view, seq, batch_digest(batch, stamp), batch, stamp)
+            ctx.broadcast(self.others, proposal)
+            self.pre_prepare(ctx, seq, batch, stamp)
 
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
         if m.view != self.view or self.leaving or src != self.group.primary(m.view):
@@ -249,7 +261,7 @@ class Replica(Actor):
         low = max(self.stable_seq, self.view_start.last)
         if not low < m.seq <= self.stable_seq + self.group.window:
             return ctx.ignore("outside the window")
-        if not m.batch or batch_digest(m.batch) != m.digest:
+        if not m.batch or batch_digest(m.batch, m.stamp) != m.digest:
             return ctx.ignore("does not match its digest")
         if self.accepted(m.seq) is not None:
             return ctx.ignore("already pre-prepared")
@@ -259,21 +271,31 @@ class Replica(Actor):
         self.pre_prepare_if_verified(ctx, m.seq)
 
     def pre_prepare_if_verified(self, ctx: Context, seq: int) -> None:
-        """Pre-prepare a batch that is authentic, or that f + 1 replicas vouch for by their
-        votes."""
+        """Pre-prepare a batch that is authentic and timely, or that f + 1 replicas vouch for by
+        their votes: a correct one has then made or checked it."""
         if seq not in self.unverified:
             return
         src, m = self.unverified[seq]
         vouching = self.voters(self.prepares, seq, Vote(m.view, m.digest)) | {src}
-        if all(map(self.is_authentic, m.batch)) or self.group.weak.won(vouching):
+        is_vouched_for = self.group.weak.won(vouching)
+        if not (is_vouched_for or all(map(self.is_authentic, m.batch))):
+            return
+        for sealed in m.batch:  # even with a false stamp: the primary is then timed
+            self.add_pending(ctx, sealed)
+        if is_vouched_for or self.is_timely(ctx, m):
             self.unverified = self.unverified.drop([seq])
-            for sealed in m.batch:
-                self.add_pending(ctx, sealed)
-            self.pre_prepare(ctx, seq, m.batch)
+            self.pre_prepare(ctx, seq, m.batch, m.stamp)
 
-    def pre_prepare(self, ctx: Context, seq: int, batch: Batch) -> None:
-        self.batches = self.batches.put(batch_digest(batch), batch)
-        self.vote(ctx, seq, batch_digest(batch))
+    def pre_prepare(self, ctx: Context, seq: int, batch: Batch, stamp: Stamp | None = None) -> None:
+        self.vote(ctx, seq, self.keep_batch(batch, stamp))
+
+    def keep_batch(self, batch: Batch, stamp: Stamp | None) -> bytes:
+        """Store a batch with its stamp, and return their digest."""
+        name = batch_digest(batch, stamp)
+        self.batches = self.batches.put(name, batch)
+        if stamp is not None:
+            self.stamps = self.stamps.put(name, stamp)
+        return name
 
     def vote(self, ctx: Context, seq: int, digest: bytes) -> None:
         """Accept a digest for a sequence number in this view, and send a prepare as a backup."""
@@ -283,6 +305,67 @@ class Replica(Actor):
         if not self.leads:
             ctx.broadcast(self.others, Prepare(self.view, seq, digest))
         self.advance(ctx, seq)
+
+    # Time (see `clock`). A tick is a request like any other, so the same two rules make a primary
+    # advance the time: no request may wait for long, and no stamp be older than its requests.
+
+    def now_ms(self, ctx: Context) -> int:
+        """This replica's clock."""
+        return ctx.at_ms
+
+    def new_stamp(self, ctx: Context) -> Stamp | None:
+        """The stamp for a batch that is proposed now."""
+        return self.group.clock and self.group.clock.stamp(self.now_ms(ctx))
+
+    def is_timely(self, ctx: Context, m: PrePrepare) -> bool:
+        """Return whether the stamp of a batch agrees with this replica's clock."""
+        clock = self.group.clock
+        if clock is None or m.stamp is None:
+            return clock is None and m.stamp is None
+        now_ms = self.now_ms(ctx)
+        arrived_ms = max(self.arrived_ms(sealed.content, now_ms) for sealed in m.batch)
+        return clock.accepts(m.stamp, arrived_ms, now_ms)
+
+    def arrived_ms(self, operation: Operation, now_ms: int) -> int:
+        """A time by which an operation had certainly been requested."""
+        known = self.pending.get(operation.client)
+        if known is None or known.content != operation:
+            return now_ms
+        return self.arrivals[operation.client]
+
+    def queue(self) -> list[Sealed]:
+        """The pending requests; with a clock, in the order of their arrival."""
+        clients = sorted(self.pending)
+        if self.group.clock:
+            clients.sort(key=self.arrivals.__getitem__)
+        return [self.pending[client] for client in clients]
+
+    def waited_ms(self, ctx: Context) -> int:
+        """How long the oldest pending request has waited in this view."""
+        if not self.arrivals:
+            return 0
+        return self.now_ms(ctx) - max(min(self.arrivals.values()), self.entered_ms)
+
+    def is_starving(self, ctx: Context) -> bool:
+        """Return whether a request has waited so long that executing others is no progress."""
+        return self.group.clock is not None and self.waited_ms(ctx) > self.group.clock.patience_ms
+
+    def remind_primary(self, ctx: Context) -> None:
+        """Forward the oldest request again, so that one lost message costs no view change."""
+        clock = self.group.clock
+        if clock and not (self.leads or self.leaving) and self.waited_ms(ctx) > clock.delay_ms // 2:
+            ctx.send(self.group.primary(self.view), Request(self.queue()[0]))
+
+    def is_catching_up(self) -> bool:
+        """Return whether f + 1 replicas have a checkpoint that this one has not reached."""
+        return any(self.lacks(claim) for claims in self.claims.values() for claim in claims)
+
+    def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
+        if src != self.me or self.me in self.pending:
+            return ctx.ignore("not a new tick of its host")
+        timestamp = self.state.answer(self.me).timestamp + 1
+        request = Request(self.group.seal(ctx, Operation(self.me, timestamp, TICK)))
+        self.on_request(ctx, self.me, request)
 
     # Prepares and commits.
 
@@ -352,7 +435,7 @@ class Replica(Actor):
         if self.group.served and (operations or due):
             self.running = operations
             self.turn += 1
-            return ctx.output(Ordered(self.turn, seq, operations, due))
+            return ctx.output(Ordered(self.turn, seq, operations, due, self.stamps.get(chosen)))
         self.finish_batch(ctx, operations, (), b"")
 
     def on_executed(self, ctx: Context, src: NodeId, m: Executed) -> None:
@@ -394,7 +477,8 @@ class Replica(Actor):
             if sealed.content.timestamp <= last.get(client, 0)
         ]
         self.pending = self.pending.drop(answered)
-        if done:
+        self.arrivals = self.arrivals.drop(answered)
+        if done and not self.is_starving(ctx):
             self.attempts = 0
             self.restart_timer(ctx)
 
@@ -448,6 +532,7 @@ class Replica(Actor):
         self.commits = self.commits.drop([key for key in self.commits if key[0] <= stable])
         used = {vote.digest for _, votes in self.pre_prepared.items() for vote in votes}
         self.batches = self.batches.drop([d for d in self.batches if d not in used])
+        self.stamps = self.stamps.drop([d for d in self.stamps if d not in used])
 
     # State transfer (section 4.6): any replica can send a state, since f + 1 vouch for its digest.
 
@@ -493,9 +578,9 @@ class Replica(Actor):
             ctx.output(Installed(snapshot.seq, body))
 
     def on_missing_batch(self, ctx: Context, src: NodeId, m: MissingBatch) -> None:
-        if batch_digest(m.batch) not in self.missing():
+        if batch_digest(m.batch, m.stamp) not in self.missing():
             return ctx.ignore("not a missing batch")
-        self.batches = self.batches.put(batch_digest(m.batch), m.batch)
+        self.keep_batch(m.batch, m.stamp)
         self.execute(ctx)
 
     # View changes (section 4.5; their liveness: section 4.5.1).
@@ -646,6 +731,8 @@ class Replica(Actor):
         self.leaving = None
         self.view_start = view_start
         self.was_pending = False
+        if self.group.clock:
+            self.entered_ms = self.now_ms(ctx)
         self.unverified = Map()
         self.restart_timer(ctx)
         self.vote_for_view_start(ctx)
@@ -683,6 +770,7 @@ class Replica(Actor):
             status = Status(self.view, waits, self.stable_seq, self.state.seq, self.missing())
             ctx.broadcast(self.others, status)
             self.fetch(ctx)
+        self.remind_primary(ctx)
         ctx.set_timer("status", STATUS_MS)
 
     def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
@@ -698,7 +786,7 @@ class Replica(Actor):
                 ctx.send(src, Checkpoint(seq, digest(snapshot)))
         for each in m.missing:
             if each in self.batches:
-                ctx.send(src, MissingBatch(self.batches[each]))
+                ctx.send(src, MissingBatch(self.batches[each], self.stamps.get(each)))
         if m.view == self.view and not (m.waits or self.leaving):
             for seq in range(max(m.executed, self.stable_seq) + 1, self.last + 1):
                 self.resend_votes(ctx, src, seq)
@@ -724,7 +812,8 @@ class Replica(Actor):
         if not self.leads:
             ctx.send(to, Prepare(self.view, seq, accepted))
         elif seq > self.view_start.last:
-            ctx.send(to, PrePrepare(self.view, seq, accepted, self.batches[accepted]))
+            batch = self.batches[accepted]
+            ctx.send(to, PrePrepare(self.view, seq, accepted, batch, self.stamps.get(accepted)))
         if self.prepared.get(seq) == Vote(self.view, accepted):
             ctx.send(to, Commit(self.view, seq, accepted))
 
@@ -781,3 +870,8 @@ class Replica(Actor):
             self.start_view_change(ctx, self.view + 1)
         else:
             self.required = min(max(self.required, done // 2), done) + 1
+
+
+class TimedReplica(Replica, Timed):
+    """A replica that may read its clock, as those of a group with a `clock` do. The clocks of such
+    a group have to count from the same moment, as the time of day does."""

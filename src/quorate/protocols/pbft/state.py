@@ -51,9 +51,25 @@ Sealed = Signed[Operation] | Authenticated[Operation]
 Batch = tuple[Sealed, ...]
 
 
-def batch_digest(batch: Batch) -> bytes:
-    """The digest of a batch, which does not depend on signatures or MACs."""
-    return digest(tuple(sealed.content for sealed in batch)) if batch else NULL
+class Stamp(msgspec.Struct, frozen=True, array_like=True, cache_hash=True, gc=False):
+    """The time that a primary proposes for a batch.
+
+    Attributes:
+        time_ms: The primary's clock.
+        margin_ms: How long after their time leases end. It follows from settings, but is agreed on
+            with the time, so that a log has the same effects when it is replayed under others.
+    """
+
+    time_ms: int
+    margin_ms: int
+
+
+def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:
+    """The digest of a batch and its stamp, which does not depend on signatures or MACs."""
+    if not batch:
+        return NULL
+    operations = tuple(sealed.content for sealed in batch)
+    return digest(operations if stamp is None else (stamp, operations))
 
 
 def batch_of(waiting: list[Sealed]) -> Batch:

@@ -342,11 +342,6 @@ def may_grow_store(command: Command) -> bool:
     return any(isinstance(part, Put) for part in parts_of(command))
 
 
-def may_grant_lease(command: Command) -> bool:
-    """Whether a command may begin a lease."""
-    return any(isinstance(part, Grant | Put) and part.ttl_ms for part in parts_of(command))
-
-
 def validate(command: Command | Range, depth: int = 0) -> None:
     """Raise InvalidArgument if no store would accept a command, within `depth` transactions."""
     match command:

@@ -6,6 +6,7 @@ It loads the protocol, so it is imported only for such a cluster.
 from __future__ import annotations
 
 from quorate.kernel import NodeId
+from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.messages import Group, quorums
 from quorate.runtime import Authenticator, Cluster, Keys
 from quorate.service.api.messages import Answer, Query, Refused, Write, Written
@@ -26,8 +27,22 @@ def replica_group(members: Members) -> Group:
     """The replicas, in the form that PBFT needs. Raises UsageError if there are too few."""
     strong, weak = quorums(tuple(sorted(members.replicas)))
     return Group(
-        strong, weak, members.signed, CHECKPOINT_INTERVAL, WINDOW, 0, True, served=True, paced=True
+        strong,
+        weak,
+        members.signed,
+        CHECKPOINT_INTERVAL,
+        WINDOW,
+        0,
+        True,
+        served=True,
+        paced=True,
+        clock=agreed_clock(members),
     )
+
+
+def agreed_clock(members: Members) -> Clock:
+    """What the replicas assume about time, in the form that PBFT needs."""
+    return Clock(round(1000 * members.clocks.max_skew), round(1000 * members.clocks.max_delay))
 
 
 def node_credentials(

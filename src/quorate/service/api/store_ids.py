@@ -8,6 +8,8 @@ to four million revisions a second. Ids have 63 bits and tokens 53, so a double 
 
 from __future__ import annotations
 
+EPOCH_MS = 1_577_836_800_000
+"""The start of 2020. Counting from there, 40 bits of milliseconds last until 2054."""
 RANDOM_BITS = 22
 """The random bits at the end of an id."""
 TOKEN_BITS_PER_MS = 12
@@ -16,6 +18,11 @@ TOKEN_MARGIN = 1 << 30
 """How far tokens leap where the clock is of no help, to get past those that are not known here."""
 RAISED_TOKEN_MAX = 3 << 51
 """The highest token above which tokens can be raised. It leaves room for later restores."""
+
+
+def new_id(time_ms: int, noise: int) -> int:
+    """The id of a store that begins at `time_ms` since 1970. It ends with the bits of `noise`."""
+    return _with_time(noise, max(time_ms - EPOCH_MS, 0) % (1 << 40))
 
 
 def fencing_token(store_id: int, revision: int) -> int:

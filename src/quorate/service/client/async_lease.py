@@ -65,7 +65,6 @@ class AsyncLease:
 
         Raises:
             UsageError: If it has been granted before.
-            Unsupported: On a PBFT cluster.
         """
         if self._id:
             raise UsageError("this lease has been granted already: make a new one")

@@ -54,7 +54,6 @@ class Lease:
 
         Raises:
             UsageError: If it has been granted before.
-            Unsupported: On a PBFT cluster.
         """
         return self._loop.call(self._lease.grant(timeout=timeout))
 

@@ -161,6 +161,10 @@ class Backend(abc.ABC):
 
     # The node.
 
+    def protocol_clock_ms(self) -> int:
+        """The clock that the protocol reads, if it reads one."""
+        return clock_ms()
+
     @abc.abstractmethod
     def on_output(self, role: NodeId, output: Output) -> None:
         """Handle an output of the protocol, which is already safe on disk."""

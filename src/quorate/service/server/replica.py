@@ -103,6 +103,7 @@ class Server:
                 host_messages=backend.host_messages,
                 on_message=backend.on_message,
                 on_sync=backend.on_sync,
+                clock_ms=backend.protocol_clock_ms,
             )
 
         self.backend = backend_class(config)(config, make_node)

@@ -12,11 +12,8 @@ import msgspec
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.errors import StorageError
 from quorate.service.api.messages import Write
-from quorate.service.api.store_ids import RANDOM_BITS
+from quorate.service.api.store_ids import RANDOM_BITS, new_id
 from quorate.service.store.users import Caller
-
-_EPOCH_S = 1_577_836_800
-"""The start of 2020. Counting from there, 40 bits of milliseconds last until 2054."""
 
 
 class EntryKind(enum.IntEnum):
@@ -80,8 +77,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
 def new_origin() -> int:
     """A number that no other process has, which begins with the time. The first one in a log
     becomes the id of the store."""
-    began_ms = max(int(1000 * (time.time() - _EPOCH_S)), 0) % (1 << 40)
-    return (began_ms << RANDOM_BITS) + secrets.randbits(RANDOM_BITS)
+    return new_id(int(1000 * time.time()), secrets.randbits(RANDOM_BITS))
 
 
 _encoder = msgspec.msgpack.Encoder()

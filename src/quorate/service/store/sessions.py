@@ -141,9 +141,7 @@ class Sessions:
         if self._sessions[oldest].used_ms + IDLE_MS > now_ms:
             if len(self._sessions) < OVERFLOW_FACTOR * SESSIONS_MAX:
                 return
-            # Under PBFT the time stays 0 and no session ever becomes idle, so the oldest must go.
-            if now_ms:
-                raise Overloaded("there are too many sessions")
+            raise Overloaded("there are too many sessions")
         del self._sessions[oldest]
 
     def purge_closed(self, now_ms: int) -> None:

@@ -134,7 +134,7 @@ class StateMachine:
             self.sessions.purge_closed(self.now_ms)
         elif entry.kind is EntryKind.DROP_HISTORY:
             self.keyspace.history.compact(self.revision)
-        self._expire_leases()
+        self.expire_leases()
         budget = Budget()
         outcomes: list[list[Result] | RequestFailed] = []
         for batch, caller in zip_longest(entry.batches, entry.callers):
@@ -144,10 +144,12 @@ class StateMachine:
                 outcomes.append(error)
         return outcomes
 
-    def _expire_leases(self) -> None:
-        """End leases whose time is up. If they are many, the leader's next ticks end the rest."""
+    def expire_leases(self, margin_ms: int = 0) -> None:
+        """End leases whose time has been up for `margin_ms`. If they are many, the next ticks end
+        the rest."""
         budget = Budget()
-        while (id := self.leases.next_expired(self.now_ms)) is not None and not budget.is_spent:
+        until_ms = self.now_ms - margin_ms
+        while (id := self.leases.next_expired(until_ms)) is not None and not budget.is_spent:
             self._end_lease(id, budget)
 
     def _end_lease(self, id: int, budget: Budget) -> None:

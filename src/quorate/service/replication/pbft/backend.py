@@ -10,16 +10,17 @@ from collections.abc import Callable
 
 from quorate.kernel import Actor, NodeId, Output
 from quorate.properties.log import Installed
-from quorate.protocols.pbft.messages import Executed, Ordered
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.messages import Executed, Ordered, Tick
+from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.messages import Role
-from quorate.service.api.pbft_credentials import node_credentials, replica_group
+from quorate.service.api.pbft_credentials import agreed_clock, node_credentials, replica_group
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.replication.pbft.execution import Executor
+from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
@@ -38,15 +39,27 @@ class PbftBackend(Backend):
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
         self.executor = Executor(self.machine)
+        self.ticker = Ticker(
+            agreed_clock(config),
+            self.machine,
+            leads=lambda: self.status().role is Role.PRIMARY,
+            on_due=lambda: self.submit(Tick()),
+        )
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
-        return Replica(config.node, replica_group(config))
+        return TimedReplica(config.node, replica_group(config))
 
     @staticmethod
     def credentials(config: Config) -> Credentials:
         cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
         return Credentials(cluster, authenticator, Limits(guests=CLIENTS_MAX))
+
+    async def stop(self) -> None:
+        self.ticker.stop()
+
+    def protocol_clock_ms(self) -> int:
+        return time_of_day_ms()
 
     def status(self) -> ProtocolStatus:
         replica = self.node.actor
@@ -74,7 +87,8 @@ class PbftBackend(Backend):
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
             self.note_leader(self.status().leader)
-            results = tuple([self.executor.execute(operation) for operation in output.operations])
+            results = self.executor.execute_batch(output)
+            self.ticker.schedule()
             self.machine.slot = output.seq
             checkpoint = self.machine.to_bytes() if output.due else b""
             self.submit(Executed(output.turn, results, checkpoint))
@@ -82,3 +96,4 @@ class PbftBackend(Backend):
                 self.node.compact()
         elif type(output) is Installed:
             self.machine.install(StateMachine.from_bytes(output.state))
+            self.ticker.schedule()

@@ -10,8 +10,10 @@ import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.state import Operation
-from quorate.service.api import messages
+from quorate.protocols.pbft.clock import TICK
+from quorate.protocols.pbft.messages import Ordered
+from quorate.protocols.pbft.state import Operation, Stamp, digest
+from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import InvalidArgument, Overloaded, RequestFailed, Unsupported
 from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft_credentials import Requests
@@ -40,6 +42,18 @@ class Executor:
 
     def __init__(self, machine: StateMachine) -> None:
         self.machine = machine
+
+    def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
+        """Execute operations at the time that was agreed for them, and return their results."""
+        if batch.stamp is not None:
+            self.machine.store_id = self.machine.store_id or _first_store_id(batch, batch.stamp)
+            self.advance_time(batch.stamp)
+        return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
+
+    def advance_time(self, stamp: Stamp) -> None:
+        """Move the store's time forward to a stamp, and end the leases that are certainly over."""
+        self.machine.now_ms = max(self.machine.now_ms, stamp.time_ms)
+        self.machine.expire_leases(stamp.margin_ms)
 
     def execute(self, operation: Operation) -> bytes:
         """Execute the requests in an operation, and return their encoded answers."""
@@ -98,12 +112,15 @@ class Executor:
 
     def _write(self, client: NodeId, write: messages.Write, budget: Budget) -> messages.Written:
         for command in write.commands:
-            if messages.may_grant_lease(command):
-                raise Unsupported("PBFT has no leases, because its log has no time")
             if isinstance(command, messages.SetLimits):
                 raise Unsupported("the limits of a PBFT cluster are fixed")
         results = self.machine.write(write, client, budget)
         return messages.Written(write.session, write.first, results)
+
+
+def _first_store_id(batch: Ordered, stamp: Stamp) -> int:
+    """The id of a store that begins with this batch. The names of its clients are random."""
+    return store_ids.new_id(stamp.time_ms, int.from_bytes(digest(batch.operations)))
 
 
 def _decode_requests(encoded: bytes) -> Requests | None:

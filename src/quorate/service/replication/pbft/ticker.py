@@ -1,0 +1,93 @@
+"""Asks for a tick when a lease is due, because the agreed time advances only with requests.
+
+The primary asks first. A backup asks only if the lease is still there a while later, and from then
+on times the primary as with any request. While no lease is due, nothing is sent or written.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import time
+from collections.abc import Callable
+
+from quorate.protocols.pbft.clock import Clock
+from quorate.service.store.state_machine import StateMachine
+
+REPEAT_MS = 100
+"""The least time between two ticks. More are needed if many leases end at once."""
+SLEEP_MAX_MS = 30_000
+"""The longest sleep while there are leases, since the time of day may be set meanwhile."""
+
+
+def time_of_day_ms() -> int:
+    """This host's clock, in milliseconds since 1970."""
+    return int(time.time() * 1000)
+
+
+class Ticker:
+    """Watches the next expiry of a lease on this host's clock.
+
+    Args:
+        clock: What the replicas assume about time.
+        machine: The store.
+        leads: Whether this replica is the primary.
+        on_due: Called when this replica should request a tick.
+    """
+
+    def __init__(
+        self,
+        clock: Clock,
+        machine: StateMachine,
+        leads: Callable[[], bool],
+        on_due: Callable[[], None],
+    ) -> None:
+        self._clock = clock
+        self._machine = machine
+        self._leads = leads
+        self._on_due = on_due
+        self._timer: asyncio.Handle | None = None
+        self._timer_at = math.inf
+        self._next_tick_at = 0.0  # the earliest, on the clock of the loop
+        self._ticked_for_ms = 0  # the expiry that the latest tick was for
+
+    def schedule(self) -> None:
+        """Set the timer, after the store has changed."""
+        if not self._machine.leases:
+            return
+        loop = asyncio.get_running_loop()
+        late_ms = self._late_ms()
+        # A backup also wakes when the primary is due, because it may be the primary by then.
+        wait_ms = -late_ms if late_ms < 0 else self.grace_ms() - late_ms
+        at = max(loop.time() + min(wait_ms + 1, SLEEP_MAX_MS) / 1000, self._next_tick_at)
+        if at < self._timer_at:
+            self.stop()
+            self._timer = loop.call_at(at, self._on_timer)
+            self._timer_at = at
+
+    def stop(self) -> None:
+        """Cancel the timer."""
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer = None
+        self._timer_at = math.inf
+
+    def grace_ms(self) -> int:
+        """How long after a lease is due this replica asks for a tick. For a backup, that is so late
+        that any stamp that a correct replica accepts for the tick ends the lease."""
+        return 0 if self._leads() else self._clock.lag_ms + self._clock.skew_ms
+
+    def _late_ms(self) -> int:
+        """How long the next lease has been due; negative before."""
+        return time_of_day_ms() - self._machine.leases.next_expiry_ms - self._clock.margin_ms
+
+    def _on_timer(self) -> None:
+        self.stop()
+        if self._machine.leases and self._late_ms() >= self.grace_ms():
+            expiry_ms = self._machine.leases.next_expiry_ms
+            # If a tick was of no use, this clock may be ahead, and should not keep the others busy.
+            pause_ms = max(REPEAT_MS, self.grace_ms() if expiry_ms == self._ticked_for_ms else 0)
+            self._ticked_for_ms = expiry_ms
+            self._next_tick_at = asyncio.get_running_loop().time() + pause_ms / 1000
+            self._on_due()
+        self.schedule()
