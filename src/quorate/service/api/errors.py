@@ -151,7 +151,7 @@ class StoreFull(RequestFailed):
 
 
 class Unsupported(RequestFailed, UsageError):
-    """This kind of cluster does not offer the call: PBFT, for example, has no leases."""
+    """This kind of cluster does not offer the call: PBFT, for example, cannot change members."""
 
     code = Code.UNSUPPORTED
 
