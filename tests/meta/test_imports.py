@@ -43,11 +43,13 @@ MAY_IMPORT: dict[str, set[str]] = {
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
     "service.client.sql": set(),
+    "service.etcd": API,
     "service.transactions": {*API, "service.client"},
     "service.dashboard": {*API, "service.client", "service.transactions.status"},
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.store", "service.replication"},
+    "service.server.etcd": {*API, *CORE, "service.etcd", "service.server", "service.store"},
     "service.server.metrics": {
         *API, "service.server", "service.transactions.status",
     },

@@ -1,0 +1,54 @@
+"""The interface between the transports of etcd's API and the code that answers its calls."""
+
+from typing import Any, Protocol
+
+import msgspec
+
+from quorate.service.etcd.schema import Method
+
+
+class Caller(msgspec.Struct, frozen=True):
+    """The things that a transport knows about the sender of a call.
+
+    Attributes:
+        token: The token from ``Authenticate`` that came with the call, or "".
+        common_name: The name in the client's verified certificate, or "".
+        requires_leader: Whether the call should fail, and not wait, while there is no leader.
+    """
+
+    token: str = ""
+    common_name: str = ""
+    requires_leader: bool = False
+
+
+class Stream(Protocol):
+    """A call in which both sides send any number of messages."""
+
+    async def receive(self) -> Any | None:
+        """Return the next request, or None once the client has ended its side."""
+
+    async def send(self, response: Any) -> None:
+        """Send a response. This waits while the client does not read, and any task may call it."""
+
+
+class Api(Protocol):
+    """Answers calls. A call or a stream is cancelled when its client resets it or goes away.
+
+    The transport answers ``Method.HEALTH_CHECK`` itself, from `is_healthy`.
+    """
+
+    @property
+    def version(self) -> str:
+        """The version of etcd that clients are told, such as "3.6.0"."""
+
+    async def call(self, method: Method, request: Any, caller: Caller) -> Any:
+        """Return the response to a request, or raise `GrpcError`."""
+
+    async def stream(self, method: Method, stream: Stream, caller: Caller) -> None:
+        """Serve a stream. Returning ends it with ``OK``, and raising `GrpcError` with an error."""
+
+    async def is_healthy(self) -> bool:
+        """Return whether this replica can serve calls now."""
+
+    async def stop(self) -> None:
+        """Release everything. No call is running, and none follows."""
