@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from benchmarks.speed.recorded_user import User
-from quorate import Unsupported
 from quorate.cli import run as quorate
 from quorate.cli.service.serve import ALLOW_BYZANTINE
 from quorate.kernel import NodeId
@@ -111,8 +110,6 @@ def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path
         item = client.get("key")
         assert item is not None
         assert item.value == b"value"
-        with pytest.raises(Unsupported, match="not support watches"):
-            client.mirror("key", dict[str, str])
 
 
 def lies(server: Server) -> None:

@@ -9,7 +9,7 @@ from quorate.kernel import NodeId
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.messages import Group, quorums
 from quorate.runtime import Authenticator, Cluster, Keys
-from quorate.service.api.messages import Answer, Query, Refused, Write, Written
+from quorate.service.api.messages import Answer, Changes, Query, Refused, Watch, Write, Written
 from quorate.service.config import Members
 
 CHECKPOINT_INTERVAL = 256
@@ -17,10 +17,11 @@ CHECKPOINT_INTERVAL = 256
 WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
 
-Requests = list[Write | Query]
+Requests = list[Write | Query | Watch]
 """The content of one operation of the protocol."""
-Answers = list[Written | Answer | Refused]
-"""The result of one operation: an answer to each of its requests."""
+Answers = list[Written | Answer | Changes | Refused]
+"""The result of one operation: an answer to each of its requests. That to a Watch has no events: it
+admits the watch, and names the present revision."""
 
 
 def replica_group(members: Members) -> Group:

@@ -1,4 +1,4 @@
-"""Sends changes of keys from the leader to the clients that watch them."""
+"""Sends changes of keys from a replica to the clients that watch them."""
 
 from __future__ import annotations
 
@@ -33,12 +33,14 @@ class _Watch(msgspec.Struct, eq=False):
         requester: The client.
         request: What it has asked for.
         revision: While the watch lags, the revision that it has reached once `pages` are sent.
+        needs_snapshot: Whether the items at `revision` have yet to be sent.
         pages: The pages that are being sent to a lagging watch.
     """
 
     requester: Requester
     request: messages.Watch
     revision: int
+    needs_snapshot: bool
     pages: _Pages | None = None
 
 
@@ -90,14 +92,15 @@ class Watchers:
         """How many watches there are."""
         return sum(map(len, self._watches.values()))
 
-    def add(self, requester: Requester, request: messages.Watch) -> None:
-        """Send a snapshot or the changes since a revision, and then new ones as they happen."""
+    def add(self, requester: Requester, request: messages.Watch, *, snapshot: bool = False) -> None:
+        """Send a snapshot or the changes since a revision, and then new ones as they happen. With
+        `snapshot`, the items as they were at that revision precede the changes."""
         self.remove(requester, request.id)
         if not self._watches:
             self._notified = self._machine.revision
             self._reported = self._machine.revision
             self._machine.keyspace.history.start_recording()
-        watch = _Watch(requester, request, request.since)
+        watch = _Watch(requester, request, request.since, snapshot)
         self._watches.setdefault(requester, {})[request.id] = watch
         self._lagging.setdefault(requester, {})[watch] = None
         if request.since != messages.NO_REVISION and not self._knows_revision(request):
@@ -207,7 +210,11 @@ class Watchers:
         self._recent = None
         for requester in self._watches:
             if not requester.congested:
-                requester.send(messages.Progress(self._notified, self._machine.store_id))
+                self.report_progress_to(requester)
+
+    def report_progress_to(self, requester: Requester) -> None:
+        """Tell one client how far its quiet watches have come."""
+        requester.send(messages.Progress(self._notified, self._machine.store_id))
 
     # Watches that lag.
 
@@ -240,13 +247,18 @@ class Watchers:
         request = watch.request
         if watch.pages is None:
             if watch.revision == messages.NO_REVISION:
-                watch.pages = self._snapshot(request)
-            elif (changes := self._changes_since(request, watch.revision)) is not None:
-                watch.pages = self._paginate(request, changes, self._notified)
-            else:
+                watch.revision = self._notified
+                watch.needs_snapshot = True
+            if watch.revision < self._machine.keyspace.history.compacted:
                 self._refuse(watch, f"the changes after revision {watch.revision} are compacted")
                 return
-            watch.revision = self._notified
+            if watch.needs_snapshot:
+                watch.needs_snapshot = False
+                watch.pages = self._snapshot(request, watch.revision)
+            else:
+                changes = self._changes_since(request, watch.revision)
+                watch.pages = self._paginate(request, changes, self._notified)
+                watch.revision = self._notified
         for page in islice(watch.pages, PAGES_PER_TURN):
             watch.requester.send(page)
             if not page.more:
@@ -266,20 +278,18 @@ class Watchers:
             notice = messages.Changes(request.id, watch.revision, False, [], True, store_id)
             watch.requester.send(notice)
 
-    def _changes_since(self, request: messages.Watch, since: int) -> list[Change] | None:
-        """The changes to a watch's range after a revision; None if some are compacted."""
+    def _changes_since(self, request: messages.Watch, since: int) -> list[Change]:
+        """The changes to a watch's range after a revision that is not compacted."""
         history = self._machine.keyspace.history
-        if since < history.compacted:
-            return None
         if self._recent is None or since < self._recent.since:
             self._recent = _ChangesByKey(history.after(since), since)
         return self._recent.select(request.start, request.end, since)
 
-    def _snapshot(self, request: messages.Watch) -> _Pages:
+    def _snapshot(self, request: messages.Watch, revision: int) -> _Pages:
         """All items of a watch's range at one revision, however long it takes to send them."""
-        with self._machine.keyspace.cursor(request.start, request.end) as chunks:
+        with self._machine.keyspace.cursor(request.start, request.end, revision) as chunks:
             items = ((key, item, item[2], None) for chunk in chunks for key, item in chunk)
-            yield from self._paginate(request, items, self._notified, is_snapshot=True)
+            yield from self._paginate(request, items, revision, is_snapshot=True)
 
     def _paginate(
         self,

@@ -166,9 +166,15 @@ class Keyspace:
         }
 
     @contextlib.contextmanager
-    def cursor(self, start: bytes = b"", end: bytes = b"") -> Iterator[Iterator[Chunk]]:
-        """The items of a range as they are now, in chunks. The store may change meanwhile."""
+    def cursor(
+        self, start: bytes = b"", end: bytes = b"", revision: int | None = None
+    ) -> Iterator[Iterator[Chunk]]:
+        """The items of a range in chunks, as they are now, or were at a revision that is not
+        compacted. The store may change meanwhile."""
         cursor = Cursor(self._items, start, end)
+        if revision is not None:
+            for key, _, _, old in self.history.after(revision):
+                cursor.preserve(key, old)
         self._cursors.append(cursor)
         try:
             yield cursor.chunks()

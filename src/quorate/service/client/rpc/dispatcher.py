@@ -183,7 +183,6 @@ class Dispatcher:
 
     def begin_watch(self, spec: WatchSpec) -> Watch:
         """Begin a watch, which is resumed on each new link."""
-        self._connector.check_watches_supported()
         watch = self._watches.begin(spec)
         if self._timer is None:  # otherwise a silent replica would get more time
             self._check_by(math.inf)

@@ -66,9 +66,6 @@ class Connector:
     def avoid(self) -> None:
         """Note that the replica has gone silent."""
 
-    def check_watches_supported(self) -> None:
-        """Raise Unsupported if this kind of cluster has no watches."""
-
     def check_given_up(self) -> float:
         """Called while a write that was given up is pending. Returns seconds to the next call."""
         return math.inf

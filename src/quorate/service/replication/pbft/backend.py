@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from quorate.kernel import Actor, NodeId, Output
+from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.properties.log import Installed
 from quorate.protocols.pbft.messages import Executed, Ordered, Tick
 from quorate.protocols.pbft.replica import Replica, TimedReplica
@@ -17,9 +17,11 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.messages import Role
 from quorate.service.api.pbft_credentials import agreed_clock, node_credentials, replica_group
+from quorate.service.api.pbft_feeds import Received, Subscribe
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.replication.pbft.execution import Executor
+from quorate.service.replication.pbft.feeds import Feeds
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
@@ -36,6 +38,8 @@ _NO_SINGLE_REPLICA = (
 class PbftBackend(Backend):
     """Executes the operations on which the replicas have agreed."""
 
+    host_messages = (Subscribe, Received)
+
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
         self.executor = Executor(self.machine)
@@ -45,6 +49,7 @@ class PbftBackend(Backend):
             leads=lambda: self.status().role is Role.PRIMARY,
             on_due=lambda: self.submit(Tick()),
         )
+        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch)
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
@@ -57,6 +62,7 @@ class PbftBackend(Backend):
 
     async def stop(self) -> None:
         self.ticker.stop()
+        self.feeds.stop()
 
     def protocol_clock_ms(self) -> int:
         return time_of_day_ms()
@@ -84,16 +90,28 @@ class PbftBackend(Backend):
     def query(self, requester: Requester, query: messages.Query) -> None:
         raise Unsupported(_NO_SINGLE_REPLICA)
 
+    def watch(self, requester: Requester, watch: messages.Watch) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    @property
+    def watches(self) -> int:
+        return self.feeds.watchers.count
+
+    def on_message(self, peer: NodeId, message: Message) -> None:
+        self.feeds.on_message(peer, message)
+
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
             self.note_leader(self.status().leader)
             results = self.executor.execute_batch(output)
             self.ticker.schedule()
             self.machine.slot = output.seq
+            self.feeds.notify(operation.client for operation in output.operations)
             checkpoint = self.machine.to_bytes() if output.due else b""
             self.submit(Executed(output.turn, results, checkpoint))
             if output.due and self.node.log_bytes > max(LOG_BYTES_MIN, 8 * len(checkpoint)):
                 self.node.compact()
         elif type(output) is Installed:
+            self.feeds.reset()
             self.machine.install(StateMachine.from_bytes(output.state))
             self.ticker.schedule()

@@ -14,7 +14,13 @@ from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.messages import Ordered
 from quorate.protocols.pbft.state import Operation, Stamp, digest
 from quorate.service.api import messages, store_ids
-from quorate.service.api.errors import InvalidArgument, Overloaded, RequestFailed, Unsupported
+from quorate.service.api.errors import (
+    Compacted,
+    InvalidArgument,
+    Overloaded,
+    RequestFailed,
+    Unsupported,
+)
 from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft_credentials import Requests
 from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
@@ -84,10 +90,29 @@ class Executor:
             answers.append(msgspec.Raw(answer))
         return encode_body(answers)
 
+    def admit_watch(self, client: NodeId, watch: messages.Watch) -> None:
+        """Raise RequestFailed unless a client may have this watch, in the store as it is now."""
+        messages.validate_bound(max(len(watch.start), len(watch.end)))
+
+    def _begin_watch(self, client: NodeId, watch: messages.Watch) -> messages.Changes:
+        machine = self.machine
+        self.admit_watch(client, watch)
+        if watch.since != messages.NO_REVISION:
+            if watch.store_id not in (0, machine.store_id) or watch.since > machine.revision:
+                raise Compacted(f"revision {watch.since} is of another store than this one")
+            if watch.since < machine.keyspace.history.compacted:
+                raise Compacted(f"the changes after revision {watch.since} are compacted")
+        return messages.Changes(watch.id, machine.revision, False, [], True, machine.store_id)
+
     def _answer(
-        self, client: NodeId, request: messages.Write | messages.Query, budget: Budget
-    ) -> messages.Written | messages.Answer | Refused:
+        self,
+        client: NodeId,
+        request: messages.Write | messages.Query | messages.Watch,
+        budget: Budget,
+    ) -> messages.Written | messages.Answer | messages.Changes | Refused:
         try:
+            if isinstance(request, messages.Watch):
+                return self._begin_watch(client, request)
             request.validate()
             if isinstance(request, messages.Query):
                 return self._read(request, budget)

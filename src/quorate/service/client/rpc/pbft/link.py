@@ -11,11 +11,12 @@ import math
 import secrets
 import time
 from collections import deque
+from functools import partial
 from typing import Any
 
 import msgspec
 
-from quorate.kernel import NodeId, Output
+from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Invoke
@@ -23,11 +24,12 @@ from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.service.api import messages
-from quorate.service.api.errors import Unsupported
 from quorate.service.api.pbft_credentials import Answers, node_credentials, replica_group
+from quorate.service.api.pbft_feeds import FeedLost, Push
 from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.dispatcher import SILENCE_S
 from quorate.service.client.rpc.leader import Connector
+from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.config import Members, address
 
 OPERATION_BYTES = 1 << 20
@@ -63,7 +65,6 @@ class QuorumLink:
         self.hello_at = 0.0
         self.heard_at = math.inf  # never silent: PBFT itself deals with replicas that are
         self._identity = identity
-        self._receiver = receiver
         self._group = replica_group(members)
         self._unsent: deque[bytes] = deque()
         self._submitted_at: float | None = None  # of the operation that is in flight
@@ -77,6 +78,11 @@ class QuorumLink:
             listen=None,
             on_output=self._on_output,
             on_stop=lambda _: self.lost.set(),
+            host_messages=(Push, FeedLost),
+            on_message=self._on_message,
+        )
+        self.watches = QuorumWatches(
+            self._group, self._order, self._node.tell, partial(receiver, self)
         )
 
     @property
@@ -99,12 +105,20 @@ class QuorumLink:
 
     async def stop(self) -> None:
         """Send what has been written, and disconnect."""
+        self.watches.stop()
         await self._node.stop()
 
     def write(self, message: Any) -> None:
         """Send a message with the next operation."""
-        if type(message) is messages.Ping:
-            return  # `is_stuck` tells whether replicas answer
+        kind = type(message)
+        if kind is messages.Watch:
+            self.watches.begin(message)
+        elif kind is messages.Unwatch:
+            self.watches.end(message.id)
+        elif kind is not messages.Ping:  # `is_stuck` tells whether replicas answer
+            self._order(message)
+
+    def _order(self, message: Any) -> None:
         self._unsent.append(messages.encode_body(message))
         if not self.is_busy:
             self._submit()
@@ -115,13 +129,14 @@ class QuorumLink:
 
     def abort(self) -> None:
         """Disconnect at once."""
+        self.watches.stop()
         self._node.transport.abort()
         self.lost.set()
 
     def _abort_if_idle(self, last_seen: int | None) -> None:
-        """Disconnect if there was no operation since the last check; otherwise check again."""
+        """Disconnect if the link was not used since the last check; otherwise check again."""
         operation = self._identity.operation
-        if operation == last_seen and not self.is_busy:
+        if operation == last_seen and not (self.is_busy or self.watches):
             self.abort()
         if not self.lost.is_set():
             asyncio.get_running_loop().call_later(IDLE_S, self._abort_if_idle, operation)
@@ -137,11 +152,14 @@ class QuorumLink:
         invocation = Invoke(self._identity.operation, messages.encode_body(requests))
         self._node.submit(self._identity.name, invocation)
 
+    def _on_message(self, replica: NodeId, message: Message) -> None:
+        self.watches.on_message(replica, message)
+
     def _on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Accepted:
             self._submitted_at = None
             for answer in _answers.decode(output.result):
-                self._receiver(self, answer)
+                self.watches.on_answer(answer)
             if self._unsent and not self.is_busy:  # the receiver may have submitted them
                 self._submit()
 
@@ -159,9 +177,6 @@ class PbftConnector(Connector):
         self._link = QuorumLink(self._members, self._identity, receiver)
         await self._link.start()
         return self._link
-
-    def check_watches_supported(self) -> None:
-        raise Unsupported("PBFT clusters do not support watches, and so no mirrors")
 
     def check_given_up(self) -> float:
         if self._link is not None and self._link.is_stuck:

@@ -1,0 +1,55 @@
+"""The messages by which the replicas of a PBFT cluster tell a client about its watches.
+
+A *feed* is a stream of bytes from one replica to one client. It has the frames that the leader of a
+Paxos cluster would send: Changes, Progress and Refused. Links may lose messages, so both directions
+are numbered. After a gap, the client gives up the feed and opens another.
+"""
+
+from __future__ import annotations
+
+from quorate.kernel import Message
+from quorate.service.api.messages import Unwatch, Watch
+
+PUSH_BYTES = 30 << 10
+"""The most data in one Push. Links keep only small messages in order."""
+WINDOW_BYTES = 1 << 20
+"""A replica sends no further page while this much is unacknowledged."""
+
+
+class Subscribe(Message, frozen=True):
+    """Client → replica: begins or ends a watch.
+
+    Attributes:
+        feed: The client's name for the feed.
+        number: How many requests the feed has had before. The first one opens it, and ends the
+            client's former feed.
+        request: The request.
+        snapshot: Begin with the items as they were at the watch's `since`.
+    """
+
+    feed: int
+    number: int
+    request: Watch | Unwatch
+    snapshot: bool = False
+
+
+class Received(Message, frozen=True):
+    """Client → replica: how many requests it has sent, and how many bytes it has received."""
+
+    feed: int
+    requests: int
+    offset: int
+
+
+class Push(Message, frozen=True):
+    """Replica → client: the bytes from `offset` on. Without data, it reveals a loss at the end."""
+
+    feed: int
+    offset: int
+    data: bytes
+
+
+class FeedLost(Message, frozen=True):
+    """Replica → client: it does not have this feed, or no longer."""
+
+    feed: int

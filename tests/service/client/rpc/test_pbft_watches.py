@@ -1,0 +1,214 @@
+"""Watches on a Byzantine cluster: one liar can neither invent, hide nor hold back a change."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+import pytest
+
+from quorate import AsyncClient, Compacted
+from quorate.service.api import messages
+from quorate.service.api.errors import PermissionDenied
+from quorate.service.api.items import Change
+from quorate.service.client.async_client import channel_of
+from quorate.service.client.rpc.pbft import link, watches
+from quorate.service.client.rpc.pbft.tally import Tally
+from quorate.service.client.rpc.pbft.watches import QuorumWatches
+from quorate.service.client.rpc.watch import WatchSpec
+from quorate.testing import SimulationError, World, run_seed
+from service.liars.watches import LIARS
+from service.simulated_pbft import NAMES, SimulatedCluster
+
+WAIT_S = 10.0
+UNCONFIRMED_BYTES = 100_000
+
+Work = Callable[[World, SimulatedCluster, AsyncClient], Awaitable[None]]
+
+
+def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
+    async def use(world: World, cluster: SimulatedCluster) -> None:
+        async with AsyncClient(cluster.members, timeout=WAIT_S) as client:
+            await work(world, cluster, client)
+
+    async def scenario(world: World) -> None:
+        cluster = SimulatedCluster(world, {NAMES[seed % 4]: LIARS[liar]} if liar else {})
+        await world.host("client").run(use, world, cluster)
+
+    if (error := run_seed(scenario, seed).error) is not None:
+        raise error.__cause__ if isinstance(error, SimulationError) and error.__cause__ else error
+
+
+def link_of(client: AsyncClient) -> link.QuorumLink:
+    current = channel_of(client)._dispatcher.keeper.link
+    assert isinstance(current, link.QuorumLink)
+    return current
+
+
+async def next_of(stream: Any) -> tuple[int, list[tuple[bytes, bytes | None]]]:
+    change: Change = await asyncio.wait_for(anext(stream), WAIT_S)
+    return change.revision, [(it.key, it.item and it.item.value) for it in change.events]
+
+
+async def follow(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+    """The client sees a snapshot, and then exactly the changes that it makes."""
+    await asyncio.gather(*(client.put(f"k{n}", "old") for n in range(3)))
+    stream = client.watch("k")
+    assert await next_of(stream) == (3, [(b"k0", b"old"), (b"k1", b"old"), (b"k2", b"old")])
+    for number in range(2):
+        await client.put("other", "")
+        revision = await client.put("k1", str(number))
+        assert await next_of(stream) == (revision, [(b"k1", b"%d" % number)])
+        assert stream.revision == revision
+        assert link_of(client).watches.unconfirmed_bytes <= 2 * UNCONFIRMED_BYTES
+    await client.delete_range("k", "l")
+    assert await next_of(stream) == (8, [(b"k0", None), (b"k1", None), (b"k2", None)])
+
+
+@pytest.fixture(autouse=True)
+def small_limits(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(messages, "PAGE_MAX", 2)
+    monkeypatch.setattr(watches, "UNCONFIRMED_BYTES_MAX", UNCONFIRMED_BYTES)
+
+
+@pytest.mark.parametrize(("seed", "liar"), list(enumerate(LIARS)))
+def test_a_watch_sees_the_truth_beside_a_liar(seed: int, liar: str) -> None:
+    on_cluster(follow, seed, liar)
+
+
+def believes_refusal(self: QuorumWatches, replica: str, refusal: messages.Refused) -> None:
+    self.on_answer(refusal)
+
+
+GUARDS: dict[str, tuple[type, str, Any]] = {
+    "invents_events": (Tally, "is_agreed", lambda self, replicas: replicas > 0),
+    "claims_false_progress": (Tally, "agreed_revision", lambda self, claims: max(claims)),
+    "delays_events": (Tally, "agreed_revision", lambda self, claims: min(claims)),
+    "floods_with_events": (QuorumWatches, "is_flooding", lambda self, feed: False),
+    "refuses_falsely": (QuorumWatches, "on_refusal_by", believes_refusal),
+}
+
+
+@pytest.mark.parametrize("liar", GUARDS)
+def test_without_its_guard_the_liar_succeeds(liar: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(*GUARDS[liar])
+    with pytest.raises((AssertionError, TimeoutError, PermissionDenied)):
+        on_cluster(follow, list(LIARS).index(liar), liar)
+
+
+async def read_after_changes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+    """Only the liar and one correct replica are quick to reach the client."""
+    store = channel_of(client)
+    watch = store.begin_watch(WatchSpec(b"k", b"l"))
+    await watch.next()
+    for name in ("n3", "n4"):
+        LIARS["delays_events"](cluster.servers[name])
+        cluster.backend(name).feeds.reset()
+    await asyncio.sleep(2 * watches.CHECK_S)
+    revision = await client.put("k", "v")
+    await client.get("other", timeout=60)
+    assert [change.revision for change in watch.changes] == [revision]
+
+
+def test_a_read_returns_after_watches_have_all_earlier_changes(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    on_cluster(read_after_changes, liar="hides_events")
+    monkeypatch.setattr(QuorumWatches, "must_wait", lambda self, answer: False)
+    with pytest.raises(AssertionError):
+        on_cluster(read_after_changes, liar="hides_events")
+
+
+def test_a_snapshot_is_of_one_revision_while_others_write() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        async def write() -> None:
+            async with AsyncClient(cluster.members) as writer:
+                for number in range(12):
+                    await writer.put(f"k{number % 5}", str(number + 1))
+
+        writing = asyncio.create_task(write())
+        while not writing.done():
+            revision, items = await next_of(client.watch("k"))
+            latest = {b"k%d" % (n % 5): b"%d" % (n + 1) for n in range(revision)}
+            assert items == sorted(latest.items())
+
+    on_cluster(work, 3, "hides_events")
+
+
+def test_a_watch_survives_lost_links_restarts_and_idle_time(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(link, "IDLE_S", 0.5)
+
+    async def restart_all(world: World) -> None:
+        for name in NAMES:
+            world.host(name).lose_power()
+            world.host(name).restart()
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        stream = client.watch("k")
+        await next_of(stream)
+        first = link_of(client)
+        await asyncio.sleep(2)
+        assert link_of(client) is first
+        async with AsyncClient(cluster.members, timeout=WAIT_S) as writer:
+            first.abort()
+            assert await writer.put("k", "1") == 1
+            assert await next_of(stream) == (1, [(b"k", b"1")])
+            await restart_all(world)
+            assert await writer.put("k", "2") == 2
+            assert await next_of(stream) == (2, [(b"k", b"2")])
+        await stream.aclose()
+        await asyncio.sleep(0.1)
+        assert [cluster.backend(name).watches for name in NAMES] == [0] * 4
+
+    on_cluster(work)
+
+
+def test_a_watch_ends_if_its_changes_are_compacted_while_it_is_cut_off() -> None:
+    async def overwrite(cluster: SimulatedCluster) -> None:
+        async with AsyncClient(cluster.members) as writer:
+            await writer.put("k", "1")
+            await writer.compact(await writer.put("k", "2"))
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        strict = client.watch("k")
+        lenient = client.watch("k", resync=True)
+        await asyncio.gather(next_of(strict), next_of(lenient))
+        world.host("client").isolate()
+        await asyncio.sleep(0.1)
+        for name in NAMES:
+            cluster.backend(name).feeds.reset()  # as if it had installed a state
+        await world.host("writer").run(overwrite, cluster)
+        world.host("client").heal()
+        assert await next_of(lenient) == (2, [(b"k", b"2")])
+        with pytest.raises(Compacted):
+            await next_of(strict)
+        with pytest.raises(Compacted, match="another store"):
+            await next_of(client.watch("k", since=3))
+
+    on_cluster(work)
+
+
+def test_a_snapshot_may_be_larger_than_the_window(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.undo()
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        items = [(b"k%02d" % number, bytes([number]) * 40_000) for number in range(40)]
+        await asyncio.gather(*(client.put(*item) for item in items))
+        assert await next_of(client.watch("k")) == (len(items), items)
+
+    on_cluster(work)
+
+
+def test_a_mirror_follows_beside_a_liar() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("config/colour", "green")
+        mirror = await client.mirror("config/", dict[str, str])
+        assert mirror.value == {"colour": "green"}
+        await client.put("config/colour", "blue")
+        await asyncio.sleep(0.5)
+        assert mirror.value == {"colour": "blue"}
+
+    on_cluster(work, liar="invents_events")
