@@ -48,7 +48,7 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.dashboard": {*API, "service.client", "service.transactions.status"},
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
-    "service.server": {*API, *CORE, "service.store", "service.replication"},
+    "service.server": {*API, *CORE, "service.etcd", "service.store", "service.replication"},
     "service.server.etcd": {*API, *CORE, "service.etcd", "service.server", "service.store"},
     "service.server.metrics": {
         *API, "service.server", "service.transactions.status",

@@ -20,12 +20,13 @@ from service.workload.setting import Violated
 
 NAMES = ("n1", "n2", "n3")
 ENDPOINTS = [f"{name}:7001" for name in NAMES]
+ETCD_PORT = 7301
 TIMEOUT_S = 1.0
 WAIT_MAX_S = 10.0  # for a client, while a majority is up and connected
 
 
-def start_replicas(world: World) -> None:
-    assert start_service(world, NAMES) == ENDPOINTS
+def start_replicas(world: World, *, etcd: bool = False) -> None:
+    assert start_service(world, NAMES, etcd=etcd) == ENDPOINTS
 
 
 @contextlib.contextmanager
@@ -154,11 +155,13 @@ SPECIAL = {
 """Faults that strike several replicas together, used instead of the kinds in quorate.testing."""
 
 
-def beside_replicas(work: Callable[[World], Coroutine[Any, Any, object]], seeds: int) -> None:
+def beside_replicas(
+    work: Callable[[World], Coroutine[Any, Any, object]], seeds: int, *, etcd: bool = False
+) -> None:
     """Run `work` on a host of its own, beside three replicas."""
 
     async def scenario(world: World) -> None:
-        start_replicas(world)
+        start_replicas(world, etcd=etcd)
         await world.host("client").run(work, world)
 
     simulate(scenario, seeds=seeds)

@@ -26,7 +26,7 @@ from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports, send_request
 from quorate.service.config import Tls, address, load_config, save_config
 from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.server import native
+from quorate.service.server.connections import HANDSHAKE_S
 from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
 from quorate.service.server.tls import ReplicaTls
@@ -236,7 +236,7 @@ def test_a_handshake_has_a_time_limit(tmp_path: Path) -> None:
         host.run(serve, replace(config, directory=str(host.directory / "data")))
         return await world.host("client").run(program)
 
-    assert run_seed(scenario, 0).result == pytest.approx(native.HANDSHAKE_S, abs=1)
+    assert run_seed(scenario, 0).result == pytest.approx(HANDSHAKE_S, abs=1)
 
 
 def test_a_replica_starts_although_its_certificate_is_renewed_while_it_loads(

@@ -17,6 +17,9 @@ cert = "n1.pem"
 client = "*"
 http = "*"
 
+[etcd]                             # serves etcd's API, too; see `Etcd`
+port = 2379
+
 [timing]                           # see `Timing`, and likewise `Limits` and `Log`
 election_timeout = 1.0
 
@@ -61,6 +64,8 @@ PEER_PORT_OFFSET = 100
 """The usual distance from a replica's port for clients to its port for the other replicas."""
 HTTP_PORT_OFFSET = 200
 """Likewise, to its port for metrics and probes."""
+ETCD_PORT_OFFSET = 300
+"""Likewise, to its port for etcd's API."""
 DEFAULT_FOLDER = "./.quorate"
 CLUSTER_FILE = "cluster.toml"
 CONNECTION_FILE = "connection"
@@ -111,6 +116,25 @@ class Tls(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     ca: str = ""
 
 
+class Etcd(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The table [etcd], which turns etcd's API on. It should be the same on every replica.
+
+    A member's address for that API follows from its address for clients, so each replica knows it
+    for all members, including those that are added later.
+
+    Attributes:
+        port: The port of every member. With 0, it is ETCD_PORT_OFFSET above the member's port for
+            clients, so that members can share a host.
+    """
+
+    port: Annotated[int, msgspec.Meta(ge=0, le=65_535)] = 0
+
+    def endpoint(self, client: str) -> str:
+        """The host:port for etcd's API of the member whose address for clients is `client`."""
+        host, _, port = client.rpartition(":")
+        return f"{host}:{self.port or int(port) + ETCD_PORT_OFFSET}"
+
+
 class Listen(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The table [listen]: where the replica binds, if not at the addresses that others use.
 
@@ -121,11 +145,13 @@ class Listen(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         client: For clients.
         http: For /metrics, /livez and /readyz, which are not served if it is empty. Its usual port
             is HTTP_PORT_OFFSET above the one for clients.
+        etcd: For etcd's API, if [etcd] turns that on. Its usual host is that of `client`.
     """
 
     peer: str = ""
     client: str = ""
     http: str = ""
+    etcd: str = ""
 
 
 class Timing(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -215,6 +241,7 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     listen: Listen = Listen()
     tls: Tls | None = None
     auth: Auth | None = None
+    etcd: Etcd | None = None
     timing: Timing = Timing()
     limits: Limits = Limits()
     log: Log = Log()
@@ -236,6 +263,22 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
             return None
         host, port = self.client_listener()
         return _listener(self.listen.http, (host, port + HTTP_PORT_OFFSET))
+
+    def etcd_listener(self) -> Address | None:
+        """The address to bind for etcd's API, likewise; None if it is not served."""
+        if self.etcd is None:
+            return None
+        _, port = address(self.etcd.endpoint(self.replicas[self.node].client))
+        return _listener(self.listen.etcd, (self.client_listener()[0], port))
+
+    def etcd_url(self, client: str) -> str:
+        """The URL of etcd's API on the member whose address for clients is `client`."""
+        scheme = "http" if self.tls is None else "https"
+        return f"{scheme}://{(self.etcd or Etcd()).endpoint(client)}"
+
+    def etcd_urls(self) -> list[str]:
+        """The URL of etcd's API on each configured replica; none if it is not served."""
+        return [] if self.etcd is None else [*map(self.etcd_url, self.clients().values())]
 
 
 ConfigT = TypeVar("ConfigT", bound=Members)
@@ -327,6 +370,10 @@ def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
         raise UsageError(f"{source}: pbft has no users yet: remove the table [auth]")
     if config.protocol == "pbft" and config.timing != Timing():
         raise UsageError(f"{source}: pbft has no heartbeats: remove the table [timing]")
+    if config.protocol == "pbft" and config.etcd is not None:
+        raise UsageError(f"{source}: pbft does not serve etcd's API: remove the table [etcd]")
+    if config.listen.etcd and config.etcd is None:
+        raise UsageError(f"{source}: [listen] has an address for etcd's API: add the table [etcd]")
     if config.protocol != "pbft" and config.clocks != Clocks():
         raise UsageError(f"{source}: only pbft compares clocks: remove the table [clocks]")
     if config.protocol == "pbft":

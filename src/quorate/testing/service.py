@@ -9,7 +9,7 @@ from collections.abc import Sequence
 import msgspec
 
 from quorate.errors import QuorateError
-from quorate.service.config import Members, Replica
+from quorate.service.config import Etcd, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing.host import Host
 from quorate.testing.world import World
@@ -18,7 +18,11 @@ RESTART_S = 1.0
 
 
 def start_service(
-    world: World, names: Sequence[str] = ("n1", "n2", "n3"), *, cluster: str = "simulated"
+    world: World,
+    names: Sequence[str] = ("n1", "n2", "n3"),
+    *,
+    cluster: str = "simulated",
+    etcd: bool = False,
 ) -> list[str]:
     """Run a Quorate cluster on simulated hosts. A replica that exits is restarted after a second.
 
@@ -28,6 +32,7 @@ def start_service(
         world: The world of the scenario.
         names: The hosts, one for each replica.
         cluster: The name of the cluster. Give each cluster in a world its own.
+        etcd: Whether the replicas serve etcd's API, too, on port 7301.
 
     Returns:
         The endpoints for clients: port 7001 of each host.
@@ -49,16 +54,18 @@ def start_service(
     for name in names:
         host = world.host(name)
         host.restart_s = RESTART_S
-        host.run(_replica, host, members)
+        host.run(_replica, host, members, etcd)
     endpoints = list(members.clients().values())
     os.environ["QUORATE"] = ",".join(endpoints)
     return endpoints
 
 
-async def _replica(host: Host, members: Members) -> None:
+async def _replica(host: Host, members: Members, etcd: bool) -> None:
     """Run a replica, which exits when it cannot continue, as `quorate serve` does."""
     config = members.of(host.name, "a secret of all replicas")
     config = msgspec.structs.replace(config, directory=str(host.directory / "data"))
+    if etcd:
+        config = msgspec.structs.replace(config, etcd=Etcd())
     try:
         await serve(config)
     except QuorateError as error:

@@ -14,7 +14,8 @@ from quorate.service.api.messages import MemberAction
 from quorate.service.api.tokens import hash_token
 from quorate.service.replication.event_log import EventLog
 from quorate.service.server import native
-from quorate.service.server.native import Connection, Connections
+from quorate.service.server.connections import Connections
+from quorate.service.server.native import Connection
 
 
 def fake_handler() -> Any:
@@ -49,7 +50,7 @@ def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) ->
 def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(native, "MEMORY_CHECK_BYTES", 1)
+    monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 1)
     connections = Connections(10, 10_000, EventLog())
     transports = []
     for sent, unread in ((100, 0), (5_000, 0), (100, 5_500)):
@@ -128,8 +129,8 @@ def test_strangers_displace_only_strangers_of_the_busiest_host() -> None:
 
 
 def test_strangers_have_their_own_share_of_memory(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(native, "STRANGER_BYTES_MAX", 3_000)
-    monkeypatch.setattr(native, "MEMORY_CHECK_BYTES", 1)
+    monkeypatch.setattr("quorate.service.server.connections.STRANGER_BYTES_MAX", 3_000)
+    monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 1)
     port = Port(limit=100)
     head = (1 << 20).to_bytes(4)
     client = port.connect("valid", head + bytes(9_000))

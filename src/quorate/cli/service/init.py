@@ -18,6 +18,9 @@ DEFAULT_DIRECTORY = Path("cluster")
 Insecure = Annotated[
     bool, typer.Option("--insecure", help="No TLS and no tokens: trust the whole network.")
 ]
+Etcd = Annotated[
+    bool, typer.Option("--etcd", help="Serve etcd's API, too, 300 ports above the client port.")
+]
 
 
 def init_command(
@@ -29,6 +32,7 @@ def init_command(
         str, typer.Option(help="The name of the cluster.", show_default="a random one")
     ] = "",
     insecure: Insecure = False,
+    etcd: Etcd = False,
     json: terminal.Json = False,
 ) -> None:
     """Write the configuration and certificates of a new cluster, and print its connection string.
@@ -38,7 +42,7 @@ def init_command(
     on, unless you write NAME=HOST.
     """
     connection = init_cluster(
-        directory, split_endpoints(" ".join(hosts)), name=name, insecure=insecure
+        directory, split_endpoints(" ".join(hosts)), name=name, insecure=insecure, etcd=etcd
     )
     if json:
         replicas = load_members(directory / CLUSTER_FILE).clients()

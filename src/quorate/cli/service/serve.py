@@ -18,6 +18,7 @@ from typing import Annotated, Any
 import msgspec
 import typer
 
+from quorate.cli.service.init import Etcd
 from quorate.errors import UsageError
 from quorate.kernel import Actor, NodeId
 from quorate.service.admin.bootstrap import prepare
@@ -63,6 +64,7 @@ def up_command(
             min=0, max=65_000, help="The first client port; 0: any free ports.", show_default="7001"
         ),
     ] = None,
+    etcd: Etcd = False,
     adversary: Annotated[
         list[str] | None,
         typer.Option(metavar="NODE=NAME", help="Make a replica a traitor: n4=equivocator."),
@@ -79,7 +81,7 @@ def up_command(
         _check_adversary(strategy, allow_byzantine)
         options[node] = ("--adversary", strategy, ALLOW_BYZANTINE)
     directory = Path(os.path.expanduser(directory)).absolute()
-    files = prepare(directory, nodes or 0, port, protocol, signed, http=True)
+    files = prepare(directory, nodes or 0, port, protocol, signed, etcd=etcd, http=True)
     supervisor = Supervisor(directory, files, options=options)
     try:
         supervisor.spawn()
@@ -194,6 +196,8 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
     print(f"  export QUORATE={shlex.quote(endpoints)}")
     for arguments in ("put colour green", "get colour", "status"):
         print(f"  {_program_name()} {arguments}")
+    if urls := supervisor.configs[0].etcd_urls():
+        print(f"  etcdctl --endpoints {','.join(urls)} get colour")
     print("Ctrl-C stops it; the same command resumes it.", flush=True)
 
 

@@ -11,6 +11,8 @@ from collections.abc import Container
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from quorate._util.files import check_links
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
@@ -18,16 +20,21 @@ from quorate.service.admin.provisioning import save_cluster, with_http
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
     DEFAULT_PORT,
+    ETCD_PORT_OFFSET,
     KEY_BYTES,
     PEER_PORT_OFFSET,
     Config,
+    Etcd,
     Members,
     Protocol,
     Replica,
     address,
     client_address,
     load_config,
+    read_config,
+    save_config,
 )
+from quorate.service.etcd import require_extra
 from quorate.service.server.replica import initial_state
 
 log = logging.getLogger(__name__)
@@ -47,6 +54,7 @@ class _Settings(NamedTuple):
     signed: bool
     port: int | None
     secure: bool
+    etcd: bool
 
 
 def prepare(
@@ -57,6 +65,7 @@ def prepare(
     signed: bool,
     *,
     secure: bool = False,
+    etcd: bool = False,
     http: bool = False,
 ) -> list[Path]:
     """Return the files of the replicas in a directory, and create them if there are none.
@@ -67,6 +76,8 @@ def prepare(
     Raises:
         UsageError: If the directory cannot be written, or its cluster has run with other settings.
     """
+    if etcd:
+        require_extra()
     try:
         check_links(directory)
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -74,7 +85,7 @@ def prepare(
         lock = lock_directory(directory)
     except OSError as error:
         raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
-    wanted = _Settings(nodes, protocol, signed, port, secure)
+    wanted = _Settings(nodes, protocol, signed, port, secure, etcd)
     with lock:
         files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
         return _reuse(directory, files, wanted, http) if files else _create(directory, wanted, http)
@@ -91,6 +102,7 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
         signed=config.signed,
         port=first_port,
         secure=config.tls is not None,
+        etcd=config.etcd is not None,
     )
     conflicts = [
         f"--{name} {actual}"
@@ -98,6 +110,10 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
         if asked and asked != actual
     ]
     if not conflicts:
+        return valid
+    if conflicts == ["--etcd False"] and config.protocol != "pbft":  # it changes no data
+        for file in valid:
+            _turn_on_etcd(file)
         return valid
     if not _has_never_run(files, config):
         raise UsageError(
@@ -113,8 +129,16 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
         signed=wanted.signed or found.signed,
         port=wanted.port,
         secure=wanted.secure or found.secure,
+        etcd=wanted.etcd or found.etcd,
     )
     return _create(directory, merged, http)
+
+
+def _turn_on_etcd(file: Path) -> None:
+    try:
+        save_config(replace(read_config(file), etcd=Etcd()), file)
+    except OSError as error:
+        raise UsageError(f"cannot write {file}: {error.strerror}") from error
 
 
 def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
@@ -127,12 +151,17 @@ def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
         raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
     if settings.secure and settings.protocol == "pbft":
         raise UsageError("pbft does not support TLS yet")
+    if settings.etcd and settings.protocol == "pbft":
+        raise UsageError("pbft does not serve etcd's API")
     members, secret_of = _new_cluster(settings)
     initial_state(members.of("n1", secret_of["n1"]))  # raises if the cluster is impossible
     files = {node: directory / f"{node}.toml" for node in secret_of}
     configs = [members.of(node, secret) for node, secret in secret_of.items()]
+    if settings.etcd:
+        configs = [replace(config, etcd=Etcd()) for config in configs]
     if http and settings.port == 0:
         taken = {address(at)[1] for it in members.replicas.values() for at in (it.peer, it.client)}
+        taken |= {port + ETCD_PORT_OFFSET for port in taken}
         configs = list(map(with_http, configs, _free_ports(len(configs), taken)))
     elif http:
         configs = list(map(with_http, configs))
@@ -197,6 +226,7 @@ def _choose_ports(count: int, first: int | None) -> list[tuple[int, int]]:
 
 
 def _free_ports(count: int, taken: Container[int] = ()) -> list[int]:
+    """Return free ports. The port for etcd's API that goes with each is free, too."""
     with contextlib.ExitStack() as probes:  # they stay bound, so that the ports differ
         ports: list[int] = []
         while len(ports) < count:
@@ -206,5 +236,6 @@ def _free_ports(count: int, taken: Container[int] = ()) -> list[int]:
             probe = probes.enter_context(socket.socket())
             with contextlib.suppress(OSError):
                 probe.bind((HOST, port))
+                probes.enter_context(socket.socket()).bind((HOST, port + ETCD_PORT_OFFSET))
                 ports.append(port)
         return ports

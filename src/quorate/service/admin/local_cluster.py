@@ -36,6 +36,8 @@ class LocalCluster:
             "multi_paxos" for a new one.
         signed: With PBFT, whether messages carry signatures instead of MACs.
         secure: Whether a new cluster has TLS and authentication, like one from `quorate init`.
+        etcd: Whether the replicas serve etcd's API, too, 300 ports above their ports for clients.
+            This needs the extra ``quorate[etcd]``, and stays on in later runs.
         options: More arguments of `quorate serve`, by the name of the replica.
 
     Attributes:
@@ -63,11 +65,12 @@ class LocalCluster:
         protocol: Protocol | None = None,
         signed: bool = False,
         secure: bool = False,
+        etcd: bool = False,
         options: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
         # Absolute, because the working directory may change; ~ is expanded as Client does.
         self.directory = Path(os.path.expanduser(directory)).absolute()
-        files = prepare(self.directory, nodes, port, protocol, signed, secure=secure)
+        files = prepare(self.directory, nodes, port, protocol, signed, secure=secure, etcd=etcd)
         self._supervisor = Supervisor(self.directory, files, options=options, record=record)
 
     def __enter__(self) -> Self:
@@ -85,6 +88,11 @@ class LocalCluster:
     def endpoints(self) -> list[str]:
         """The addresses to give to a client, as host:port."""
         return list(self.addresses.values())
+
+    @property
+    def etcd_endpoints(self) -> list[str]:
+        """The URLs for a client of etcd, in the order of `endpoints`. Empty without `etcd`."""
+        return self.configs[0].etcd_urls()
 
     @property
     def connection_string(self) -> str:

@@ -22,6 +22,7 @@ from quorate.service.config import (
     PEER_PORT_OFFSET,
     Auth,
     Config,
+    Etcd,
     Listen,
     Members,
     Replica,
@@ -42,7 +43,12 @@ RESERVED_NAMES = "ca", "cluster", CONNECTION_FILE
 
 
 def init_cluster(
-    directory: Path, hosts: Sequence[str], *, name: str = "", insecure: bool = False
+    directory: Path,
+    hosts: Sequence[str],
+    *,
+    name: str = "",
+    insecure: bool = False,
+    etcd: bool = False,
 ) -> ConnectionString:
     """Write the files of a new, empty cluster, and return root's connection string.
 
@@ -56,6 +62,8 @@ def init_cluster(
     )
     secret = secrets.token_hex(KEY_BYTES)
     configs = [with_http(members.of(node, secret)) for node in members.replicas]
+    if etcd:
+        configs = [replace(config, etcd=Etcd()) for config in configs]
     try:
         check_links(directory)
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)

@@ -54,6 +54,7 @@ class ReplicaCollector(Collector):
         yield from self._disk(report)
         yield from self._network(report)
         yield from self._transactions()
+        yield from self._etcd()
 
     def _membership(self, report: Report) -> Iterator[Metric]:
         labels = {"cluster_name": report.cluster, "replica": report.node, "version": report.version}
@@ -169,6 +170,17 @@ class ReplicaCollector(Collector):
         if report.certificate_expires:
             expiry.add_metric([], report.certificate_expires)
         yield expiry
+
+    def _etcd(self) -> Iterator[Metric]:
+        calls = CounterMetricFamily(
+            PREFIX + "etcd_calls_total",
+            "Calls of etcd's API that have ended. Absent without [etcd].",
+            labels=["method", "status"],
+        )
+        if self._server.etcd is not None:
+            for (method, status), count in self._server.etcd.finished.items():
+                calls.add_metric([method.name.lower(), status.name.lower()], count)
+        yield calls
 
     def _transactions(self) -> Iterator[Metric]:
         """Totals of the clients' status records. Their names would reveal keys."""

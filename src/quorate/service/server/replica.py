@@ -24,12 +24,15 @@ from quorate.runtime.node import Node
 from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
 from quorate.service.config import Config, address, needs_tls
+from quorate.service.etcd import require_extra
 from quorate.service.replication.backend import Backend
 from quorate.service.replication.paxos import PaxosBackend
+from quorate.service.server.connections import Connections
 from quorate.service.server.handler import Handler
-from quorate.service.server.native import Connection, Connections
+from quorate.service.server.native import Connection
 
 if TYPE_CHECKING:
+    from quorate.service.server.etcd.listener import EtcdListener
     from quorate.service.server.tls import ReplicaTls
 
 log = logging.getLogger(__name__)
@@ -114,6 +117,15 @@ class Server:
             config.limits.buffered_bytes,
             self.backend.events,
         )
+        self.etcd = None if config.etcd is None else self._etcd_listener()
+
+    def _etcd_listener(self) -> EtcdListener:
+        require_extra()
+        from quorate.service.server.etcd.api import EtcdApi
+        from quorate.service.server.etcd.listener import EtcdListener
+
+        api = EtcdApi(self.handler, self.backend, self.tls)
+        return EtcdListener(api, self.handler.knows, self.connections, self.tls)
 
     async def start(self) -> None:
         """Recover, join the cluster, and listen for clients."""
@@ -140,6 +152,13 @@ class Server:
             raise
         if self.tls is not None:
             self._reloading = asyncio.create_task(self.tls.keep_reloading())
+        if self.etcd is not None and (etcd_address := self.config.etcd_listener()):
+            try:
+                await self.etcd.start(etcd_address)
+            except OSError as error:
+                await self.stop()
+                where = "{}:{}".format(*etcd_address)
+                raise UsageError(f"cannot serve etcd's API on {where}: {error}") from error
 
     async def _listen(self) -> asyncio.Server:
         def accept() -> asyncio.Protocol:
@@ -158,6 +177,8 @@ class Server:
         if self._reloading is not None:
             self._reloading.cancel()
         self.connections.close()
+        if self.etcd is not None:
+            await self.etcd.stop()
         await self.handler.stop()
         await self.backend.stop()
         await self.node.stop()
@@ -221,7 +242,8 @@ def load_tls(config: Config) -> ReplicaTls | None:
     peers = [
         address(replica.peer) for name, replica in config.replicas.items() if name != config.node
     ]
-    for host, _ in (config.client_listener(), config.peer_listener(), *peers):
+    listeners = config.client_listener(), config.peer_listener(), config.etcd_listener()
+    for host, _ in (*filter(None, listeners), *peers):
         if needs_tls(host, insecure=config.insecure):
             raise UsageError(
                 f"{host or '*'} is not a loopback address, so it needs TLS: make the cluster with "

@@ -41,6 +41,9 @@ class _Contexts:
         if not own or not self.authorities:
             raise ValueError(f"the certificate of the {'CA' if own else 'replica'} is missing")
         self.for_clients = self._context(files, ssl.CERT_OPTIONAL, server_side=True)
+        self.for_http = self._context(files, ssl.CERT_OPTIONAL, server_side=True)
+        # A client that offers both wants JSON, which is served over HTTP/1.1 only.
+        self.for_http.set_alpn_protocols(["http/1.1", "h2"])
         self.for_peers = self._context(files, ssl.CERT_REQUIRED, server_side=True)
         self.to_peers = self._context(files, ssl.CERT_REQUIRED, server_side=False)
         self._rehearse(host)
@@ -119,6 +122,18 @@ class ReplicaTls:
             on_error=on_error,
             on_secured=lambda _: on_secured(),
             plaintext_reply=messages.encode(messages.Hello(tls_cas=self._contexts.authorities)),
+        )
+
+    def secure_http_client(
+        self, protocol: asyncio.Protocol, warn: Callable[[str], object]
+    ) -> asyncio.Protocol:
+        """Secure the connection of a client that speaks HTTP/1.1 or HTTP/2."""
+        return tls.TlsLayer(
+            protocol,
+            self._contexts.for_http,
+            None,
+            on_error=lambda error: warn(f"TLS with a client has failed: {tls.describe(error)}"),
+            plaintext_reply=b"HTTP/1.0 400 Bad Request\r\n\r\nThis port needs https.\n",
         )
 
     def secure_peer(

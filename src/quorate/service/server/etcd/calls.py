@@ -14,11 +14,13 @@ class Caller(msgspec.Struct, frozen=True):
         token: The token from ``Authenticate`` that came with the call, or "".
         common_name: The name in the client's verified certificate, or "".
         requires_leader: Whether the call should fail, and not wait, while there is no leader.
+        address: The client's IP address, for the log.
     """
 
     token: str = ""
     common_name: str = ""
     requires_leader: bool = False
+    address: str = ""
 
 
 class Stream(Protocol):

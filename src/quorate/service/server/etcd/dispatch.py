@@ -1,0 +1,214 @@
+"""The life of a call, from its first request to its status, whichever protocol carries it."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections import Counter, deque
+from typing import Any, Protocol
+
+from google.protobuf.message import Message
+
+from quorate._util.tasks import TaskSet
+from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
+from quorate.service.server.etcd.calls import Api, Caller
+
+log = logging.getLogger(__name__)
+
+REQUEST_BYTES_MAX = 2 << 20
+"""The size of a serialized request that etcd's transport accepts, too."""
+REQUEST_S = 30.0
+"""How long a client may take to send a request that it has begun."""
+CALL_BYTES = 8 << 10
+"""An estimate of the memory of an open call, without its messages."""
+MESSAGE_BYTES = 64
+"""Likewise for a waiting request, without its content."""
+STOPPED = GrpcError(Status.UNAVAILABLE, "etcdserver: server stopped")
+
+
+class Carrier(Protocol):
+    """The part of a call that depends on the protocol."""
+
+    def decode(self, raw: bytes, kind: type[Message]) -> Message:
+        """Return the request in `raw`, or raise `GrpcError`."""
+
+    def on_caught_up(self) -> None:
+        """Note that no request waits any more, so the client may send further ones."""
+
+    def write(self, response: Any) -> None:
+        """Queue a response."""
+
+    async def drain(self) -> None:
+        """Wait until the client has room for further responses."""
+
+    def finish(self, error: GrpcError | None) -> None:
+        """Send the status after the responses. This is the last call of any method."""
+
+
+class Dispatcher:
+    """Runs the calls of all connections.
+
+    Attributes:
+        api: Answers them.
+        tasks: One for each running call.
+        finished: How many calls have ended, by method and status.
+    """
+
+    def __init__(self, api: Api) -> None:
+        self.api = api
+        self.tasks = TaskSet()
+        self.finished: Counter[tuple[Method, Status]] = Counter()
+
+
+class Call:
+    """A running call. The protocol feeds it requests, and the API sees it as a `Stream`.
+
+    Requests are decoded only when they are used, because they may then take far more memory.
+    """
+
+    def __init__(
+        self,
+        dispatcher: Dispatcher,
+        carrier: Carrier,
+        method: Method,
+        caller: Caller,
+        timeout_s: float | None = None,
+    ) -> None:
+        self.method = method
+        self._dispatcher = dispatcher
+        self._carrier: Carrier | None = carrier  # until the call is over
+        self._caller = caller
+        self._requests: deque[bytes] = deque()
+        self._request_bytes = 0
+        self._has_ended = False
+        self._changed = asyncio.Event()
+        self._task = dispatcher.tasks.spawn(self._run())
+        self._deadline = None
+        if timeout_s is not None:
+            self._deadline = asyncio.get_running_loop().call_later(timeout_s, self._expire)
+
+    # For the protocol.
+
+    @property
+    def is_behind(self) -> bool:
+        """Whether requests of a stream wait for the API, so that the client should wait, too."""
+        return bool(self._requests) and self.method.is_stream
+
+    @property
+    def buffered_bytes(self) -> int:
+        """The memory of the call, with the requests that wait or are being answered."""
+        return CALL_BYTES + self._request_bytes
+
+    def deliver(self, raw: bytes) -> None:
+        """Take a request from the client."""
+        if self._requests and not self.method.is_stream:
+            self.fail(GrpcError(Status.INVALID_ARGUMENT, "this method takes only one request"))
+        elif self._carrier is not None:
+            self._requests.append(raw)
+            self._request_bytes += MESSAGE_BYTES + len(raw)
+            self._changed.set()
+
+    def end(self) -> None:
+        """Note that the client has sent its last request."""
+        self._has_ended = True
+        self._changed.set()
+
+    def fail(self, error: GrpcError) -> None:
+        """End the call with an error, unless it is over."""
+        self._finish(error)
+        self._task.cancel()
+
+    def cancel(self) -> None:
+        """End the call without an answer, because the client no longer waits for one."""
+        self._close(Status.CANCELLED)
+        self._task.cancel()
+
+    # For the API.
+
+    async def receive(self) -> Any | None:
+        """Return the next request, or None once the client has ended its side."""
+        while not self._requests and not self._has_ended:
+            self._changed.clear()
+            await self._changed.wait()
+        if not self._requests or (carrier := self._carrier) is None:
+            return None
+        raw = self._requests.popleft()
+        self._request_bytes -= MESSAGE_BYTES + len(raw)
+        if not self._requests:
+            carrier.on_caught_up()
+        try:
+            return carrier.decode(raw, self.method.request)
+        except GrpcError as error:
+            self.fail(error)  # whichever task of the API is reading
+            raise asyncio.CancelledError from error
+
+    async def send(self, response: Any) -> None:
+        """Send a response, and wait while the client does not read."""
+        if self._carrier is not None:
+            self._carrier.write(response)
+        if self._carrier is not None:
+            await self._carrier.drain()
+        await asyncio.sleep(0)  # a client that reads fast must not keep the event loop
+
+    async def _run(self) -> None:
+        try:
+            if self.method.is_stream:
+                await self._dispatcher.api.stream(self.method, self, self._caller)
+            else:
+                response = await self._answer(await self._only_request())
+                if self._carrier is not None:
+                    self._carrier.write(response)
+        except GrpcError as error:
+            self._finish(error)
+        except Exception:
+            log.exception("a call of %s has failed", self.method.path)
+            self._finish(GrpcError(Status.INTERNAL, "internal error: see the replica's log"))
+        else:
+            self._finish(None)
+        finally:
+            self._finish(STOPPED)  # unless it has a status by now
+
+    async def _only_request(self) -> Any:
+        if not self._has_ended:
+            await self._wait_for_end()
+        if not self._requests or self._carrier is None:
+            raise GrpcError(Status.INVALID_ARGUMENT, "the request is missing")
+        return self._carrier.decode(self._requests.popleft(), self.method.request)
+
+    async def _wait_for_end(self) -> None:
+        try:
+            async with asyncio.timeout(REQUEST_S):
+                while not self._has_ended:
+                    self._changed.clear()
+                    await self._changed.wait()
+        except TimeoutError:
+            raise GrpcError(
+                Status.DEADLINE_EXCEEDED, f"the request did not arrive in {REQUEST_S:g} seconds"
+            ) from None
+
+    async def _answer(self, request: Any) -> Any:
+        api = self._dispatcher.api
+        if self.method is not Method.HEALTH_CHECK:
+            return await api.call(self.method, request, self._caller)
+        if await api.is_healthy():
+            return HealthCheckResponse(status=ServingStatus.SERVING)
+        return HealthCheckResponse(status=ServingStatus.NOT_SERVING)
+
+    def _expire(self) -> None:
+        self.fail(GrpcError(Status.DEADLINE_EXCEEDED, "context deadline exceeded"))
+
+    def _finish(self, error: GrpcError | None) -> None:
+        if (carrier := self._carrier) is not None:
+            self._close(Status.OK if error is None else error.status)
+            carrier.finish(error)
+
+    def _close(self, status: Status) -> None:
+        if self._carrier is None:
+            return
+        self._carrier = None
+        self._requests.clear()
+        self._request_bytes = 0
+        self._dispatcher.finished[self.method, status] += 1
+        if self._deadline is not None:
+            self._deadline.cancel()

@@ -1,0 +1,283 @@
+"""etcd's JSON gateway over HTTP/1.1, with /version and /health. The library h11 parses HTTP."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections import deque
+from http import HTTPStatus
+from typing import Any
+
+import h11
+import msgspec
+from google.protobuf.message import Message
+
+from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.schema import Method, ServingStatus
+from quorate.service.server.etcd import json_messages
+from quorate.service.server.etcd.connection import Connection
+from quorate.service.server.etcd.dispatch import REQUEST_S, STOPPED, Call, Dispatcher
+
+HEAD_BYTES_MAX = 16 << 10
+"""The size of the request line and the headers."""
+
+_READ_BYTES = 4 << 10  # in one step
+_STEP_CHARACTERS = 32  # significant characters of JSON
+_HEAD_STEPS = 8
+_METHODS = {
+    path.replace("/v3/", prefix, 1): method
+    for method in Method
+    for path in method.json_paths
+    for prefix in ("/v3/", "/v3beta/")
+}
+_HTTP_STATUSES = {
+    Status.CANCELLED: HTTPStatus.REQUEST_TIMEOUT,
+    Status.INVALID_ARGUMENT: HTTPStatus.BAD_REQUEST,
+    Status.DEADLINE_EXCEEDED: HTTPStatus.GATEWAY_TIMEOUT,
+    Status.NOT_FOUND: HTTPStatus.NOT_FOUND,
+    Status.ALREADY_EXISTS: HTTPStatus.CONFLICT,
+    Status.PERMISSION_DENIED: HTTPStatus.FORBIDDEN,
+    Status.RESOURCE_EXHAUSTED: HTTPStatus.TOO_MANY_REQUESTS,
+    Status.FAILED_PRECONDITION: HTTPStatus.BAD_REQUEST,
+    Status.ABORTED: HTTPStatus.CONFLICT,
+    Status.OUT_OF_RANGE: HTTPStatus.BAD_REQUEST,
+    Status.UNIMPLEMENTED: HTTPStatus.NOT_IMPLEMENTED,
+    Status.UNAVAILABLE: HTTPStatus.SERVICE_UNAVAILABLE,
+    Status.UNAUTHENTICATED: HTTPStatus.UNAUTHORIZED,
+}
+
+
+class JsonSession:
+    """The requests on one HTTP/1.1 connection, one after the other. It is their `Carrier`."""
+
+    def __init__(self, connection: Connection, dispatcher: Dispatcher) -> None:
+        self._connection = connection
+        self._dispatcher = dispatcher
+        self._h11 = h11.Connection(h11.SERVER, max_incomplete_event_size=HEAD_BYTES_MAX)
+        self._writable = asyncio.Event()
+        self._head_timeout: asyncio.TimerHandle | None = None
+        # Of the current request. Without a call, the rest of its body is discarded.
+        self._call: Call | None = None
+        self._splitter = json_messages.Splitter()
+        self._undelivered: deque[bytes] = deque()
+        self._has_request = False
+        self._wants_body = True
+
+    @property
+    def buffered_bytes(self) -> int:
+        """The memory of its call."""
+        return 0 if self._call is None else self._call.buffered_bytes + self._splitter.buffered
+
+    def step(self, received: bytearray) -> int:
+        """Pass one request to the call, or handle one event of h11, or give it more input."""
+        if self._call is not None and self._call.is_behind:
+            return 0
+        if self._call is not None and self._undelivered:
+            self._call.deliver(self._undelivered.popleft())
+            return 1
+        try:
+            event = self._h11.next_event()
+        except h11.RemoteProtocolError as error:
+            self._reject(HTTPStatus(error.error_status_hint), "sent invalid HTTP")
+            return 0
+        match event:
+            case h11.Request():
+                self._on_head(event)
+                return _HEAD_STEPS + len(event.headers)
+            case h11.Data():
+                return self._on_data(event.data)
+            case h11.EndOfMessage():
+                self._on_end()
+            case h11.NEED_DATA if received:
+                self._read(received)
+            case _:
+                return 0
+        return 1
+
+    def on_writable(self) -> None:
+        """Let a stream go on."""
+        self._writable.set()
+
+    def stop(self) -> None:
+        """End the call with an error."""
+        if self._call is not None:
+            self._call.fail(STOPPED)
+
+    def on_lost(self) -> None:
+        """Cancel the call."""
+        self._cancel_head_timeout()
+        self._writable.set()
+        if self._call is not None:
+            self._call.cancel()
+            self._forget_call()
+
+    # Requests.
+
+    def _read(self, received: bytearray) -> None:
+        if self._h11.their_state is h11.IDLE and self._head_timeout is None:
+            self._head_timeout = asyncio.get_running_loop().call_later(
+                REQUEST_S, self._reject, HTTPStatus.REQUEST_TIMEOUT, "sent its headers too slowly"
+            )
+        self._h11.receive_data(bytes(received[:_READ_BYTES]))
+        del received[:_READ_BYTES]
+
+    def _cancel_head_timeout(self) -> None:
+        if self._head_timeout is not None:
+            self._head_timeout.cancel()
+            self._head_timeout = None
+
+    def _on_head(self, request: h11.Request) -> None:
+        self._cancel_head_timeout()
+        self._wants_body = request.method != b"HEAD"
+        path = request.target.partition(b"?")[0].decode("latin-1")
+        headers = {name.removeprefix(b"grpc-metadata-"): value for name, value in request.headers}
+        is_get = request.method in (b"GET", b"HEAD")
+        if b"origin" in headers:  # any web page can make a browser post to a loopback address
+            self._refuse(GrpcError(Status.PERMISSION_DENIED, "web pages may not use this API"))
+        elif path == "/version" and is_get:
+            version = self._dispatcher.api.version
+            cluster = f"{version.rpartition('.')[0]}.0"
+            self._respond(HTTPStatus.OK, {"etcdserver": version, "etcdcluster": cluster})
+        elif path == "/health" and is_get:
+            self._start(Method.HEALTH_CHECK, headers)
+        elif path in _METHODS and request.method == b"POST":
+            self._start(_METHODS[path], headers)
+        elif path in _METHODS:
+            error = GrpcError(Status.UNIMPLEMENTED, "Method Not Allowed")
+            self._refuse(error, HTTPStatus.METHOD_NOT_ALLOWED)
+        elif path.startswith(("/v3/", "/v3beta/")):
+            self._refuse(GrpcError(Status.UNIMPLEMENTED, f"Quorate does not implement {path}"))
+        else:
+            self._refuse(GrpcError(Status.NOT_FOUND, "Not Found"))
+
+    def _start(self, method: Method, headers: dict[bytes, bytes]) -> None:
+        self._has_request = False
+        self._call = Call(self._dispatcher, self, method, self._connection.identify(headers))
+        if self._h11.they_are_waiting_for_100_continue:
+            self._send(h11.InformationalResponse(status_code=HTTPStatus.CONTINUE, headers=[]))
+
+    def _on_data(self, data: bytes) -> int:
+        if self._call is None:
+            return 1
+        splitter = self._splitter
+        scanned_before = splitter.scanned
+        try:
+            self._undelivered.extend(splitter.feed(data))
+        except GrpcError as error:
+            self._call.fail(error)
+        self._has_request |= bool(self._undelivered)
+        return 1 + (splitter.scanned - scanned_before) // _STEP_CHARACTERS
+
+    def _on_end(self) -> None:
+        if (call := self._call) is None:
+            self._proceed()
+        elif self._splitter.buffered:
+            call.fail(GrpcError(Status.INVALID_ARGUMENT, "the body ends within a JSON object"))
+        else:
+            if not self._has_request and not call.method.is_stream:
+                call.deliver(b"{}")
+            call.end()
+
+    def _forget_call(self) -> None:
+        self._call = None
+        self._splitter = json_messages.Splitter()
+        self._undelivered.clear()
+
+    def _proceed(self) -> None:
+        """Go on to the next request, once both sides have finished with this one."""
+        if self._h11.our_state is h11.MUST_CLOSE and self._h11.their_state is not h11.SEND_BODY:
+            self._connection.hang_up()
+        elif self._h11.our_state is h11.DONE and self._h11.their_state is h11.DONE:
+            self._h11.start_next_cycle()
+            self._wants_body = True
+        self._connection.wake()
+
+    # Responses.
+
+    def _send(self, event: h11.Event) -> None:
+        self._connection.write(self._h11.send(event) or b"")
+
+    def _send_head(self, status: HTTPStatus, *headers: tuple[str, str]) -> None:
+        fields = [("Content-Type", "application/json"), *headers]
+        self._send(h11.Response(status_code=status, reason=status.phrase, headers=fields))
+
+    def _send_whole(self, status: HTTPStatus, fields: dict[str, Any]) -> None:
+        body = msgspec.json.encode(fields)
+        self._send_head(status, ("Content-Length", str(len(body))))
+        if self._wants_body:
+            self._send(h11.Data(body))
+
+    def _send_chunk(self, status: HTTPStatus, fields: dict[str, Any]) -> None:
+        """Send one object of a stream. Clients rely on finding each in a chunk of its own."""
+        if self._h11.our_state is h11.SEND_RESPONSE:
+            self._send_head(status)
+        self._send(h11.Data(msgspec.json.encode(fields) + b"\n"))
+
+    def _end_response(self) -> None:
+        self._send(h11.EndOfMessage())
+        self._proceed()
+
+    def _respond(self, status: HTTPStatus, fields: dict[str, Any]) -> None:
+        self._send_whole(status, fields)
+        self._end_response()
+
+    def _refuse(self, error: GrpcError, status: HTTPStatus | None = None) -> None:
+        self._respond(status or _http_status(error), _fields_of(error))
+
+    def _reject(self, status: HTTPStatus, offence: str) -> None:
+        error = GrpcError(Status.INVALID_ARGUMENT, f"the client {offence}")
+        with contextlib.suppress(h11.LocalProtocolError):  # a response has already begun
+            self._send_whole(status, _fields_of(error))
+        self._connection.reject(offence)
+
+    # For the call.
+
+    def decode(self, raw: bytes, kind: type[Message]) -> Message:
+        """Return the request in `raw`, or raise `GrpcError`."""
+        return json_messages.decode(raw, kind)
+
+    def on_caught_up(self) -> None:
+        """Go on reading the body."""
+        self._connection.wake()
+
+    def write(self, response: Any) -> None:
+        """Send a response."""
+        assert self._call is not None
+        if self._call.method.is_stream:
+            self._send_chunk(HTTPStatus.OK, {"result": json_messages.fields_of(response)})
+        elif self._call.method is not Method.HEALTH_CHECK:
+            self._send_whole(HTTPStatus.OK, json_messages.fields_of(response))
+        elif response.status == ServingStatus.SERVING:
+            self._send_whole(HTTPStatus.OK, {"health": "true", "reason": ""})
+        else:
+            fields = {"health": "false", "reason": "RAFT NO LEADER"}
+            self._send_whole(HTTPStatus.SERVICE_UNAVAILABLE, fields)
+
+    async def drain(self) -> None:
+        """Wait until the client reads."""
+        if self._connection.congested:
+            self._writable.clear()
+            await self._writable.wait()
+
+    def finish(self, error: GrpcError | None) -> None:
+        """End the response."""
+        assert self._call is not None
+        is_stream = self._call.method.is_stream
+        self._forget_call()
+        if error is not None and is_stream:
+            fields = {"code": error.status, "message": error.message}
+            self._send_chunk(_http_status(error), {"error": fields})
+        elif error is not None:
+            self._send_whole(_http_status(error), _fields_of(error))
+        elif self._h11.our_state is h11.SEND_RESPONSE:  # a stream without responses
+            self._send_head(HTTPStatus.OK)
+        self._end_response()
+
+
+def _http_status(error: GrpcError) -> HTTPStatus:
+    return _HTTP_STATUSES.get(error.status, HTTPStatus.INTERNAL_SERVER_ERROR)
+
+
+def _fields_of(error: GrpcError) -> dict[str, Any]:
+    """Clients of etcd 3.5 and older read "error", and newer ones "message"."""
+    return {"error": error.message, "code": error.status, "message": error.message}

@@ -1,0 +1,416 @@
+"""gRPC over HTTP/2. The library h2 keeps the protocol's state; this module adds the limits."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections import deque
+from typing import Any
+from urllib.parse import quote
+
+from google.protobuf.message import DecodeError, Message
+from h2 import events
+from h2.config import H2Configuration
+from h2.connection import H2Connection
+from h2.errors import ErrorCodes
+from h2.exceptions import ProtocolError
+from h2.settings import SettingCodes, Settings
+from hpack import NeverIndexedHeaderTuple
+
+from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
+from quorate.service.etcd.schema import Method
+from quorate.service.server.etcd.connection import Connection
+from quorate.service.server.etcd.dispatch import (
+    CALL_BYTES,
+    MESSAGE_BYTES,
+    REQUEST_BYTES_MAX,
+    STOPPED,
+    Call,
+    Dispatcher,
+)
+
+PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+STREAMS_MAX = 1024
+"""The most open calls on a connection. Clients are told, and make further calls wait."""
+HEADER_BYTES_MAX = 16 << 10
+STREAM_WINDOW_BYTES = 256 << 10
+"""How far a client may run ahead of the API on one stream."""
+CONNECTION_WINDOW_BYTES = 4 << 20
+"""This window is always reopened, so that a stream that waits does not hold up the others."""
+
+_FRAME_HEADER_BYTES = 9
+_DATA, _HEADERS, _CONTINUATION = 0, 1, 9  # types of frames
+_DATA_BYTES_MAX = 16 << 10  # the size of frame that every client accepts
+_STEP_BYTES = 128  # of any frame but DATA, whose content is not looked at
+_METHODS = {method.path.encode(): method for method in Method}
+_RESPONSE_HEADERS = [(b":status", b"200"), (b"content-type", b"application/grpc")]
+_TIMEOUT = re.compile(rb"(\d{1,8})([HMSmun])")
+_UNITS_S = {b"H": 3600, b"M": 60, b"S": 1, b"m": 1e-3, b"u": 1e-6, b"n": 1e-9}
+_UNESCAPED = "".join(chr(code) for code in range(0x20, 0x7F) if chr(code) != "%")
+_STATUS_CHARACTERS_MAX = 1000
+
+
+class Allowance:
+    """Tells a flood from a busy client: frames must lead to answers, or be rare.
+
+    One rule covers floods of pings, settings, priorities, empty frames, and calls that are reset at
+    once. Each frame is charged, and answers, payload and the passing of time pay it back.
+    """
+
+    FRAMES_MAX = 4 * STREAMS_MAX  # enough to open all streams, and to reset them again
+    FRAMES_PER_S = 200
+    FRAMES_PER_ANSWER = 8
+    PAYLOAD_BYTES_PER_FRAME = 256
+
+    def __init__(self) -> None:
+        self._clock = asyncio.get_running_loop().time
+        self._frames: float = self.FRAMES_MAX
+        self._refilled_s = self._clock()
+
+    def charge(self, frames: int) -> bool:
+        """Charge frames, and return whether the client could afford them."""
+        now_s = self._clock()
+        earned = (now_s - self._refilled_s) * self.FRAMES_PER_S
+        self._refilled_s = now_s
+        self._frames = min(self._frames + earned, self.FRAMES_MAX) - frames
+        return self._frames >= 0
+
+    def credit(self, *, answers: int = 0, payload_bytes: int = 0) -> None:
+        """Note useful traffic in either direction."""
+        self._frames += answers * self.FRAMES_PER_ANSWER
+        self._frames += payload_bytes / self.PAYLOAD_BYTES_PER_FRAME
+
+
+class _StateMachine(H2Connection):
+    MAX_CLOSED_STREAMS = STREAMS_MAX  # h2 would remember megabytes of them
+
+    def __init__(self) -> None:
+        super().__init__(
+            H2Configuration(
+                client_side=False,
+                validate_outbound_headers=False,
+                normalize_outbound_headers=False,
+                normalize_inbound_headers=False,
+            )
+        )
+        self.local_settings = Settings(
+            client=False,
+            initial_values={
+                SettingCodes.MAX_CONCURRENT_STREAMS: STREAMS_MAX,
+                SettingCodes.MAX_HEADER_LIST_SIZE: HEADER_BYTES_MAX,
+                SettingCodes.INITIAL_WINDOW_SIZE: STREAM_WINDOW_BYTES,
+            },
+        )
+        self.decoder.max_header_list_size = HEADER_BYTES_MAX
+
+
+class GrpcSession:
+    """The calls on one HTTP/2 connection. It is made once the client's preface has arrived.
+
+    Attributes:
+        connection: The connection below.
+        h2: The state of the protocol.
+        allowance: The frames that the client may still send.
+    """
+
+    def __init__(self, connection: Connection, dispatcher: Dispatcher) -> None:
+        self.connection = connection
+        self.h2 = _StateMachine()
+        self.allowance = Allowance()
+        self._dispatcher = dispatcher
+        self._streams: dict[int, _Stream] = {}
+        self._blocked: dict[_Stream, None] = {}  # those with output, the longest waiting first
+        self._undelivered: deque[tuple[_Stream, bytes | None]] = deque()  # None ends the requests
+        self._header_bytes = 0
+        self.h2.initiate_connection()
+        self.h2.receive_data(PREFACE)
+        self._reopen_window()
+        self.flush()
+
+    @property
+    def buffered_bytes(self) -> int:
+        """The memory of its calls."""
+        return sum(stream.buffered_bytes for stream in self._streams.values())
+
+    def step(self, received: bytearray) -> int:
+        """Pass one request to its call, or else one frame to h2."""
+        if self._undelivered:
+            stream, request = self._undelivered.popleft()
+            stream.deliver(request)
+            return 1
+        if len(received) < _FRAME_HEADER_BYTES:
+            return 0
+
+        # h2 checks sizes only after it has buffered a frame, and decompressed a block of headers.
+        length = int.from_bytes(received[:3])
+        kind = received[3]
+        header_bytes = length + (self._header_bytes if kind == _CONTINUATION else 0)
+        if length > self.h2.max_inbound_frame_size:
+            return self._reject(ErrorCodes.FRAME_SIZE_ERROR, "sent too large a frame")
+        if kind in (_HEADERS, _CONTINUATION) and header_bytes > HEADER_BYTES_MAX:
+            return self._reject(ErrorCodes.ENHANCE_YOUR_CALM, "sent too many headers")
+        end = _FRAME_HEADER_BYTES + length
+        if len(received) < end:
+            return 0
+        self._header_bytes = header_bytes
+
+        if not self.allowance.charge(1):
+            return self._reject(ErrorCodes.ENHANCE_YOUR_CALM, "sent a flood of frames")
+        data = bytes(received[:end])
+        del received[:end]
+        self._on_frame(data)
+        return 1 if kind == _DATA else 1 + length // _STEP_BYTES
+
+    def on_writable(self) -> None:
+        """Send the output that has been waiting, as far as the client has room."""
+        for stream in list(self._blocked):
+            if self.connection.congested:
+                break
+            self.pump(stream)
+
+    def stop(self) -> None:
+        """End all calls with an error, and send GOAWAY."""
+        for stream in list(self._streams.values()):
+            stream.fail(STOPPED)
+        self.h2.close_connection()
+        self.flush()
+
+    def on_lost(self) -> None:
+        """Cancel all calls."""
+        self._undelivered.clear()
+        for stream in list(self._streams.values()):
+            self._drop(stream)
+
+    def _on_frame(self, data: bytes) -> None:
+        try:
+            happened = self.h2.receive_data(data)
+        except (ProtocolError, UnicodeDecodeError):  # h2 has queued a GOAWAY that names the error
+            self.flush()
+            self.connection.reject("sent invalid HTTP/2")
+            return
+        for event in happened:
+            self._on_event(event)
+        self.flush()
+
+    def _on_event(self, event: events.Event) -> None:
+        stream = self._streams.get(getattr(event, "stream_id", 0))
+        match event:
+            case events.RequestReceived():
+                self._open(event.stream_id, dict(event.headers), event.stream_ended is not None)
+            case events.DataReceived():
+                self.allowance.credit(payload_bytes=len(event.data))
+                self._reopen_window()
+                if stream is not None:
+                    requests = stream.on_data(event.data, event.stream_ended is not None)
+                    self._undelivered.extend((stream, request) for request in requests)
+            case events.StreamEnded() if stream is not None:
+                stream.has_ended = True
+                self._undelivered.append((stream, None))
+            case events.StreamReset() if stream is not None:
+                self._drop(stream)
+            case events.WindowUpdated() if stream is not None:
+                self.pump(stream)
+            case events.WindowUpdated(stream_id=0) | events.RemoteSettingsChanged():
+                self.on_writable()
+            case events.ConnectionTerminated():
+                self.connection.hang_up()
+
+    def _open(self, stream_id: int, headers: dict[bytes, bytes], has_ended: bool) -> None:
+        stream = self._streams[stream_id] = _Stream(self, stream_id, has_ended)
+        self.connection.count(CALL_BYTES)
+        try:
+            method = _method_of(headers)
+            timeout_s = _timeout_s(headers)
+        except GrpcError as error:
+            stream.finish(error)
+        else:
+            caller = self.connection.identify(headers)
+            stream.call = Call(self._dispatcher, stream, method, caller, timeout_s)
+
+    def _reopen_window(self) -> None:
+        used = CONNECTION_WINDOW_BYTES - self.h2.inbound_flow_control_window
+        if used > CONNECTION_WINDOW_BYTES // 2:
+            self.h2.increment_flow_control_window(used)
+
+    def _reject(self, code: ErrorCodes, offence: str) -> int:
+        self.h2.close_connection(code, f"the client {offence}".encode())
+        self.flush()
+        self.connection.reject(offence)
+        return 0
+
+    def _drop(self, stream: _Stream) -> None:
+        self._streams.pop(stream.id, None)
+        self._blocked.pop(stream, None)
+        stream.close()
+
+    # For the streams.
+
+    def pump(self, stream: _Stream) -> None:
+        """Send as much of a stream's output as the client has room for."""
+        if stream.id not in self._streams:
+            return
+        if stream.send_data():
+            self._blocked.pop(stream, None)  # it goes to the back of the queue
+        if stream.has_output:
+            self._blocked[stream] = None
+        elif stream.send_status():
+            self._drop(stream)
+        self.flush()
+
+    def flush(self) -> None:
+        """Pass h2's output to the connection."""
+        self.connection.write(self.h2.data_to_send())
+
+
+class _Stream:
+    """An HTTP/2 stream, which is the `Carrier` of one call.
+
+    Attributes:
+        has_ended: Whether the client has ended its side.
+    """
+
+    def __init__(self, session: GrpcSession, stream_id: int, has_ended: bool) -> None:
+        self.id = stream_id
+        self.has_ended = has_ended
+        self.call: Call | None = None
+        self._session = session
+        self._h2 = session.h2
+        self._deframer = Deframer(REQUEST_BYTES_MAX)
+        self._output = bytearray()
+        self._drained = asyncio.Event()
+        self._has_sent_headers = False
+        self._trailers: list[tuple[bytes, bytes]] = []
+
+    # For the session.
+
+    @property
+    def buffered_bytes(self) -> int:
+        of_call = CALL_BYTES if self.call is None else self.call.buffered_bytes
+        return of_call + self._deframer.buffered + len(self._output)
+
+    @property
+    def has_output(self) -> bool:
+        return bool(self._output)
+
+    def on_data(self, data: bytes, is_last: bool) -> list[bytes]:
+        """Return the requests that `data` completes."""
+        self.has_ended = is_last
+        if self.call is None:
+            return []
+        try:
+            requests = self._deframer.feed(data)
+        except GrpcError as error:
+            self.fail(error)
+            return []
+        self._session.connection.count(MESSAGE_BYTES * len(requests))
+        if not self.call.is_behind:
+            self.on_caught_up()
+        return requests
+
+    def deliver(self, request: bytes | None) -> None:
+        if self.call is None:
+            return
+        if request is not None:
+            self.call.deliver(request)
+        elif self._deframer.buffered:
+            self.fail(GrpcError(Status.INTERNAL, "grpc: the stream ends within a message"))
+        else:
+            self.call.end()
+
+    def fail(self, error: GrpcError) -> None:
+        if self.call is not None:
+            self.call.fail(error)
+
+    def send_data(self) -> bool:
+        """Send output while there is room, and return whether there was any."""
+        size_before = len(self._output)
+        while self._output and not self._session.connection.congested:
+            room = min(self._h2.local_flow_control_window(self.id), _DATA_BYTES_MAX)
+            if room <= 0:
+                break
+            self._h2.send_data(self.id, bytes(self._output[:room]))
+            del self._output[:room]
+            self._session.flush()
+        if not self._output:
+            self._drained.set()
+        return len(self._output) < size_before
+
+    def send_status(self) -> bool:
+        """End the stream if the call is over, and return whether it is."""
+        if not self._trailers:
+            return False
+        headers = [] if self._has_sent_headers else _RESPONSE_HEADERS
+        self._h2.send_headers(self.id, headers + self._trailers, end_stream=True)
+        if not self.has_ended:
+            self._h2.reset_stream(self.id, ErrorCodes.NO_ERROR)
+        return True
+
+    def close(self) -> None:
+        if self.call is not None:
+            self.call.cancel()
+            self.call = None
+        self._output.clear()
+        self._drained.set()
+
+    # For the call.
+
+    def decode(self, raw: bytes, kind: type[Message]) -> Message:
+        try:
+            return kind.FromString(raw)
+        except (DecodeError, UnicodeDecodeError) as error:
+            raise GrpcError(
+                Status.INTERNAL, f"grpc: error unmarshalling request: {error}"
+            ) from None
+
+    def on_caught_up(self) -> None:
+        if self.has_ended:
+            return
+        used = STREAM_WINDOW_BYTES - self._h2.remote_flow_control_window(self.id)
+        if used > STREAM_WINDOW_BYTES // 2:
+            self._h2.increment_flow_control_window(used, self.id)
+            self._session.flush()
+
+    def write(self, response: Any) -> None:
+        if not self._has_sent_headers:
+            self._has_sent_headers = True
+            self._h2.send_headers(self.id, _RESPONSE_HEADERS)
+        data = frame(response)
+        self._output += data
+        self._drained.clear()
+        self._session.allowance.credit(answers=1, payload_bytes=len(data))
+        self._session.pump(self)
+        self._session.connection.count(min(len(data), len(self._output)))
+
+    async def drain(self) -> None:
+        await self._drained.wait()
+
+    def finish(self, error: GrpcError | None) -> None:
+        self.call = None
+        status = Status.OK if error is None else error.status
+        self._trailers = [(b"grpc-status", b"%d" % status)]
+        if error is not None:
+            text = quote(error.message[:_STATUS_CHARACTERS_MAX], _UNESCAPED, errors="replace")
+            # The client chooses the size of the table of indexed headers.
+            self._trailers.append(NeverIndexedHeaderTuple(b"grpc-message", text.encode()))
+        self._session.allowance.credit(answers=1)
+        self._session.pump(self)
+
+
+def _method_of(headers: dict[bytes, bytes]) -> Method:
+    is_grpc = headers.get(b"content-type", b"").startswith(b"application/grpc")
+    if headers.get(b":method") != b"POST" or not is_grpc:
+        raise GrpcError(Status.INVALID_ARGUMENT, "HTTP/2 is for gRPC: send JSON over HTTP/1.1")
+    path = headers.get(b":path", b"")
+    if path not in _METHODS:
+        raise GrpcError(
+            Status.UNIMPLEMENTED, f"Quorate does not implement {path.decode('latin-1')}"
+        )
+    return _METHODS[path]
+
+
+def _timeout_s(headers: dict[bytes, bytes]) -> float | None:
+    if (text := headers.get(b"grpc-timeout")) is None:
+        return None
+    if (match := _TIMEOUT.fullmatch(text)) is None:
+        raise GrpcError(Status.INTERNAL, "malformed grpc-timeout")
+    return int(match[1]) * _UNITS_S[match[2]]

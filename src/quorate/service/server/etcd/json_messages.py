@@ -1,0 +1,104 @@
+"""etcd's messages as JSON, in the form that its gateway reads and writes."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import msgspec
+from google.protobuf import json_format
+from google.protobuf.message import Message
+
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.server.etcd.dispatch import REQUEST_BYTES_MAX
+
+OBJECT_BYTES_MAX = REQUEST_BYTES_MAX * 3 // 2
+"""Keys and values are a third longer in base64."""
+PUNCTUATION_MAX = 16_384
+"""The most brackets and commas in a request. Decoding takes time for each, and cannot pause."""
+DEPTH_MAX = 100
+
+_SIGNIFICANT = re.compile(rb'[][{},"\\]')
+_NOT_BLANK = re.compile(rb"\S")
+
+
+class Splitter:
+    """Splits a body into its JSON objects, and refuses those that would be costly to decode.
+
+    The requests of a stream follow each other without a separator, and may arrive in any pieces.
+
+    Attributes:
+        scanned: How many significant characters it has looked at, as a measure of its work.
+    """
+
+    def __init__(self) -> None:
+        self.scanned = 0
+        self._buffer = bytearray()
+        self._position = 0
+        self._depth = 0
+        self._punctuation = 0
+        self._is_in_string = False
+
+    @property
+    def buffered(self) -> int:
+        """The number of bytes that have arrived of an incomplete object."""
+        return len(self._buffer)
+
+    def feed(self, data: bytes) -> list[bytes]:
+        """Return the objects that `data` completes. Raises GrpcError."""
+        self._buffer += data
+        objects = []
+        while self._find_start() and self._find_end():
+            objects.append(bytes(self._buffer[: self._position]))
+            del self._buffer[: self._position]
+            self._position = 0
+            self._punctuation = 0
+        if len(self._buffer) > OBJECT_BYTES_MAX:
+            raise GrpcError(
+                Status.RESOURCE_EXHAUSTED, f"the request has more than {OBJECT_BYTES_MAX} bytes"
+            )
+        return objects
+
+    def _find_start(self) -> bool:
+        if self._depth == 0:
+            start = _NOT_BLANK.search(self._buffer)
+            del self._buffer[: start.start() if start else None]
+            if self._buffer and not self._buffer.startswith(b"{"):
+                raise GrpcError(Status.INVALID_ARGUMENT, "a request must be a JSON object")
+        return bool(self._buffer)
+
+    def _find_end(self) -> bool:
+        while match := _SIGNIFICANT.search(self._buffer, self._position):
+            self.scanned += 1
+            self._position = match.end()
+            character = match[0]
+            if character == b"\\":
+                self._position += 1
+            elif character == b'"':
+                self._is_in_string = not self._is_in_string
+            elif not self._is_in_string:
+                self._punctuation += 1
+                self._depth += (character in b"{[") - (character in b"]}")
+                if self._depth > DEPTH_MAX or self._punctuation > PUNCTUATION_MAX:
+                    raise GrpcError(
+                        Status.INVALID_ARGUMENT, "the request has too many parts or levels"
+                    )
+                if self._depth == 0:
+                    return True
+        self._position = max(self._position, len(self._buffer))
+        return False
+
+
+def decode(raw: bytes, kind: type[Message]) -> Message:
+    """Return the message in a JSON object. Unknown fields are ignored. Raises GrpcError."""
+    try:
+        fields = msgspec.json.decode(raw, type=dict[str, Any])
+        return json_format.ParseDict(fields, kind(), ignore_unknown_fields=True)
+    except (json_format.ParseError, *DECODE_ERRORS) as error:
+        raise GrpcError(Status.INVALID_ARGUMENT, f"invalid request: {error}"[:200]) from None
+
+
+def fields_of(message: Message) -> dict[str, Any]:
+    """Return a message as a JSON object: without zeros, and with 64-bit numbers as strings."""
+    return json_format.MessageToDict(message, preserving_proto_field_name=True)

@@ -1,0 +1,73 @@
+"""The port for etcd's API. The first bytes of a connection tell gRPC from JSON."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from quorate.runtime.event_loop import listen
+from quorate.service.config import Address
+from quorate.service.server.auth import Principal
+from quorate.service.server.connections import Connections
+from quorate.service.server.etcd.calls import Api
+from quorate.service.server.etcd.connection import Connection, Port, Session
+from quorate.service.server.etcd.dispatch import Dispatcher
+from quorate.service.server.etcd.gateway import JsonSession
+from quorate.service.server.etcd.http2 import PREFACE, GrpcSession
+
+if TYPE_CHECKING:
+    from quorate.service.server.tls import ReplicaTls
+
+
+class EtcdListener:
+    """Serves an `Api` on one port.
+
+    Args:
+        api: Answers the calls.
+        knows: Returns whether credentials are valid, or none are needed.
+        connections: The limits that its clients count against.
+        tls: The replica's certificate, if it has one.
+
+    Attributes:
+        finished: How many calls have ended, by method and status.
+    """
+
+    def __init__(
+        self,
+        api: Api,
+        knows: Callable[[Principal], bool],
+        connections: Connections,
+        tls: ReplicaTls | None,
+    ) -> None:
+        self._dispatcher = Dispatcher(api)
+        self._port = Port(connections, knows, self._open_session)
+        self._tls = tls
+        self._server: asyncio.Server | None = None
+        self.finished = self._dispatcher.finished
+
+    async def start(self, address: Address) -> None:
+        """Listen for clients. Raises OSError."""
+        self._server = await listen(self.accept, *address)
+
+    async def stop(self) -> None:
+        """Stop listening, and stop the API. Close the connections first, to tell their clients."""
+        if self._server is not None:
+            self._server.close()
+        await self._dispatcher.tasks.cancel()
+        await self._dispatcher.api.stop()
+
+    def accept(self) -> asyncio.Protocol:
+        """Return the protocol for a new connection."""
+        connection = Connection(self._port)
+        if self._tls is None:
+            return connection
+        return self._tls.secure_http_client(connection, self._port.connections.warn)
+
+    def _open_session(self, connection: Connection, received: bytearray) -> Session | None:
+        if received.startswith(PREFACE):
+            del received[: len(PREFACE)]
+            return GrpcSession(connection, self._dispatcher)
+        if PREFACE.startswith(received):
+            return None
+        return JsonSession(connection, self._dispatcher)
