@@ -14,6 +14,8 @@ import msgspec
 from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, World
 from quorate.protocols import pbft
 from quorate.protocols.pbft import Client
+from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.clock_worlds import CLOCK, Waiter, early_expiry, neglect
 from quorate.protocols.pbft.messages import (
     Commit,
     Prepare,
@@ -21,13 +23,22 @@ from quorate.protocols.pbft.messages import (
     Read,
     Reply,
     Status,
+    Tick,
     ViewChange,
     ViewChangeBody,
     ViewStart,
 )
 from quorate.protocols.pbft.new_view import ViewChangeBodies, checkpoint
 from quorate.protocols.pbft.replica import Replica, Votes
-from quorate.protocols.pbft.state import Operation, Sealed, Snapshot, Vote, batch_digest, digest
+from quorate.protocols.pbft.state import (
+    Operation,
+    Sealed,
+    Snapshot,
+    Stamp,
+    Vote,
+    batch_digest,
+    digest,
+)
 from quorate.workbench import mutants
 
 GENESIS = (0, digest(Snapshot()))
@@ -260,3 +271,58 @@ class KeepsDecisions(Replica):
     def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
         if m.executed >= self.state.seq:
             Replica.on_status(self, ctx, src, m)
+
+
+# The agreed clock.
+
+ends_early = partial(mutants.mutant, breaks="no lease ends early", world=early_expiry)
+
+
+@ends_early(start_ms=-CLOCK.lag_ms - 1)
+class TakesOldStamps(Clock, frozen=True):
+    """A backup accepts a time however far it is behind its clock."""
+
+    def is_behind(self, stamp: Stamp, arrived_ms: int) -> bool:
+        return False
+
+
+@ends_early()
+class TakesFutureStamps(Clock, frozen=True):
+    """A backup accepts a time however far it is ahead of its clock."""
+
+    def is_ahead(self, stamp: Stamp, now_ms: int) -> bool:
+        return False
+
+
+@ends_early(margin_ms=0)
+class TakesAnyMargin(Clock, frozen=True):
+    """A backup accepts a stamp by which leases end without a margin."""
+
+    def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
+        return Clock.accepts(self, self.stamp(stamp.time_ms), arrived_ms, now_ms)
+
+
+@ends_early(margin_ms=CLOCK.lag_ms + CLOCK.skew_ms)
+class AssumesOneClock(Clock, frozen=True):
+    """The margin does not allow for two stamps being checked by different replicas."""
+
+    @property
+    def margin_ms(self) -> int:
+        return self.lag_ms + self.skew_ms
+
+
+@mutants.mutant(breaks="a primary that stops the time is suspected", world=neglect)
+class ExpectsNoTick(Waiter):
+    """Backups leave it to the primary to notice that a lease is due."""
+
+    def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
+        if self.leads:
+            Replica.on_tick(self, ctx, src, m)
+
+
+@mutants.mutant(breaks="no request starves", world=neglect)
+class TimesAnyRequest(Waiter):
+    """Any request that is executed restarts the timeout, however long another has waited."""
+
+    def is_starving(self, ctx: Context) -> bool:
+        return False
