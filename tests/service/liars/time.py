@@ -1,0 +1,106 @@
+"""Primaries of a PBFT cluster that bend the time, or keep it from passing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from msgspec.structs import asdict
+
+from quorate.kernel import Context
+from quorate.protocols.pbft.clock import TICK
+from quorate.protocols.pbft.replica import TimedReplica
+from quorate.protocols.pbft.state import Sealed, Stamp
+from quorate.service.api.pbft_credentials import agreed_clock
+from quorate.service.replication.pbft.backend import PbftBackend
+from quorate.service.server.replica import Server
+
+HOUR_MS = 3_600_000
+INSIDE_MS = 50
+"""How far a liar at the edges of the bounds stays inside them, for the delay of its messages."""
+
+
+class Clinging(TimedReplica):
+    """Never leaves a view that it leads, unless the others do."""
+
+    def on_timer(self, ctx: Context, timer: str) -> None:
+        if timer == "status" or not self.leads:
+            TimedReplica.on_timer(self, ctx, timer)
+
+
+def _becomes(server: Server, kind: type[TimedReplica]) -> None:
+    server.node.actor = kind(**asdict(server.node.actor))
+
+
+def _stamps(server: Server, time_ms: Callable[[int, bool], int], early_ms: int = 0) -> None:
+    """Stamp batches with `time_ms(now_ms, is_tick)`, and request ticks `early_ms` too early."""
+
+    class Bending(Clinging):
+        def new_stamp(self, ctx: Context) -> Stamp:
+            is_tick = all(sealed.content.op == TICK for sealed in self.pending.values())
+            return agreed_clock(server.config).stamp(time_ms(self.now_ms(ctx), is_tick))
+
+    _becomes(server, Bending)
+    assert isinstance(server.backend, PbftBackend)
+    ticker = server.backend.ticker
+    late_ms = ticker._late_ms
+    ticker._late_ms = lambda: late_ms() + early_ms  # type: ignore[method-assign]
+
+
+def ahead(server: Server) -> None:
+    """Ticks at once, with a time an hour from now."""
+    _stamps(server, lambda now_ms, is_tick: now_ms + HOUR_MS * is_tick, early_ms=HOUR_MS)
+
+
+def behind(server: Server) -> None:
+    """Lets leases begin an hour ago."""
+    _stamps(server, lambda now_ms, is_tick: now_ms - HOUR_MS * (not is_tick))
+
+
+def frozen(server: Server) -> None:
+    """Stamps all batches with the time of its first."""
+    first: dict[str, int] = {}
+    _stamps(server, lambda now_ms, _: first.setdefault("stamp", now_ms))
+
+
+def at_the_edges(server: Server) -> None:
+    """Stamps the requests of clients as early as the backups accept, and ticks as late."""
+    clock = agreed_clock(server.config)
+    early_ms = clock.lag_ms - INSIDE_MS
+    late_ms = clock.skew_ms - INSIDE_MS
+    _stamps(server, lambda now_ms, is_tick: now_ms + (late_ms if is_tick else -early_ms), late_ms)
+
+
+def no_ticks(server: Server) -> None:
+    """Orders the requests of clients, but no tick."""
+
+    class Timeless(Clinging):
+        def queue(self) -> list[Sealed]:
+            queue = Clinging.queue(self)
+            return [it for it in queue if it.content.op != TICK] if self.leads else queue
+
+    _becomes(server, Timeless)
+
+
+def starves(server: Server) -> None:
+    """Serves its first client once, and then only the others."""
+    first: dict[str, str] = {}
+
+    class Unfair(Clinging):
+        def queue(self) -> list[Sealed]:
+            queue = Clinging.queue(self)
+            if not (self.leads and self.state.latest):
+                return queue
+            starved = first.setdefault("client", self.state.latest[0].client)
+            return [sealed for sealed in queue if sealed.content.client != starved]
+
+    _becomes(server, Unfair)
+
+
+LIARS = {
+    "time ahead": ahead,
+    "time behind": behind,
+    "time frozen": frozen,
+    "time at the edges": at_the_edges,
+    "no ticks": no_ticks,
+    "starves a client": starves,
+}

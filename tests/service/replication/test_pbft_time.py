@@ -1,0 +1,226 @@
+"""Leases on PBFT end neither early nor late, whatever one replica does with the time."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import TypeVar
+from unittest import mock
+
+import pytest
+
+from quorate import AsyncClient
+from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.replica import VIEW_MS, Replica
+from quorate.runtime import run
+from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
+from quorate.service.config import Clocks
+from quorate.service.replication.pbft.ticker import Ticker
+from quorate.testing import World, run_seed
+from service.cluster import replicas
+from service.liars.time import LIARS
+from service.simulated_pbft import NAMES, SimulatedCluster
+
+T = TypeVar("T")
+
+TTL_S = 2.0
+SKEW_S = Clocks().max_skew
+DELAY_S = Clocks().max_delay
+MARGIN_S = 3 * SKEW_S + DELAY_S
+LATEST_S = TTL_S + 7 * SKEW_S + 6 * DELAY_S + VIEW_MS[0] / 1000
+"""The documented bound, without the time that the view change takes."""
+SLACK_S = 0.3
+HOUR_S = 3_600.0
+PATIENT_S = 60.0
+
+Work = Callable[[World, SimulatedCluster, AsyncClient], Awaitable[T]]
+
+
+def simulated(work: Work[T], liar: str = "", seed: int = 0) -> T:
+    """Run `work` beside four replicas whose clocks agree. The first primary may be a liar."""
+
+    async def scenario(world: World) -> T:
+        for name in NAMES:
+            clocks = world.host(name).clocks
+            clocks.jump(time.time() - clocks.wall())
+        cluster = SimulatedCluster(world, {"n1": LIARS[liar]} if liar else {})
+        await asyncio.sleep(1)
+        async with AsyncClient(cluster.members, timeout=PATIENT_S) as client:
+            return await work(world, cluster, client)
+
+    return run_seed(scenario, seed).result
+
+
+def views(cluster: SimulatedCluster) -> list[int]:
+    return [int(cluster.backend(name).status().ballot) for name in NAMES]
+
+
+async def lifetime_s(world: World, cluster: SimulatedCluster, client: AsyncClient) -> float:
+    """How long a key with a ttl lasts on n3, while no client sends anything."""
+    sent_s = world.now
+    await client.put("key", "value", ttl=TTL_S)
+    machine = cluster.backend("n3").machine
+    while machine.revision < 2 and world.now < sent_s + LATEST_S + 1:
+        await asyncio.sleep(0.02)
+    return world.now - sent_s
+
+
+# Liars.
+
+
+def always(answer: object) -> Callable[..., object]:
+    return lambda *_: answer
+
+
+GUARDS = {
+    "time ahead": (Clock, "is_ahead", always(False)),
+    "time behind": (Clock, "is_behind", always(False)),
+    "time frozen": (Clock, "is_behind", always(False)),
+    "time at the edges": (Clock, "margin_ms", 0),
+    "no ticks": (Ticker, "grace_ms", always(10**9)),
+}
+
+
+@pytest.mark.parametrize("liar", GUARDS)
+def test_a_lease_ends_in_time_under_a_liar_but_not_without_the_guard(liar: str) -> None:
+    assert TTL_S <= simulated(lifetime_s, liar) <= LATEST_S
+    with mock.patch.object(*GUARDS[liar]):
+        assert not TTL_S <= simulated(lifetime_s, liar) <= LATEST_S
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("liar", GUARDS)
+def test_a_lease_ends_in_time_in_many_seeds(liar: str) -> None:
+    for seed in range(1, 30):
+        assert TTL_S <= simulated(lifetime_s, liar, seed) <= LATEST_S
+
+
+def test_a_primary_that_starves_one_client_is_replaced() -> None:
+    async def wait_s(world: World, cluster: SimulatedCluster, victim: AsyncClient) -> float:
+        await victim.put("mine", "1")
+        async with AsyncClient(cluster.members, timeout=PATIENT_S) as other:
+            await other.put("other", "")
+            sent_s = world.now
+            put = asyncio.ensure_future(victim.put("mine", "2"))
+            while not put.done() and world.now < sent_s + 4:
+                await other.put("other", "")
+                await asyncio.sleep(0.08)
+            waited_s = world.now - sent_s
+            await put
+        return waited_s
+
+    retry_s = 0.4
+    bound_s = retry_s + 4 * DELAY_S + VIEW_MS[0] / 1000 + SLACK_S
+    assert 4 * DELAY_S < simulated(wait_s, "starves a client") < bound_s
+    with mock.patch.object(Replica, "is_starving", always(False)):
+        assert simulated(wait_s, "starves a client") >= 4
+
+
+@pytest.mark.parametrize("liar", ["", "time behind"])
+def test_the_store_id_is_agreed_and_has_the_true_time(liar: str) -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        began_ms = 1000 * time.time() - EPOCH_MS
+        await client.put("key", "value")
+        await asyncio.sleep(0.5)
+        [store_id] = {cluster.backend(name).machine.store_id for name in NAMES}
+        assert 0 <= (store_id >> RANDOM_BITS) - began_ms < 1000
+
+    simulated(work, liar)
+
+
+# Without liars.
+
+
+def test_a_lease_costs_one_tick_and_an_idle_cluster_orders_nothing() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        assert await lifetime_s(world, cluster, client) == pytest.approx(TTL_S + MARGIN_S, abs=0.1)
+        await asyncio.sleep(3)
+        assert [cluster.backend(name).machine.slot for name in NAMES] == [2] * 4
+        assert views(cluster) == [0] * 4
+
+    simulated(work)
+
+
+@pytest.mark.parametrize("jump_s", [HOUR_S, -HOUR_S])
+@pytest.mark.parametrize(("name", "view"), [("n1", 1), ("n3", 0)])
+def test_a_replica_with_a_wrong_clock_follows_but_does_not_lead(
+    name: str, view: int, jump_s: float
+) -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        world.host(name).clocks.jump(jump_s)
+        assert TTL_S <= await lifetime_s(world, cluster, client) <= LATEST_S
+        await asyncio.sleep(0.1)
+        assert cluster.backend(name).machine.revision == 2
+        assert views(cluster) == [view] * 4
+
+    simulated(work)
+
+
+def test_a_network_slower_than_stated_does_not_stop_the_cluster() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("key", "1")
+        for name in NAMES:
+            world.host(name).disk.slow(1.0, 1.0)  # each pre-prepare waits for an fsync
+        assert await client.put("key", "2") == 2
+
+    simulated(work)
+
+
+def test_leases_run_out_while_all_replicas_are_down() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("short", "", ttl=TTL_S)
+        await client.put("long", "", ttl=HOUR_S)
+        store_id = (await client.range()).store_id
+        for name in NAMES:
+            world.host(name).lose_power()
+        await asyncio.sleep(10)
+        for name in NAMES:
+            world.host(name).restart()
+        await asyncio.sleep(3)
+        assert [len(cluster.backend(name).machine.leases) for name in NAMES] == [1] * 4
+        items = await client.range()
+        assert ([item.key for item in items], items.store_id) == ([b"long"], store_id)
+
+    simulated(work)
+
+
+def test_a_lock_is_held_through_a_view_change_and_passes_on_with_a_higher_token() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        tokens = []
+
+        async def hold() -> None:
+            async with AsyncClient(cluster.members) as own, own.lock("a", ttl=4) as lock:
+                tokens.append(lock.token)
+                await asyncio.sleep(HOUR_S)
+
+        async def wait() -> int:
+            async with client.lock("a") as lock:
+                return lock.token
+
+        world.host("holder").run(hold)
+        await asyncio.sleep(0.5)
+        world.host("n1").crash()
+        waiting = asyncio.ensure_future(wait())
+        await asyncio.sleep(6)
+        assert not waiting.done()
+        world.host("holder").lose_power()
+        assert await waiting > tokens[0] > 1 << 40
+
+    simulated(work)
+
+
+def test_a_key_with_a_ttl_ends_on_real_sockets_and_clocks(tmp_path: Path) -> None:
+    async def body() -> None:
+        async with (
+            replicas(tmp_path) as cluster,
+            AsyncClient(cluster.members, timeout=300) as client,
+            asyncio.timeout(300),
+        ):
+            await client.put("key", "value", ttl=0.1)
+            while any(len(it.backend.machine.keyspace) for it in cluster.servers.values()):
+                await asyncio.sleep(0.05)
+            assert await client.get("key") is None
+
+    run(body())
