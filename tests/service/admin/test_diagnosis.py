@@ -96,6 +96,15 @@ def test_a_replica_that_answers_at_another_address_is_not_missing(
     assert list(diagnose(asyncio.run(survey_cluster([*there])))) == []
 
 
+@pytest.mark.parametrize(("max_skew", "findings"), [(0.0, 0), (0.25, 1), (0.75, 0)])
+def test_clocks_have_to_be_as_close_as_leases_assume(max_skew: float, findings: int) -> None:
+    report = msgspec.structs.replace(HEALTHY, max_skew=max_skew)
+    liar = msgspec.structs.replace(HEALTHY, node="n3", max_skew=60.0)
+    answers = [ReplicaStatus("a:1", report), ReplicaStatus("b:1", report)]
+    found = diagnose([*answers, ReplicaStatus("c:1", liar, ahead_s=0.5)])
+    assert sum("the clock of n3" in finding.problem for finding in found) == findings
+
+
 def test_a_majority_without_a_leader_is_reported() -> None:
     reports = [msgspec.structs.replace(HEALTHY, node=node) for node in ENDPOINTS]
     (finding,) = diagnose([ReplicaStatus(report.node, report) for report in reports])

@@ -13,11 +13,18 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.messages import Ordered
 from quorate.protocols.pbft.replica import VIEW_MS, Replica
+from quorate.protocols.pbft.state import Operation, Stamp
 from quorate.runtime import run
+from quorate.service.api.messages import Command, OpenSession, Put, Write, encode_body
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
+from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.config import Clocks
+from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.ticker import Ticker
+from quorate.service.store import sessions
+from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed
 from service.cluster import replicas
 from service.liars.time import LIARS
@@ -130,6 +137,50 @@ def test_the_store_id_is_agreed_and_has_the_true_time(liar: str) -> None:
     simulated(work, liar)
 
 
+def test_an_old_request_is_not_executed_again_after_its_session_was_dropped() -> None:
+    def revision() -> int:
+        executor = Executor(StateMachine())
+        for session, minute in ((1, 1), (2, 20), (1, 21)):
+            commands: list[Command] = [OpenSession(), Put(b"key", b"")]
+            expires_ms = 60_000 * (1 if session == 1 else minute) + 30_000
+            op = encode_body([Write(session, 1, 1, expires_ms, commands)])
+            operations = (Operation(f"c{session}", 1, op),)
+            executor.execute_batch(Ordered(0, minute, operations, False, Stamp(60_000 * minute, 0)))
+        return executor.machine.revision
+
+    with mock.patch.object(sessions, "SESSIONS_MAX", 1):
+        assert revision() == 2
+        with mock.patch.object(Executor, "may_be_replayed", always(False)):
+            assert revision() == 3
+
+
+def test_a_full_table_of_sessions_takes_the_writes_of_a_client_whose_clock_is_right() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        assert [await client.put("key", "value") for _ in range(2)] == [1, 2]
+
+    with mock.patch.object(sessions, "SESSIONS_MAX", 1):
+        simulated(work)
+
+
+@pytest.mark.parametrize("silent", [(), ("n2",), ("n2", "n3", "n4")])
+def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        world.host("n1").clocks.jump(-HOUR_S)
+        for name in silent:
+            world.host(name).pause()
+        clock = WallClock(client._service)
+        await clock.synchronize()
+        assert clock.now() == time.time()
+        if len(silent) <= 1:  # the others still correct this host
+            with mock.patch("quorate.service.client.recipes.jobs.wall_clock.time") as wrong:
+                wrong.time = lambda: time.time() - HOUR_S
+                wrong.monotonic = time.monotonic
+                await clock.synchronize()
+                assert clock.now() == pytest.approx(time.time(), abs=1)
+
+    simulated(work)
+
+
 # Without liars.
 
 
@@ -154,6 +205,7 @@ def test_a_replica_with_a_wrong_clock_follows_but_does_not_lead(
         await asyncio.sleep(0.1)
         assert cluster.backend(name).machine.revision == 2
         assert views(cluster) == [view] * 4
+        assert not any(server.node.transport.counts for server in cluster.servers.values())
 
     simulated(work)
 

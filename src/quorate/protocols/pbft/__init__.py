@@ -9,7 +9,7 @@ Differences: quorums of ⌈(n + f + 1)/2⌉ for every n; with signatures, view c
 acknowledgement, and only requests and view changes are signed; a view change may be shown to others
 by the MAC meant for them; replicas ask for messages that they miss; state transfer sends whole
 states; tentative execution and read-only operations, both off by default, work for the built-in
-service only.
+service only; the agreed clock, which is also off by default, differs as `clock` says.
 """
 
 from __future__ import annotations

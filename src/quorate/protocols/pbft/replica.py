@@ -207,7 +207,7 @@ class Replica(Actor):
         if operation.timestamp <= answer.timestamp:
             if operation.timestamp < answer.timestamp:
                 return ctx.ignore("the client has moved on")
-            return ctx.send(operation.client, Reply(self.view, answer.timestamp, answer.result))
+            return self.reply(ctx, answer)
         if not self.add_pending(ctx, m.sealed):
             return ctx.ignore("already pending")
         if self.leads:
@@ -463,9 +463,14 @@ class Replica(Actor):
         for each in done:
             ctx.output(each)
             if not answered:
-                ctx.send(each.client, Reply(self.view, each.timestamp, each.result))
+                self.reply(ctx, each)
         self.drop_answered(ctx, done)
         self.take_checkpoint(ctx, body)
+
+    def reply(self, ctx: Context, done: Performed) -> None:
+        """Send a result to its client. A replica that has requested a tick takes no replies."""
+        if done.client not in self.group.nodes:
+            ctx.send(done.client, Reply(self.view, done.timestamp, done.result))
 
     def drop_answered(self, ctx: Context, done: tuple[Performed, ...]) -> None:
         """Drop answered requests from the pending ones, and restart the timer if there was

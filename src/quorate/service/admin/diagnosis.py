@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import permutations
+from statistics import median_low
 
 import msgspec
 
@@ -269,12 +270,16 @@ def _clocks(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
     fast = max(answers, key=lambda answer: answer.ahead_s)
     apart_s = fast.ahead_s - slow.ahead_s
     uncertainty_s = fast.uncertainty_s + slow.uncertainty_s
-    if apart_s - uncertainty_s > CLOCK_SKEW_MAX_S and fast.report and slow.report:
+    # The median, because a replica of PBFT may lie about the setting.
+    max_skew_s = median_low(answer.report.max_skew for answer in answers if answer.report)
+    if apart_s - uncertainty_s > (max_skew_s or CLOCK_SKEW_MAX_S) and fast.report and slow.report:
+        why = "schedules and logs depend on correct clocks, but locks do not"
+        if max_skew_s:
+            why = f"a replica whose clock is off by more than {max_skew_s:g} s counts as faulty"
         yield Finding(
             f"the clock of {fast.report.node} is {apart_s:.1f} s ahead of that of "
             f"{slow.report.node}",
-            "run an NTP client (chrony, systemd-timesyncd) on each host: schedules and logs depend "
-            "on correct clocks, but locks do not",
+            f"run an NTP client (chrony, systemd-timesyncd) on each host: {why}",
         )
 
 

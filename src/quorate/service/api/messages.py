@@ -857,6 +857,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         peers: The address of each member for other members.
         version: Its version of Quorate.
         clock: Its time, in seconds since 1970.
+        max_skew: The seconds by which the clocks of replicas may differ; 0 unless leases need that.
         disk_free: Free bytes for its data, or 0 if it refuses large writes for lack of space.
         clients: How many clients are connected.
         clients_max: How many may be.
@@ -889,6 +890,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     peers: dict[str, str] = {}
     version: str = ""
     clock: float = 0.0
+    max_skew: float = 0.0
     disk_free: int = 0
     clients: int = 0
     clients_max: int = 0

@@ -207,6 +207,7 @@ class Server:
             peers=self.backend.peers(),
             version=__version__,
             clock=time.time(),
+            max_skew=self.config.clocks.max_skew if self.config.protocol == "pbft" else 0.0,
             disk_free=0 if self.node.disk_is_full else free_bytes(Path(self.config.directory)),
             clients=len(self.connections),
             clients_max=self.connections.limit,

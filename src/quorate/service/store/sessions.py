@@ -61,6 +61,11 @@ class Sessions:
         for id, number, result in details:
             self._keep_details(id, number, result)
 
+    @property
+    def is_full(self) -> bool:
+        """Whether new sessions replace idle ones."""
+        return len(self._sessions) >= SESSIONS_MAX
+
     def execute_once(
         self, batch: Write, owner: str, now_ms: int, execute: Callable[[Command], Result]
     ) -> list[Result]:
@@ -135,7 +140,7 @@ class Sessions:
 
     def _make_room(self, now_ms: int) -> None:
         """Drop the least recently used session if a new one needs its place. Raises Overloaded."""
-        if len(self._sessions) < SESSIONS_MAX:
+        if not self.is_full:
             return
         oldest = next(iter(self._sessions))
         if self._sessions[oldest].used_ms + IDLE_MS > now_ms:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import sys
 from collections.abc import Callable, Mapping
 from functools import partial
@@ -79,9 +80,11 @@ class ServiceHandle:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
         resolve_credentials(where)  # raises now if their file cannot be read
         self._pin = ClusterPin(where, cluster.cluster if cluster else "")
+        self._liars_max = 0
         if cluster is not None and cluster.protocol == "pbft":
             from quorate.service.client.rpc.pbft import link  # slow to import: it runs the protocol
 
+            self._liars_max = (len(cluster.replicas) - 1) // 3
             link.check_usable(cluster)
             self.new_connector = partial(link.PbftConnector, cluster)
         else:
@@ -276,8 +279,17 @@ class ServiceHandle:
         return [each for each in (*me.read, *named) if each.startswith(prefix)]
 
     async def replica_clocks(self, timeout: float) -> list[float]:
-        """The time of day on each replica that answers, in seconds since 1970."""
+        """The time of day on each replica that answers, in seconds since 1970. Where replicas may
+        lie, each reading is within the range of the correct ones, or there is none."""
         reports = await collect_reports(
             self._endpoints, timeout, credentials=self._pin.credentials()
         )
-        return [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
+        clocks = [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
+        return _without_extremes(clocks, self._liars_max)
+
+
+def _without_extremes(readings: list[float], count: int) -> list[float]:
+    """The readings, with the `count` lowest and highest moved to the nearest of the others."""
+    ordered = sorted(filter(math.isfinite, readings))
+    inner = ordered[count : len(ordered) - count]
+    return inner[:1] * count + inner + inner[-1:] * count

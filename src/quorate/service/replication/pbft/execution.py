@@ -15,15 +15,18 @@ from quorate.protocols.pbft.messages import Ordered
 from quorate.protocols.pbft.state import Operation, Stamp, digest
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import (
+    Code,
     Compacted,
     InvalidArgument,
     Overloaded,
     RequestFailed,
     Unsupported,
+    error_for,
 )
 from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft_credentials import Requests
 from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
+from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
 
 ANSWER_BYTES_MAX = 1 << 20
@@ -90,6 +93,15 @@ class Executor:
             answers.append(msgspec.Raw(answer))
         return encode_body(answers)
 
+    def may_be_replayed(self, write: messages.Write) -> bool:
+        """Whether a write is so old, by its client's clock, that its session may have been dropped.
+
+        A faulty primary can order an old request again, and only the session recognizes it. For the
+        same reason, closed sessions are never purged here.
+        """
+        is_old = 0 < write.expires_ms < self.machine.now_ms - IDLE_MS // 2
+        return is_old and self.machine.sessions.is_full
+
     def admit_watch(self, client: NodeId, watch: messages.Watch) -> None:
         """Raise RequestFailed unless a client may have this watch, in the store as it is now."""
         messages.validate_bound(max(len(watch.start), len(watch.end)))
@@ -139,6 +151,8 @@ class Executor:
         for command in write.commands:
             if isinstance(command, messages.SetLimits):
                 raise Unsupported("the limits of a PBFT cluster are fixed")
+        if self.may_be_replayed(write):
+            raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")
         results = self.machine.write(write, client, budget)
         return messages.Written(write.session, write.first, results)
 

@@ -101,6 +101,7 @@ class QuorumLink:
         enough = len(self._group.nodes) - self._group.strong.faults
         while len(self._node.transport.linked) < enough:
             await asyncio.sleep(POLL_S)
+        self._read_clock()
         self._abort_if_idle(last_seen=None)
 
     async def stop(self) -> None:
@@ -132,6 +133,11 @@ class QuorumLink:
         self.watches.stop()
         self._node.transport.abort()
         self.lost.set()
+
+    def _read_clock(self) -> None:
+        """Let writes expire by the time of day, which is the agreed clock of the replicas."""
+        self.hello = messages.Hello(now_ms=int(1000 * time.time()))
+        self.hello_at = asyncio.get_running_loop().time()
 
     def _abort_if_idle(self, last_seen: int | None) -> None:
         """Disconnect if the link was not used since the last check; otherwise check again."""
