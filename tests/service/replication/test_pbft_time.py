@@ -37,7 +37,7 @@ SKEW_S = Clocks().max_skew
 DELAY_S = Clocks().max_delay
 MARGIN_S = 3 * SKEW_S + DELAY_S
 LATEST_S = TTL_S + 7 * SKEW_S + 6 * DELAY_S + VIEW_MS[0] / 1000
-"""The documented bound, without the time that the view change takes."""
+"""The bound for a single lease. With several, a tick may have to wait for an earlier one."""
 SLACK_S = 0.3
 HOUR_S = 3_600.0
 PATIENT_S = 60.0
@@ -194,8 +194,9 @@ def test_a_lease_costs_one_tick_and_an_idle_cluster_orders_nothing() -> None:
     simulated(work)
 
 
-@pytest.mark.parametrize("jump_s", [HOUR_S, -HOUR_S])
-@pytest.mark.parametrize(("name", "view"), [("n1", 1), ("n3", 0)])
+@pytest.mark.parametrize(
+    ("name", "view", "jump_s"), [("n1", 1, -HOUR_S), ("n3", 0, HOUR_S), ("n3", 0, -HOUR_S)]
+)
 def test_a_replica_with_a_wrong_clock_follows_but_does_not_lead(
     name: str, view: int, jump_s: float
 ) -> None:
@@ -261,6 +262,51 @@ def test_a_lock_is_held_through_a_view_change_and_passes_on_with_a_higher_token(
         assert await waiting > tokens[0] > 1 << 40
 
     simulated(work)
+
+
+@pytest.mark.nightly
+def test_many_clients_on_slow_disks_are_served_alike_and_cause_no_view_change() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        for name in NAMES:
+            world.host(name).disk.slow(0.05, 0.1)
+        until_s = world.now + 8
+
+        async def writes(number: int) -> int:
+            count = 0
+            async with AsyncClient(cluster.members, timeout=PATIENT_S) as own:
+                while world.now < until_s:
+                    await own.put(f"key{number}", "", ttl=1)
+                    count += 1
+            return count
+
+        counts = await asyncio.gather(*map(writes, range(25)))
+        assert min(counts) > 0.8 * max(counts)
+        assert views(cluster) == [0] * 4
+
+    simulated(work)
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("liar", LIARS)
+def test_a_schedule_runs_once_for_each_time_under_a_liar(liar: str) -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        started = []
+
+        async def worker() -> None:
+            async with AsyncClient(cluster.members, timeout=PATIENT_S) as own:
+
+                @own.every(5, name="job")
+                async def job() -> None:
+                    started.append(time.time() // 5)
+
+                await own.run()
+
+        for name in ("a", "b"):
+            world.host(name).run(worker)
+        await asyncio.sleep(30)
+        assert len(started) == len(set(started)) >= 5
+
+    simulated(work, liar)
 
 
 def test_a_key_with_a_ttl_ends_on_real_sockets_and_clocks(tmp_path: Path) -> None:

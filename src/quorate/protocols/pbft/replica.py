@@ -315,7 +315,8 @@ class Replica(Actor):
 
     def new_stamp(self, ctx: Context) -> Stamp | None:
         """The stamp for a batch that is proposed now."""
-        return self.group.clock and self.group.clock.stamp(self.now_ms(ctx))
+        clock = self.group.clock
+        return None if clock is None else clock.stamp(self.now_ms(ctx))
 
     def is_timely(self, ctx: Context, m: PrePrepare) -> bool:
         """Return whether the stamp of a batch agrees with this replica's clock."""

@@ -111,6 +111,7 @@ class QuorumLink:
 
     def write(self, message: Any) -> None:
         """Send a message with the next operation."""
+        self._read_clock()
         kind = type(message)
         if kind is messages.Watch:
             self.watches.begin(message)
