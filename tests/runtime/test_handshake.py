@@ -161,7 +161,7 @@ def test_a_listener_says_which_of_two_versions_is_older(
 @pytest.mark.parametrize("open_first", [False, True])
 def test_an_oversized_frame_is_refused_from_its_first_four_bytes(open_first: bool) -> None:
     listener = pair()[1] if open_first else link("b")
-    limit = LIMIT if open_first else 1024
+    limit = LIMIT if open_first else 16384
     with pytest.raises(BadMessage, match=f"more than {limit} bytes"):
         receive(listener, (limit + 1).to_bytes(4))
 

@@ -121,8 +121,8 @@ def rogue(peer: NodeId, cluster: Cluster = CLUSTER) -> Link:
 @pytest.mark.parametrize(
     ("data", "reason"),
     [
-        (b"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "a frame of more than 1024 bytes"),
-        (b"\xff\xff\xff\xff", "a frame of more than 1024 bytes"),
+        (b"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "a frame of more than 16384 bytes"),
+        (b"\xff\xff\xff\xff", "a frame of more than 16384 bytes"),
         (b"\x00\x00\x00\x03abc", "an invalid handshake"),
         (rogue("x").take_reply(), "a node that is not a peer"),
         (

@@ -16,6 +16,8 @@ from typing import Any, cast
 
 REPLICA_NAME = "replica.quorate.invalid"
 """A name in the certificate of each replica that Quorate's own CA has signed."""
+BYZANTINE_REPLICA_NAME = "byzantine.replica.quorate.invalid"
+"""The name instead of it in a Byzantine cluster, so that no client sends a token there."""
 HANDSHAKE_RECORD = 0x16
 """The first byte that a TLS client sends."""
 RECORD_BYTES = 16 << 10
@@ -47,6 +49,15 @@ def certificates_in(pem: str) -> list[bytes]:
 def fingerprint(der: bytes) -> str:
     """Return the fingerprint of a certificate, as it appears in a connection string."""
     return f"sha256:{hashlib.sha256(der).hexdigest()}"
+
+
+def channel_binding(transport: asyncio.BaseTransport) -> bytes:
+    """Return what both ends of one TLS connection share, and no other has; b"" without TLS.
+
+    It is a Finished message, whose MAC covers the whole handshake with both random key shares.
+    """
+    link: ssl.SSLObject | None = transport.get_extra_info("ssl_object")
+    return b"" if link is None else link.get_channel_binding("tls-unique") or b""
 
 
 def describe(error: ssl.SSLError) -> str:

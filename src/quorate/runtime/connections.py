@@ -11,11 +11,13 @@ import random
 import socket
 from collections import Counter
 from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple, cast
 
 import msgspec
 
 from quorate._util.net import Address, connect_tcp
+from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.event_loop import listen
@@ -56,6 +58,8 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
         silence_ms: Milliseconds that a peer may leave data unacknowledged.
         guests: The most connected nodes that are not peers, such as clients.
         guest_bytes: The size of the largest frame from a guest.
+        stranger_frames_per_s: How many frames are taken from all guests together that the host does
+            not know. A large frame counts once for each 64 KiB.
     """
 
     frame_bytes: int = 64 << 20
@@ -68,6 +72,7 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
     silence_ms: int = 3_000
     guests: int = 0
     guest_bytes: int = 4 << 20
+    stranger_frames_per_s: float = 20.0
 
 
 class Callbacks(NamedTuple):
@@ -160,6 +165,10 @@ class ConnectionPool:
             task.cancel()
         if self._server is not None:
             self._server.close()
+        self.disconnect_all()
+
+    def disconnect_all(self) -> None:
+        """Close all connections at once. Those that were dialled are dialled again."""
         for connection in list(self._all):
             connection.abort()
 
@@ -246,6 +255,7 @@ class Connection(asyncio.Protocol):
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         limits = self._pool.limits
         self._socket = cast("asyncio.Transport", transport)  # uvloop's only has the methods
+        self._link.channel_binding = partial(channel_binding, transport)
         self._handshake_timeout = asyncio.get_running_loop().call_later(
             limits.handshake_s, self._refuse, "a connection not authenticated in time"
         )

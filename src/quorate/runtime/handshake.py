@@ -1,7 +1,7 @@
 """One authenticated connection between two nodes, without I/O: it turns bytes into frames.
 
-    dialer   → hello    version, cluster, dialer, listener, nonce
-    listener → welcome  nonce, proof that it knows the secret
+    dialer   → hello    version, cluster, dialer, listener, nonce, announcement
+    listener → welcome  nonce, proof that it knows the secret, announcement
     dialer   → confirm  proof that it knows the secret, too
     both     → frames   length 4 | MAC 16 | body
 
@@ -9,6 +9,9 @@ Every proof and key is a BLAKE2b hash of the whole hello and both nonces, keyed 
 the two nodes share, with a different label for each purpose. Each direction has its own key, and
 each MAC covers the number of the frame. If a frame was changed, repeated, left out, reflected or
 taken from another connection, it does not verify, and the connection ends. Nothing is encrypted.
+
+Nodes with keys may lie, so their proofs also cover both announcements (see `Keys`) and the TLS
+connection below: a node with a valid certificate cannot read along between two others.
 """
 
 from __future__ import annotations
@@ -18,7 +21,7 @@ import hashlib
 import hmac
 import secrets
 import struct
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 import msgspec
 
@@ -28,7 +31,7 @@ from quorate.kernel import NodeId
 from quorate.runtime.keys import Keys, key_in
 
 VERSION = 1
-HANDSHAKE_BYTES_MAX = 1024
+HANDSHAKE_BYTES_MAX = 16 << 10
 SECRET_BYTES_MIN = 16
 MAC_BYTES = 16
 
@@ -71,11 +74,13 @@ class _Hello(msgspec.Struct, frozen=True, array_like=True):
     dialer: NodeId
     listener: NodeId
     nonce: bytes
+    announcement: bytes = b""
 
 
 class _Welcome(msgspec.Struct, frozen=True, array_like=True):
     nonce: bytes
     proof: bytes
+    announcement: bytes = b""
 
 
 class _Confirm(msgspec.Struct, frozen=True, array_like=True):
@@ -98,6 +103,9 @@ class Link:
 
     After iterating over `receive`, send the result of `take_reply`. After a BadMessage, close the
     connection.
+
+    Attributes:
+        channel_binding: Returns what identifies the TLS connection below, if there is one.
     """
 
     def __init__(
@@ -112,6 +120,7 @@ class Link:
     ) -> None:
         self.me = me
         self.peer = dial or ""
+        self.channel_binding: Callable[[], bytes] = bytes
         self._peers = peers
         self._cluster = cluster
         self.frame_bytes_max = frame_bytes_max
@@ -126,7 +135,9 @@ class Link:
         self._sent = 0
         self._received = 0
         if dial:
-            hello = _Hello(VERSION, cluster.id, me, dial, secrets.token_bytes(32))
+            hello = _Hello(
+                VERSION, cluster.id, me, dial, secrets.token_bytes(32), self._announcement
+            )
             self._hello = msgspec.msgpack.encode(hello)
             self._queue_reply(self._hello)
             self._stage = _Stage.WELCOME
@@ -135,6 +146,10 @@ class Link:
     def open(self) -> bool:
         """Whether both ends have proved that they know the secret."""
         return self._stage is _Stage.OPEN
+
+    @property
+    def _announcement(self) -> bytes:
+        return b"" if self._cluster.keys is None else self._cluster.keys.announcement
 
     def take_reply(self) -> bytes:
         """The bytes to send for the handshake, if any."""
@@ -229,14 +244,16 @@ class Link:
                 raise BadMessage("a node that is not a peer")
             self.frame_bytes_max = self._guest_bytes_max
         self.peer = hello.dialer
+        self._hear(hello.announcement)
         nonce = secrets.token_bytes(32)
-        self._transcript = frame + nonce
-        self._hello = b""
-        self._queue_reply(msgspec.msgpack.encode(_Welcome(nonce, self._derive(b"listener"))))
+        self._set_transcript(frame, nonce, self._announcement)
+        welcome = _Welcome(nonce, self._derive(b"listener"), self._announcement)
+        self._queue_reply(msgspec.msgpack.encode(welcome))
         self._stage = _Stage.CONFIRM
 
     def _on_welcome(self, welcome: _Welcome) -> None:
-        self._transcript = self._hello + welcome.nonce
+        self._hear(welcome.announcement)
+        self._set_transcript(self._hello, welcome.nonce, welcome.announcement)
         if not hmac.compare_digest(welcome.proof, self._derive(b"listener")):
             raise BadMessage("a node with another secret")
         self._queue_reply(msgspec.msgpack.encode(_Confirm(self._derive(b"dialer"))))
@@ -246,6 +263,16 @@ class Link:
         if not hmac.compare_digest(confirm.proof, self._derive(b"dialer")):
             raise BadMessage("a node with another secret")
         self._start(b"to dialer", b"to listener")
+
+    def _hear(self, announcement: bytes) -> None:
+        if self._cluster.keys is not None:
+            self._cluster.keys.on_announcement(announcement)
+
+    def _set_transcript(self, hello: bytes, nonce: bytes, announcement: bytes) -> None:
+        self._transcript = hello + nonce
+        if self._cluster.keys is not None:
+            parts = hello, nonce, announcement, self.channel_binding()
+            self._transcript = msgspec.msgpack.encode(parts)
 
     def _start(self, outgoing: bytes, incoming: bytes) -> None:
         self._outgoing = _mac(self._derive(outgoing))

@@ -4,7 +4,8 @@ A node signs with Ed25519. It shares a secret with each other node, by X25519 ke
 same keys, so no secrets for pairs have to be distributed. One key can be used for both: see
 Thormarker, On Using the Same Key Pair for Ed25519 and an X25519 Based KEM, 2021.
 
-A node whose name is its public key, such as a client, needs no entry in a list of nodes.
+A node whose name is its public key, such as a client, needs no entry in a list of nodes. A dot may
+follow the key, and then a suffix to which the host gives a meaning.
 
 `cryptography` is imported only when there are keys, because other clusters do not need it.
 """
@@ -13,12 +14,13 @@ from __future__ import annotations
 
 import functools
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 
 KEY_BYTES = 32
+NAME_LENGTH_MAX = 256
 CACHED_SECRETS_MAX = 4096
 _PRIME = 2**255 - 19
 
@@ -32,11 +34,12 @@ def public_of(private: bytes) -> bytes:
 
 def key_in(name: NodeId) -> bytes:
     """The public key in a node's name; b"" if the name is not a key."""
+    digits = name.partition(".")[0] if len(name) <= NAME_LENGTH_MAX else ""
     try:
-        key = bytes.fromhex(name)
+        key = bytes.fromhex(digits)
     except ValueError:
         return b""
-    return key if key.hex() == name and len(key) == KEY_BYTES else b""
+    return key if key.hex() == digits and len(key) == KEY_BYTES else b""
 
 
 class Keys:
@@ -45,6 +48,10 @@ class Keys:
     Args:
         private: The node's private Ed25519 key: 32 random bytes.
         public: The public key of each other node, except those whose name is their key in hex.
+
+    Attributes:
+        announcement: Bytes that this node shows in each handshake, such as news of other keys.
+        on_announcement: Called with those of the other node, before it is authenticated.
 
     Raises:
         UsageError: If a key does not have 32 bytes.
@@ -62,6 +69,17 @@ class Keys:
         scalar = hashlib.sha512(private).digest()[:KEY_BYTES]
         self._exchange_key = X25519PrivateKey.from_private_bytes(scalar)
         self.shared_with = functools.lru_cache(CACHED_SECRETS_MAX)(self._shared_secret)
+        self.announcement = b""
+        self.on_announcement: Callable[[bytes], None] = lambda _: None
+
+    def set_public(self, public: Mapping[NodeId, bytes]) -> None:
+        """Replace the keys of the other nodes. Connections that are open are not affected.
+
+        Args:
+            public: The public key of each.
+        """
+        self._public = dict(public)
+        self.shared_with.cache_clear()
 
     def sign(self, body: bytes) -> bytes:
         """Sign some bytes with this node's key.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import time
 from collections import Counter
 from collections.abc import Callable, Mapping
 
@@ -17,6 +18,12 @@ from quorate.runtime.send_queue import HEAD_BYTES, SendQueue
 from quorate.runtime.signing import Authenticator, carries_proofs
 
 _log = logging.getLogger(__name__)
+
+STRANGER_FRAME_BYTES = 64 << 10
+STRANGER_MESSAGES_MAX = 4
+"""How many messages in a frame of a stranger are read."""
+STRANGER_BURST_S = 1.0
+"""Strangers may use their share of this much time at once."""
 
 
 class Transport:
@@ -41,6 +48,8 @@ class Transport:
         peers: The names of the peers.
         counts: Messages and frames in both directions, lost messages, and rejections by reason.
         sent: The number of messages sent, by type.
+        is_stranger: Says whether the host does not know a guest. Such guests share a small number
+            of frames per second, and give way to others when there are too many guests.
 
     Raises:
         UsageError: If the messages need an authenticator and there is none.
@@ -68,6 +77,8 @@ class Transport:
         self.peers = frozenset(peers) - {me}
         self.counts: Counter[str] = Counter()
         self.sent: Counter[str] = Counter()
+        self.is_stranger: Callable[[NodeId], bool] = lambda _: False
+        self._strangers_served_until = 0.0
         self._addresses = dict(peers)
         self._receive = receive
         self._queues = {peer: SendQueue() for peer in sorted(self.peers)}
@@ -122,6 +133,10 @@ class Transport:
     def abort(self) -> None:
         """Stop at once: nothing more is sent or received."""
         self._pool.abort()
+
+    def reconnect(self) -> None:
+        """Close all connections, so that each node has to prove anew who it is."""
+        self._pool.disconnect_all()
 
     def set_peers(self, peers: Mapping[NodeId, Address]) -> None:
         """Replace the peers. Connections to those whose address is the same stay open.
@@ -217,7 +232,7 @@ class Transport:
 
     def _admit(self, peer: NodeId) -> bool:
         queue = self._queues.setdefault(peer, SendQueue())
-        if len(self._queues) > len(self.peers) + self.limits.guests:
+        if len(self._queues) > len(self.peers) + self.limits.guests and not self._evict_for(peer):
             del self._queues[peer]
             self.reject("a guest beyond the limit")
             return False
@@ -225,8 +240,31 @@ class Transport:
         self.counts["links opened"] += 1
         return True
 
+    def _evict_for(self, guest: NodeId) -> bool:
+        """Disconnect the oldest stranger to make room for a known guest, if that is possible."""
+        if self.is_stranger(guest):
+            return False
+        guests = (each for each in self._queues if each not in self.peers)
+        stranger = next(filter(self.is_stranger, guests), None)
+        if stranger is not None:
+            self._remove(stranger)
+        return stranger is not None
+
+    def _may_hear_stranger(self, size: int) -> bool:
+        now = time.monotonic()
+        if self._strangers_served_until > now + STRANGER_BURST_S:
+            return False
+        cost_s = (1 + size // STRANGER_FRAME_BYTES) / self.limits.stranger_frames_per_s
+        self._strangers_served_until = max(self._strangers_served_until, now) + cost_s
+        return True
+
     def _on_frame(self, peer: NodeId, body: memoryview) -> None:
+        is_stranger = peer not in self.peers and self.is_stranger(peer)
+        if is_stranger and not self._may_hear_stranger(len(body)):
+            return self.reject("a frame beyond the limit for strangers")
         envelopes = self._codec.decode(body)
+        if is_stranger:
+            del envelopes[STRANGER_MESSAGES_MAX:]
         self.counts["frames received"] += 1
         self.counts["messages received"] += len(envelopes)
         self._receive(peer, self._codec.verified(envelopes))

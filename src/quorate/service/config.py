@@ -32,7 +32,8 @@ client = "127.0.0.1:7001"          # for clients
 
 With protocol = "pbft", no single replica has to be trusted. Each then has a `secret` of its own, a
 private key of 64 hexadecimal digits, and its public key is the `key` under [replicas.…]. Clients
-connect to `peer`. With `signed = true`, messages have signatures instead of MACs.
+connect to `peer`. With `signed = true`, messages have signatures instead of MACs. The
+`operator` has signed the fields of `Members`; see `api.roster`.
 
 The `cluster.toml` of a cluster has only the fields of `Members`, and so no secret.
 
@@ -70,6 +71,8 @@ DEFAULT_FOLDER = "./.quorate"
 CLUSTER_FILE = "cluster.toml"
 CONNECTION_FILE = "connection"
 """The file beside CLUSTER_FILE that has root's connection string."""
+OPERATOR_KEY_FILE = "operator.key"
+"""The file beside CLUSTER_FILE with the key that signs it. No replica may have this file."""
 ALL_INTERFACES = "*"
 SECRET_MIN = 16
 KEY_BYTES = 32
@@ -215,15 +218,22 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
     signed: bool = False
     insecure: bool = False
     clocks: Clocks = Clocks()
+    operator: str = ""
+    epoch: int = 0
+    signature: str = ""
     replicas: dict[str, Replica]
 
     def clients(self) -> dict[str, str]:
         """The address of each replica for clients."""
         return {node: replica.client for node, replica in sorted(self.replicas.items())}
 
+    def public(self) -> Members:
+        """These fields alone, even if this is the configuration of a replica."""
+        return Members(**{name: getattr(self, name) for name in Members.__struct_fields__})
+
     def of(self, node: str, secret: str) -> Config:
         """The configuration of one replica, which keeps its data next to the file."""
-        public = {name: getattr(self, name) for name in Members.__struct_fields__}
+        public = msgspec.structs.asdict(self.public())
         return Config(node=node, secret=secret, directory=node, **public)
 
     def keys(self) -> dict[str, bytes]:
@@ -366,8 +376,8 @@ def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
     source = path or "the environment"
     if config.node not in config.replicas:
         raise UsageError(f"{source}: node {config.node!r} is not among the replicas")
-    if config.protocol == "pbft" and config.auth is not None:  # its clients bypass the handler
-        raise UsageError(f"{source}: pbft has no users yet: remove the table [auth]")
+    if config.protocol == "pbft" and config.auth is not None and not config.operator:
+        raise UsageError(f"{source}: [auth] needs `operator`: make the cluster with `quorate init`")
     if config.protocol == "pbft" and config.timing != Timing():
         raise UsageError(f"{source}: pbft has no heartbeats: remove the table [timing]")
     if config.protocol == "pbft" and config.etcd is not None:
@@ -423,18 +433,19 @@ def _check_key(source: Path | str, what: str, text: str) -> None:
 
 def save_config(members: Members, path: Path) -> None:
     """Write a configuration as `write_file` does. Only its owner can read it. Raises OSError."""
-    fields = _without_defaults(members) | {"protocol": members.protocol}
+    fields = without_defaults(members) | {"protocol": members.protocol}
     fields["replicas"] = dict(sorted(fields.pop("replicas").items()))  # last, being the longest
     write_file(path, "".join(f"{line}\n" for line in _toml(fields, ())).encode())
 
 
-def _without_defaults(value: Any) -> Any:
+def without_defaults(value: Any) -> Any:
+    """A configuration as nested dicts, without the fields that have their default."""
     if isinstance(value, dict):
-        return {name: _without_defaults(each) for name, each in value.items()}
+        return {name: without_defaults(each) for name, each in value.items()}
     if not isinstance(value, msgspec.Struct):
         return value
     return {
-        field.encode_name: _without_defaults(each)
+        field.encode_name: without_defaults(each)
         for field in msgspec.structs.fields(value)
         if (each := getattr(value, field.name)) != field.default and each is not None
     }

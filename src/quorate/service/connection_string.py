@@ -2,7 +2,8 @@
 
     quorate://TOKEN@host1:7001,host2:7001/CLUSTER?ca=sha256:FINGERPRINT
 
-Each part but the hosts may be left out.
+Each part but the hosts may be left out. The string for a Byzantine cluster also has
+`operator=EPOCH:KEY`.
 """
 
 from __future__ import annotations
@@ -18,12 +19,17 @@ from quorate.service.config import client_address, redact
 
 SCHEME = "quorate://"
 FILE_OPTIONS = "ca_file", "cert", "key"
+NO_CLIENT_CERTIFICATES = (
+    "a Byzantine cluster takes no client certificates, because the replica that has seen one "
+    "cannot prove that to the others: use a token"
+)
 
 _PARTS = re.compile(
     rf"(?:{SCHEME}(?:(?P<token>[^@/?]*)@)?)?(?P<hosts>[^@/?]+)(?:/(?P<cluster>[^@/?]*))?"
     r"(?:\?(?P<options>.*))?"
 )
 _FINGERPRINT = re.compile(r"sha256:[0-9a-f]{64}")
+_OPERATOR = re.compile(r"([0-9]{1,18}):([0-9a-f]{64})")
 
 
 class Credentials(msgspec.Struct, frozen=True, kw_only=True):
@@ -36,6 +42,9 @@ class Credentials(msgspec.Struct, frozen=True, kw_only=True):
         cert: A PEM file with a client certificate, which names the user.
         key: The file with its key, unless that is in `cert`.
         insecure: Whether other hosts may be reached without TLS.
+        operator: For a Byzantine cluster, the public key that signs its roster. The token is then
+            never sent.
+        epoch: The earliest roster that is accepted.
     """
 
     token: str = ""
@@ -44,6 +53,8 @@ class Credentials(msgspec.Struct, frozen=True, kw_only=True):
     cert: str = ""
     key: str = ""
     insecure: bool = False
+    operator: str = ""
+    epoch: int = 0
 
     @property
     def uses_tls(self) -> bool:
@@ -91,6 +102,8 @@ class ConnectionString(msgspec.Struct, frozen=True):
         options = [f"ca={each}" for each in credentials.ca]
         files = {name: getattr(credentials, name) for name in FILE_OPTIONS}
         options += [f"{name}={quote(file)}" for name, file in files.items() if file]
+        if credentials.operator:
+            options.append(f"operator={credentials.epoch}:{credentials.operator}")
         if credentials.insecure:
             options.append("insecure")
         token = f"{quote(credentials.token, safe='')}@" if credentials.token else ""
@@ -109,20 +122,28 @@ def _credentials(token: str, query: str) -> Credentials:
     pins = []
     files = {}
     insecure = False
+    operator = ""
+    epoch = 0
     for name, value in parse_qsl(query, keep_blank_values=True):
         if name == "ca" and _FINGERPRINT.fullmatch(value):
             pins.append(value)
         elif name in FILE_OPTIONS and value and "\0" not in value:
             files[name] = os.path.abspath(os.path.expanduser(value))
+        elif name == "operator" and (match := _OPERATOR.fullmatch(value)):
+            epoch, operator = int(match[1]), match[2]
         elif name == "insecure" and value in ("", "1", "true"):
             insecure = True
         else:
             raise UsageError(
                 f"the connection string has an invalid option {redact(name)!r}; there are "
-                "ca=sha256:… with 64 hexadecimal digits, ca_file=FILE, cert=FILE, key=FILE and "
-                "insecure"
+                "ca=sha256:… with 64 hexadecimal digits, ca_file=FILE, cert=FILE, key=FILE, "
+                "operator=EPOCH:KEY and insecure"
             )
-    credentials = Credentials(token=token, ca=tuple(pins), insecure=insecure, **files)
+    credentials = Credentials(
+        token=token, ca=tuple(pins), insecure=insecure, operator=operator, epoch=epoch, **files
+    )
+    if operator and credentials.cert:
+        raise UsageError(NO_CLIENT_CERTIFICATES)
     if bool(pins) + bool(credentials.ca_file) + insecure > 1:
         raise UsageError("a connection string takes only one of ca, ca_file and insecure")
     if (credentials.cert or credentials.key) and not (credentials.cert and credentials.uses_tls):

@@ -133,4 +133,11 @@ def resolve_credentials(where: Where) -> Credentials:
     if connection is not None:
         return connection.credentials
     cluster = find_cluster(found)
+    if cluster and cluster.operator:
+        beside = find_connection_string(os.path.join(os.path.dirname(str(found)), CONNECTION_FILE))
+        if beside is not None and beside.credentials.operator == cluster.operator:
+            return beside.credentials
+        return Credentials(
+            insecure=cluster.insecure, operator=cluster.operator, epoch=cluster.epoch
+        )
     return Credentials(insecure=True) if cluster and cluster.insecure else NO_CREDENTIALS

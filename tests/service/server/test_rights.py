@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 from quorate import Code, Identity, PermissionDenied, Role, User
 from quorate.service.api import messages as m
 from quorate.service.api.tokens import token_id
-from quorate.service.server import rights
 from quorate.service.server.auth import ANONYMOUS, Principal
+from quorate.service.store import rights
 from service.secured import ROOT, SecuredReplica
 
 ROLES: dict[str, dict[str, Any]] = {

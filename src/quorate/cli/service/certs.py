@@ -13,8 +13,9 @@ from quorate._util.files import write_file
 from quorate.cli.service.init import DEFAULT_DIRECTORY
 from quorate.errors import UsageError
 from quorate.service.admin.provisioning import checked_name, hosts_of
+from quorate.service.api.errors import Unsupported
 from quorate.service.config import CLUSTER_FILE, load_config, load_members
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials
 
 Directory = Annotated[Path, typer.Option("--dir", help="The directory that `quorate init` wrote.")]
 Days = Annotated[int, typer.Option(min=1, max=3650, help="How many days it is valid.")]
@@ -42,7 +43,10 @@ def renew_command(
     for config in configs:
         file = files[config.node] = directory / f"{checked_name(config.node)}.pem"
         hosts = hosts_of(config)
-        _write(file, authority.issue_replica(config.node, hosts, lifetime=timedelta(days)))
+        pem = authority.issue_replica(
+            config.node, hosts, lifetime=timedelta(days), byzantine=config.protocol == "pbft"
+        )
+        _write(file, pem)
         if not json:
             print(f"{file} is valid for {days} days: copy it to {hosts[0]}")
     if json:
@@ -64,6 +68,8 @@ def issue_command(
 
     authority = Authority.load(directory)
     members = load_members(directory / CLUSTER_FILE)
+    if members.protocol == "pbft":
+        raise Unsupported(NO_CLIENT_CERTIFICATES)
     _write(file, authority.issue_client(user, lifetime=timedelta(days)))
     credentials = Credentials(ca=(authority.fingerprint,), cert=str(file))
     connection = ConnectionString(tuple(members.clients().values()), members.cluster, credentials)

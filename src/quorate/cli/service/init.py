@@ -10,7 +10,13 @@ import typer
 
 from quorate._util import terminal
 from quorate.service.admin.provisioning import init_cluster
-from quorate.service.config import CLUSTER_FILE, CONNECTION_FILE, load_members
+from quorate.service.config import (
+    CLUSTER_FILE,
+    CONNECTION_FILE,
+    OPERATOR_KEY_FILE,
+    Protocol,
+    load_members,
+)
 from quorate.service.connection_string import ConnectionString
 from quorate.service.location import split_endpoints
 
@@ -31,6 +37,9 @@ def init_command(
     name: Annotated[
         str, typer.Option(help="The name of the cluster.", show_default="a random one")
     ] = "",
+    protocol: Annotated[
+        Protocol, typer.Option(help="With pbft, one replica in four may lie.")
+    ] = "multi_paxos",
     insecure: Insecure = False,
     etcd: Etcd = False,
     json: terminal.Json = False,
@@ -39,10 +48,15 @@ def init_command(
 
     Replicas listen on port 7001 for clients, on 7101 for each other, and on 7201 for metrics and
     probes. With HOST:PORT, these are PORT, PORT + 100 and PORT + 200. They are named n1, n2, and so
-    on, unless you write NAME=HOST.
+    on, unless you write NAME=HOST. With pbft, clients use both 7001 and 7101.
     """
     connection = init_cluster(
-        directory, split_endpoints(" ".join(hosts)), name=name, insecure=insecure, etcd=etcd
+        directory,
+        split_endpoints(" ".join(hosts)),
+        name=name,
+        insecure=insecure,
+        etcd=etcd,
+        protocol=protocol,
     )
     if json:
         replicas = load_members(directory / CLUSTER_FILE).clients()
@@ -66,3 +80,5 @@ def print_next_steps(directory: Path, connection: ConnectionString) -> None:
     if is_secure:
         print(f"This is root's credential, and is also in {directory / CONNECTION_FILE}.")
         print(f"Keep {directory} private: its ca.key issues and renews certificates.")
+    if connection.credentials.operator:
+        print(f"Keep it off the replicas' hosts: its {OPERATOR_KEY_FILE} replaces their keys.")

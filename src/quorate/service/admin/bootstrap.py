@@ -15,13 +15,11 @@ from msgspec.structs import replace
 
 from quorate._util.files import check_links
 from quorate.errors import UsageError
-from quorate.kernel import NodeId
-from quorate.service.admin.provisioning import save_cluster, with_http
+from quorate.service.admin.provisioning import save_cluster, with_etcd, with_http, with_keys
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
     DEFAULT_PORT,
     ETCD_PORT_OFFSET,
-    KEY_BYTES,
     PEER_PORT_OFFSET,
     Config,
     Etcd,
@@ -149,16 +147,11 @@ def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
         )
     if settings.signed and settings.protocol != "pbft":
         raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
-    if settings.secure and settings.protocol == "pbft":
-        raise UsageError("pbft does not support TLS yet")
-    if settings.etcd and settings.protocol == "pbft":
-        raise UsageError("pbft does not serve etcd's API")
-    members, secret_of = _new_cluster(settings)
-    initial_state(members.of("n1", secret_of["n1"]))  # raises if the cluster is impossible
-    files = {node: directory / f"{node}.toml" for node in secret_of}
-    configs = [members.of(node, secret) for node, secret in secret_of.items()]
+    members, configs, operator_key = with_keys(_new_cluster(settings))
+    initial_state(configs[0])  # raises if the cluster is impossible
+    files = {node: directory / f"{node}.toml" for node in members.replicas}
     if settings.etcd:
-        configs = [replace(config, etcd=Etcd()) for config in configs]
+        configs = list(map(with_etcd, configs))
     if http and settings.port == 0:
         taken = {address(at)[1] for it in members.replicas.values() for at in (it.peer, it.client)}
         taken |= {port + ETCD_PORT_OFFSET for port in taken}
@@ -166,7 +159,7 @@ def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
     elif http:
         configs = list(map(with_http, configs))
     try:
-        save_cluster(directory, members, configs, secure=settings.secure)
+        save_cluster(directory, members, configs, secure=settings.secure, operator_key=operator_key)
     except OSError as error:
         for file in files.values():  # some of them alone would look like a whole cluster
             file.unlink(missing_ok=True)
@@ -190,30 +183,21 @@ def _is_valid(file: Path) -> bool:
     return True
 
 
-def _new_cluster(settings: _Settings) -> tuple[Members, dict[NodeId, str]]:
-    """Return the public configuration of a new cluster, and the secret of each replica."""
+def _new_cluster(settings: _Settings) -> Members:
+    """Return the public configuration of a new cluster, as yet without keys."""
     is_pbft = settings.protocol == "pbft"
     count = settings.nodes or (4 if is_pbft else 3)
     nodes = [f"n{number}" for number in range(1, count + 1)]
-    if is_pbft:
-        from quorate.runtime.keys import public_of  # needs the extra "byzantine"
-
-        secret_of = {node: secrets.token_hex(KEY_BYTES) for node in nodes}
-        key_of = {node: public_of(bytes.fromhex(secret_of[node])).hex() for node in nodes}
-    else:
-        secret_of = dict.fromkeys(nodes, secrets.token_hex(KEY_BYTES))
-        key_of = dict.fromkeys(nodes, "")
     replicas = {
-        node: Replica(f"{HOST}:{peer}", f"{HOST}:{client}", key_of[node])
+        node: Replica(f"{HOST}:{peer}", f"{HOST}:{client}")
         for node, (peer, client) in zip(nodes, _choose_ports(count, settings.port), strict=True)
     }
-    members = Members(
+    return Members(
         cluster=NAME_PREFIX + secrets.token_hex(4),
         protocol=settings.protocol or "multi_paxos",
         signed=settings.signed,
         replicas=replicas,
     )
-    return members, secret_of
 
 
 def _choose_ports(count: int, first: int | None) -> list[tuple[int, int]]:

@@ -77,10 +77,16 @@ class Authority:
         return tls.fingerprint(self._certificate.public_bytes(serialization.Encoding.DER))
 
     def issue_replica(
-        self, node: str, hosts: Iterable[str], *, lifetime: timedelta = LIFETIME
+        self,
+        node: str,
+        hosts: Iterable[str],
+        *,
+        lifetime: timedelta = LIFETIME,
+        byzantine: bool = False,
     ) -> bytes:
         """Issue the file of a replica, which both listens and dials. Raises UsageError."""
-        names = map(_alternative_name, dict.fromkeys((*hosts, *LOOPBACK, tls.REPLICA_NAME)))
+        kind = tls.BYZANTINE_REPLICA_NAME if byzantine else tls.REPLICA_NAME
+        names = map(_alternative_name, dict.fromkeys((*hosts, *LOOPBACK, kind)))
         usages = [ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH]
         # No common name, because that would name a user.
         subject = x509.Name([x509.NameAttribute(NameOID.ORGANIZATIONAL_UNIT_NAME, node)])

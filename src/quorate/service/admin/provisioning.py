@@ -6,12 +6,15 @@ import re
 import secrets
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
 from quorate._util.files import check_links, write_file
 from quorate.errors import UsageError
+from quorate.service.api.errors import Unsupported
+from quorate.service.api.roster import new_private_key, signed_by
+from quorate.service.api.signatures import public_key
 from quorate.service.api.tokens import hash_token, new_token
 from quorate.service.config import (
     ALL_INTERFACES,
@@ -19,12 +22,14 @@ from quorate.service.config import (
     CONNECTION_FILE,
     HTTP_PORT_OFFSET,
     KEY_BYTES,
+    OPERATOR_KEY_FILE,
     PEER_PORT_OFFSET,
     Auth,
     Config,
     Etcd,
     Listen,
     Members,
+    Protocol,
     Replica,
     Tls,
     address,
@@ -42,6 +47,32 @@ NAME = re.compile(r"\w[\w.-]{0,62}", re.ASCII)
 RESERVED_NAMES = "ca", "cluster", CONNECTION_FILE
 
 
+class Keyed(NamedTuple):
+    """A new cluster: its public configuration, each replica's, and its operator's private key."""
+
+    members: Members
+    configs: list[Config]
+    operator_key: str = ""
+
+
+def with_keys(members: Members) -> Keyed:
+    """Give a new cluster its secrets. Raises UsageError if it has too few replicas for PBFT."""
+    if members.protocol != "pbft":
+        secret = secrets.token_hex(KEY_BYTES)
+        return Keyed(members, [members.of(node, secret) for node in members.replicas])
+    from quorate.service.api.pbft_credentials import replica_group  # it loads the protocol
+
+    replica_group(members)
+    secret_of = {node: new_private_key() for node in members.replicas}
+    replicas = {
+        node: replace(replica, key=public_key(secret_of[node]))
+        for node, replica in members.replicas.items()
+    }
+    operator_key = new_private_key()
+    roster = signed_by(operator_key, replace(members, replicas=replicas))
+    return Keyed(roster, [roster.of(*each) for each in secret_of.items()], operator_key)
+
+
 def init_cluster(
     directory: Path,
     hosts: Sequence[str],
@@ -49,6 +80,7 @@ def init_cluster(
     name: str = "",
     insecure: bool = False,
     etcd: bool = False,
+    protocol: Protocol = "multi_paxos",
 ) -> ConnectionString:
     """Write the files of a new, empty cluster, and return root's connection string.
 
@@ -57,13 +89,14 @@ def init_cluster(
     """
     members = Members(
         cluster=checked_name(name or f"quorate-{secrets.token_hex(4)}"),
+        protocol=protocol,
         insecure=insecure,
         replicas=replicas_on(hosts),
     )
-    secret = secrets.token_hex(KEY_BYTES)
-    configs = [with_http(members.of(node, secret)) for node in members.replicas]
+    members, configs, operator_key = with_keys(members)
+    configs = list(map(with_http, configs))
     if etcd:
-        configs = [replace(config, etcd=Etcd()) for config in configs]
+        configs = list(map(with_etcd, configs))
     try:
         check_links(directory)
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -72,27 +105,37 @@ def init_cluster(
                 f"{directory} is not empty: name a new directory with --dir. To turn a folder "
                 "that programs have used into a cluster, use `quorate grow`"
             )
-        return save_cluster(directory, members, configs, secure=not insecure)
+        return save_cluster(
+            directory, members, configs, secure=not insecure, operator_key=operator_key
+        )
     except OSError as error:
         raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
 
 
 def save_cluster(
-    directory: Path, members: Members, configs: Sequence[Config], *, secure: bool
+    directory: Path,
+    members: Members,
+    configs: Sequence[Config],
+    *,
+    secure: bool,
+    operator_key: str = "",
 ) -> ConnectionString:
     """Write all files of a cluster, and return root's connection string. Raises OSError.
 
     If it is `secure`, the cluster gets a new CA and a first token.
     """
     endpoints = tuple(members.clients().values())
+    pinned = Credentials(operator=members.operator, epoch=members.epoch)
     connection = ConnectionString(
-        endpoints, members.cluster, Credentials(insecure=members.insecure)
+        endpoints, members.cluster, replace(pinned, insecure=members.insecure)
     )
+    if operator_key:
+        write_file(directory / OPERATOR_KEY_FILE, f"{operator_key}\n".encode())
     if secure:
         from quorate.service.admin.certificates import Authority  # needs the extra "server"
 
         authority = Authority.create(members.cluster)
-        credentials = Credentials(token=new_token(), ca=(authority.fingerprint,))
+        credentials = replace(pinned, token=new_token(), ca=(authority.fingerprint,))
         connection = replace(connection, credentials=credentials)
         auth = Auth(hash_token(credentials.token))
         configs = [replace(with_certificate(it, authority, directory), auth=auth) for it in configs]
@@ -109,7 +152,8 @@ def with_certificate(config: Config, authority: Authority, directory: Path) -> C
     """Write a replica's certificate, and return its configuration for TLS. Raises OSError."""
     file = f"{config.node}.pem"
     hosts = hosts_of(config)
-    write_file(directory / file, authority.issue_replica(config.node, hosts))
+    pem = authority.issue_replica(config.node, hosts, byzantine=config.protocol == "pbft")
+    write_file(directory / file, pem)
     # A host's name may stand for an address that it does not have, as behind NAT, or for loopback.
     listen = config.listen
     if not all(map(is_loopback, hosts)):
@@ -123,6 +167,13 @@ def with_http(config: Config, port: int | None = None) -> Config:
     http = f"{host}:{port or int(client_port) + HTTP_PORT_OFFSET}"
     address(http)  # raises UsageError if the port is too high
     return replace(config, listen=replace(config.listen, http=http))
+
+
+def with_etcd(config: Config) -> Config:
+    """Return a configuration that serves etcd's API. Raises Unsupported for PBFT."""
+    if config.protocol == "pbft":
+        raise Unsupported("pbft does not serve etcd's API, whose clients trust a single replica")
+    return replace(config, etcd=Etcd())
 
 
 def hosts_of(config: Config) -> list[str]:

@@ -605,7 +605,10 @@ class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     clock, whether it leads, and if not, the leader's address for clients. A client that cannot
     reach the leader asks for a `relay`: the replica confirms that, and both begin anew. A client's
     `token` names its user. A replica with TLS answers a greeting in plain text with nothing but
-    the certificates of its CAs, `tls_cas`."""
+    the certificates of its CAs, `tls_cas`.
+
+    In a Byzantine cluster, a replica adds its `roster`, a `challenge` and a `proof`. The client
+    sends no token, but a second Hello with `token_hash` and `proof`; see `api.roster`."""
 
     version: int = VERSION
     cluster: str = ""
@@ -616,6 +619,10 @@ class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     relay: bool = False
     token: str = ""
     tls_cas: list[bytes] = []
+    roster: bytes = b""
+    challenge: bytes = b""
+    token_hash: str = ""
+    proof: bytes = b""
 
     def __repr__(self) -> str:
         return f"Hello(version={self.version}, cluster={self.cluster!r}, node={self.node!r})"

@@ -5,11 +5,20 @@ It loads the protocol, so it is imported only for such a cluster.
 
 from __future__ import annotations
 
+import base64
+import contextlib
+from collections.abc import Callable
+
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.messages import Group, quorums
 from quorate.runtime import Authenticator, Cluster, Keys
+from quorate.runtime.keys import KEY_BYTES, public_of
+from quorate.runtime.transport import Transport
 from quorate.service.api.messages import Answer, Changes, Query, Refused, Watch, Write, Written
+from quorate.service.api.roster import decode_roster, encode_roster
+from quorate.service.api.signatures import Purpose, is_signed, sign
+from quorate.service.api.tokens import hash_token, signing_key
 from quorate.service.config import Members
 
 CHECKPOINT_INTERVAL = 256
@@ -52,3 +61,68 @@ def node_credentials(
     """The keys with which a replica or a client authenticates itself and its messages."""
     keys = Keys(private_key, members.keys())
     return Cluster(members.cluster, keys=keys), Authenticator(node, members.cluster, "pbft", keys)
+
+
+def client_name(private_key: bytes, cluster: str, token: str) -> NodeId:
+    """The name of a client: its public key, and with a token, a dot and a ticket.
+
+    The ticket is the hash of the token, and the token's signature on that key. Every message that
+    is proved to be the client's is therefore proved to be the token's, also when a replica passes
+    it on. The name is of no use to anybody who lacks the private key.
+    """
+    key = public_of(private_key).hex()
+    if not token:
+        return key
+    signature = sign(signing_key(token), Purpose.TICKET, cluster, key)
+    return f"{key}.{base64.b64encode(bytes.fromhex(hash_token(token)) + signature).decode()}"
+
+
+def token_hash_in(name: NodeId, cluster: str) -> str:
+    """The hash of the token for which a client acts; "" unless its name has a valid ticket."""
+    key, _, text = name.partition(".")
+    with contextlib.suppress(ValueError):
+        ticket = base64.b64decode(text)
+        token_hash = ticket[:KEY_BYTES].hex()
+        if is_signed(token_hash, ticket[KEY_BYTES:], Purpose.TICKET, cluster, key):
+            return token_hash
+    return ""
+
+
+class Keyring:
+    """Keeps a node on the keys of the latest roster. Nodes show theirs in each handshake.
+
+    A node that learns a later roster closes all its connections. That cuts off whoever has a
+    replaced key, and tells the others as they connect again.
+
+    Args:
+        roster: The roster that the node begins with.
+        transport: The node's connections.
+        on_change: Called with each later roster.
+    """
+
+    def __init__(
+        self, roster: Members, transport: Transport, on_change: Callable[[Members], None]
+    ) -> None:
+        assert transport.cluster.keys is not None
+        self.roster = roster
+        self._transport = transport
+        self._on_change = on_change
+        self._keys = transport.cluster.keys
+        self._keys.announcement = encode_roster(roster)
+        self._keys.on_announcement = self.adopt
+
+    def adopt(self, encoded: bytes) -> None:
+        """Use the keys in a roster, if the operator has signed it and it is a later one."""
+        if encoded == self._keys.announcement:
+            return
+        roster = decode_roster(encoded, self.roster.operator)
+        if roster is not None and self.is_later(roster):
+            self.roster = roster
+            self._keys.set_public(roster.keys())
+            self._keys.announcement = encode_roster(roster)
+            self._transport.reconnect()
+            self._on_change(roster)
+
+    def is_later(self, roster: Members) -> bool:
+        """Whether a roster replaces this one. An earlier one has keys that may be stolen."""
+        return roster.cluster == self.roster.cluster and roster.epoch > self.roster.epoch

@@ -17,11 +17,11 @@ import msgspec
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, Unauthenticated, error_for
-from quorate.service.api.tokens import hash_token, token_id
+from quorate.service.api.tokens import hash_token
 from quorate.service.api.users import ROOT_USER, Identity
 from quorate.service.config import Auth
 from quorate.service.replication.backend import Backend, Requester
-from quorate.service.server.rights import Rights
+from quorate.service.store.rights import Rights
 from quorate.service.store.users import REPLICA, Caller
 
 log = logging.getLogger(__name__)
@@ -86,15 +86,7 @@ class Authenticator:
         """The rights of a principal, as far as this replica knows. Raises Unauthenticated."""
         users = self._machine.users
         if principal.token_hash:
-            token = users.tokens.get(principal.token_hash)
-            if token is None:
-                raise Unauthenticated(
-                    f"this cluster has no token with the id {token_id(principal.token_hash)}: it "
-                    "is mistyped, was revoked, or belongs to another cluster"
-                )
-            if token.expires is not None and token.expires <= time.time():
-                raise Unauthenticated(f"the token with the id {token.id} has expired")
-            name = token.user
+            name = users.user_of(principal.token_hash, time.time())
         elif principal.common_name:
             name = principal.common_name
             if name not in users.users:

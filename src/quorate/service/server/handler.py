@@ -43,6 +43,7 @@ class Handler:
         self._backend = backend
         self._statistics = backend.statistics
         self._report = report
+        self._is_byzantine = backend.config.protocol == "pbft"  # clients ask several replicas
         auth = backend.config.auth
         self._auth = None if auth is None else Authenticator(backend, auth)
         self._tasks = TaskSet()
@@ -106,7 +107,7 @@ class Handler:
                     self._statistics.writes += len(request.commands)
                 case messages.Query():
                     if access is not None:
-                        request = _asked_by(access.caller.user, request)
+                        request = access.rights.personalize(request)
                     self._backend.query(requester, request)
                     self._statistics.reads += len(request.reads)
                 case messages.Watch():
@@ -118,8 +119,8 @@ class Handler:
                         self._backend.scrub()
                     requester.send(self._report(access is None or access.rights.identity.admin))
                 case messages.ReadSnapshot():
-                    if access is not None and not self.leads:  # it may have missed a revocation
-                        raise not_leader()
+                    if access is not None and not (self.leads or self._is_byzantine):
+                        raise not_leader()  # it may have missed a revocation
                     self._backend.read_snapshot(requester)
                 case messages.Reconfigure():
                     self._tasks.spawn(self._reconfigure(request, requester))
@@ -144,11 +145,12 @@ class Handler:
         self, principal: Principal, request: messages.Request, client: Client, error: ServiceError
     ) -> None:
         assert self._auth is not None
-        if not isinstance(request, messages.Status):
+        if not isinstance(request, messages.Status) and not self._is_byzantine:
             # Until then only the refusal is kept, and not the request, which may be large.
             refusal = messages.Refused.of(request, error)
             self._auth.confirm(principal, error, partial(self._send_refusal, refusal, client))
-        elif self._auth.is_new_root(principal):  # a new cluster may not have a leader yet
+        elif isinstance(request, messages.Status) and self._auth.is_new_root(principal):
+            # a new cluster may not have a leader yet
             client.send(self._report(True))
         else:  # each replica answers for itself, by what it knows
             self._auth.log_refusal(principal, error)
@@ -170,11 +172,3 @@ class Handler:
 
     def _refuse(self, request: messages.Request, requester: Requester, error: ServiceError) -> None:
         requester.send(messages.Refused.of(request, error, self.leader_address()))
-
-
-def _asked_by(user: str, query: messages.Query) -> messages.Query:
-    """The query, with this user in each WhoAmI."""
-    if messages.WhoAmI not in map(type, query.reads):
-        return query
-    reads = [messages.WhoAmI(user) if type(it) is messages.WhoAmI else it for it in query.reads]
-    return messages.Query(query.id, reads)

@@ -12,9 +12,11 @@ from typing import TYPE_CHECKING, Any, cast
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
+from quorate.service.api.roster import is_valid_login
 from quorate.service.config import Address, client_address
 from quorate.service.replication.backend import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
@@ -23,6 +25,7 @@ from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 
 if TYPE_CHECKING:
+    from quorate.service.server.keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
 STRANGER_FRAMES = 8
@@ -40,11 +43,15 @@ class Connection(asyncio.Protocol):
         host: The client's IP address; "" for a folder.
     """
 
-    def __init__(self, handler: Handler, connections: Connections) -> None:
+    def __init__(
+        self, handler: Handler, connections: Connections, keys: ReplicaKeys | None = None
+    ) -> None:
         self.congested = False
         self.host = ""
         self._handler = handler
         self._connections = connections
+        self._keys = keys  # only in a Byzantine cluster
+        self._greeting = messages.Hello()
         self._frames = messages.FrameReader()
         self._handshake_timeout: asyncio.TimerHandle | None = None  # only with TLS
         self._transport: asyncio.Transport | None = None
@@ -73,15 +80,19 @@ class Connection(asyncio.Protocol):
         if self._handshake_timeout is not None:
             self._handshake_timeout.cancel()
         handler = self._handler
-        self.send(
-            messages.Hello(
-                cluster=handler.cluster,
-                node=handler.node,
-                now_ms=clock_ms(),
-                leads=handler.leads,
-                leader=handler.leader_address(),
-            )
+        self._greeting = messages.Hello(
+            cluster=handler.cluster,
+            node=handler.node,
+            now_ms=clock_ms(),
+            leads=handler.leads,
+            leader=handler.leader_address(),
         )
+        if self._keys is not None:
+            self._greeting = self._keys.greeting(self._greeting, self._binding())
+        self.send(self._greeting)
+
+    def _binding(self) -> bytes:
+        return b"" if self._transport is None else channel_binding(self._transport)
 
     def connection_lost(self, error: Exception | None) -> None:
         self._transport = None
@@ -163,13 +174,18 @@ class Connection(asyncio.Protocol):
                 self._connections.start_relay(self, partial(self.relay, client_address(leader)))
             else:
                 self.close()  # the client will ask again
-        elif self._principal is None:
-            self._identify(hello.token)
+        elif self._principal is None and (self._keys is None or hello.proof):
+            self._identify(hello)
 
-    def _identify(self, token: str = "") -> Principal:
+    def _identify(self, hello: messages.Hello | None = None) -> Principal:
         """Collect the client's credentials. The handler decides what they are worth."""
-        name = "" if self._transport is None else common_name(self._transport)
-        self._principal = Principal.of(token=token, common_name=name, address=self.host)
+        hello = hello or messages.Hello()
+        if self._keys is None:
+            name = "" if self._transport is None else common_name(self._transport)
+            self._principal = Principal.of(token=hello.token, common_name=name, address=self.host)
+        else:  # a token that was sent may be known to a faulty replica, so only a proof counts
+            is_proved = is_valid_login(hello, self._greeting, self._binding())
+            self._principal = Principal(hello.token_hash if is_proved else "", address=self.host)
         self._handler.connected(self._principal, self)
         return self._principal
 

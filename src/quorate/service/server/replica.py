@@ -33,6 +33,7 @@ from quorate.service.server.native import Connection
 
 if TYPE_CHECKING:
     from quorate.service.server.etcd.listener import EtcdListener
+    from quorate.service.server.keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
 log = logging.getLogger(__name__)
@@ -111,6 +112,11 @@ class Server:
 
         self.backend = backend_class(config)(config, make_node)
         self.node = self.backend.node
+        self.keys: ReplicaKeys | None = None
+        if config.protocol == "pbft":
+            from quorate.service.server import keys  # it loads the protocol
+
+            self.keys = keys.ReplicaKeys(config, self.node.transport, self.backend.events, on_stop)
         self.handler = Handler(self.backend, self.report)
         self.connections = Connections(
             min(config.limits.connections, spare_files - guests),
@@ -132,6 +138,8 @@ class Server:
         # This fails if another process uses the directory, before any of its files is touched.
         lock = open_directory(Path(self.config.directory), Disk())
         try:
+            if self.keys is not None:
+                self.keys.load()
             self.backend.load()
         finally:
             os.close(lock)
@@ -162,7 +170,7 @@ class Server:
 
     async def _listen(self) -> asyncio.Server:
         def accept() -> asyncio.Protocol:
-            connection = Connection(self.handler, self.connections)
+            connection = Connection(self.handler, self.connections, self.keys)
             return connection if self.tls is None else connection.secured(self.tls)
 
         if self._port:
@@ -235,11 +243,10 @@ def _latency(histogram: Histogram) -> messages.Latency:
 def load_tls(config: Config) -> ReplicaTls | None:
     """The certificate of a replica, if it has one. Raises UsageError if it needs one."""
     if config.tls is not None:
-        if config.protocol == "pbft":
-            raise UsageError("pbft does not support [tls] yet: its links are only authenticated")
         from quorate.service.server.tls import ReplicaTls  # it needs the extra "server"
 
-        return ReplicaTls(config.tls, address(config.replicas[config.node].peer)[0])
+        host, _ = address(config.replicas[config.node].peer)
+        return ReplicaTls(config.tls, host, has_guests=config.protocol == "pbft")
     peers = [
         address(replica.peer) for name, replica in config.replicas.items() if name != config.node
     ]

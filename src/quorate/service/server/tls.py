@@ -79,13 +79,16 @@ class ReplicaTls:
     Args:
         files: The table [tls].
         host: The host by which peers know this replica.
+        has_guests: Whether clients, which have no certificate, use the port for peers, too. All
+            nodes then prove who they are by their keys.
 
     Raises:
         UsageError: If the files are unusable.
     """
 
-    def __init__(self, files: Tls, host: str) -> None:
+    def __init__(self, files: Tls, host: str, *, has_guests: bool = False) -> None:
         self._files = files
+        self._has_guests = has_guests
         self._host = host
         while True:
             self._content = self._read()
@@ -140,14 +143,16 @@ class ReplicaTls:
         self, protocol: asyncio.Protocol, dialled: str | None, reject: Callable[[str], None]
     ) -> asyncio.Protocol:
         """Secure a link to the host that is `dialled`, or with None, from a peer."""
+        contexts = self._contexts
+        for_callers = contexts.for_clients if self._has_guests else contexts.for_peers
         return tls.TlsLayer(
             protocol,
-            self._contexts.to_peers if dialled else self._contexts.for_peers,
+            contexts.to_peers if dialled else for_callers,
             dialled,
             on_error=lambda error: reject(
                 f"a link to {dialled or 'a peer'}: {tls.describe(error)}"
             ),
-            on_secured=_require_server_certificate,
+            on_secured=(lambda _: None) if self._has_guests else _require_server_certificate,
         )
 
     async def keep_reloading(self) -> None:

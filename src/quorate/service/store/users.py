@@ -1,16 +1,18 @@
 """The users, roles and tokens of a store. They are replicated like keys, but no range reaches them.
 
-Rights are not checked here, but before a write goes into the log; see `server/auth.py`.
+Rights are not checked here, but before a write goes into the log; see `server/auth.py`. A Byzantine
+cluster checks them just before it applies a write; see `replication/pbft/access.py`.
 """
 
 from __future__ import annotations
 
+import math
 from zlib import crc32
 
 import msgspec
 
 from quorate.service.api import messages
-from quorate.service.api.errors import Code
+from quorate.service.api.errors import Code, Unauthenticated
 from quorate.service.api.tokens import token_id
 from quorate.service.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity, Role, Token, User
 
@@ -53,6 +55,23 @@ class Users(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
         return msgspec.msgpack.decode(msgspec.msgpack.encode(self), type=Users)
 
     # Reads.
+
+    def user_of(self, token_hash: str, now_s: float) -> str:
+        """The user that a token names at a time, in seconds since 1970. Raises Unauthenticated."""
+        token = self.tokens.get(token_hash)
+        if token is None:
+            raise Unauthenticated(
+                f"this cluster has no token with the id {token_id(token_hash)}: it is mistyped, "
+                "was revoked, or belongs to another cluster"
+            )
+        if token.expires is not None and token.expires <= now_s:
+            raise Unauthenticated(f"the token with the id {token.id} has expired")
+        return token.user
+
+    def next_expiry(self, now_s: float) -> float:
+        """The first time after `now_s` at which a token expires; infinite if there is none."""
+        times = (token.expires for token in self.tokens.values() if token.expires is not None)
+        return min((time for time in times if time > now_s), default=math.inf)
 
     def caller(self, name: str) -> Caller:
         """The caller of a write that is admitted now for this user."""

@@ -14,14 +14,14 @@ import msgspec
 from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.fork import cached_pid
 from quorate._util.net import connect_tcp, lenient_timeout
-from quorate._util.tls import TlsLayer
+from quorate._util.tls import TlsLayer, channel_binding
 from quorate._version import __version__
 from quorate.errors import BadMessage, UsageError
-from quorate.service.api import messages
+from quorate.service.api import messages, roster
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.client.rpc import folder_launcher, trust
 from quorate.service.client.rpc.identity import ClusterPin
-from quorate.service.config import Address, client_address
+from quorate.service.config import Address, Members, client_address
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 from quorate.service.location import resolve_credentials, resolve_endpoints
 
@@ -68,6 +68,7 @@ class Connection(asyncio.Protocol):
 
     Attributes:
         tls_error: Why TLS has failed, if it has.
+        roster: The roster that a replica of a Byzantine cluster has shown, once it is verified.
     """
 
     def __init__(
@@ -77,6 +78,7 @@ class Connection(asyncio.Protocol):
         address: Address = ("", 0),
     ) -> None:
         self.tls_error: TlsError | None = None
+        self.roster: Members | None = None
         self._credentials = credentials
         self._address = address
         self._receiver = receiver
@@ -100,7 +102,29 @@ class Connection(asyncio.Protocol):
             except TlsError as error:
                 self.tls_error = error
                 return self._transport.abort()
-        self.write(messages.Hello(token=self._credentials.token))
+        credentials = self._credentials
+        self.write(messages.Hello(token="" if credentials.operator else credentials.token))
+
+    def authenticate(self) -> None:
+        """Verify the greeting of a Byzantine cluster's replica, and log in. Raises TlsError."""
+        credentials = self._credentials
+        binding = b"" if self._transport is None else channel_binding(self._transport)
+        try:
+            self.roster = roster.roster_in(
+                self.hello, credentials.operator, credentials.epoch, binding
+            )
+            if credentials.token:
+                self._check_address(self.roster)
+                self.write(roster.login(credentials.token, self.hello, binding))
+        except BadMessage as error:
+            host, port = self._address
+            raise TlsError(f"the replica at {host}:{port} is not trusted: {error}") from error
+
+    def _check_address(self, members: Members) -> None:
+        """Refuse the greeting of another replica: a faulty one may pass it on to get the proof."""
+        endpoint = members.replicas[self.hello.node].client
+        if client_address(endpoint) != self._address:
+            raise BadMessage(f"it greets as {self.hello.node}, whose address is {endpoint}")
 
     def secured(self, address: Address) -> asyncio.Protocol:
         """The protocol for a transport that leads to `address`: this one, over TLS if needed."""
@@ -233,6 +257,8 @@ async def connect(
             if link.hello.tls_cas:
                 advice = trust.USE_CONNECTION_STRING
                 raise TlsError(f"the replica at {host}:{port} requires TLS: {advice}")
+            if credentials.operator:
+                link.authenticate()
             if port and pin is not None:  # only a folder's own server listens at its socket
                 pin.check(f"{host}:{port}", link.hello.cluster)
     except BaseException:

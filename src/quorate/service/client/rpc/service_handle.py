@@ -78,15 +78,15 @@ class ServiceHandle:
         addresses = [client_address(endpoint) for endpoint in self._endpoints]
         if not addresses:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
-        resolve_credentials(where)  # raises now if their file cannot be read
+        credentials = resolve_credentials(where)  # raises now if their file cannot be read
         self._pin = ClusterPin(where, cluster.cluster if cluster else "")
         self._liars_max = 0
-        if cluster is not None and cluster.protocol == "pbft":
+        if credentials.operator or (cluster is not None and cluster.protocol == "pbft"):
             from quorate.service.client.rpc.pbft import link  # slow to import: it runs the protocol
 
-            self._liars_max = (len(cluster.replicas) - 1) // 3
+            self._liars_max = (len(self._endpoints) - 1) // 3
             link.check_usable(cluster)
-            self.new_connector = partial(link.PbftConnector, cluster)
+            self.new_connector = partial(link.PbftConnector, cluster, self._endpoints, self._pin)
         else:
             self.new_connector = partial(LeaderSearch, addresses, self._pin)
 

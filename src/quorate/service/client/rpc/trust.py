@@ -60,7 +60,9 @@ def expected_name(credentials: Credentials, host: str) -> str:
     A pinned CA signs for one cluster only, so its replicas may be reached under any address, such
     as that of a forwarded port. Another CA also signs for other servers.
     """
-    return tls.REPLICA_NAME if credentials.ca else host
+    if not credentials.ca:
+        return host
+    return tls.BYZANTINE_REPLICA_NAME if credentials.operator else tls.REPLICA_NAME
 
 
 def check_plaintext(credentials: Credentials, ip: str, endpoint: str) -> None:
@@ -74,4 +76,7 @@ def check_plaintext(credentials: Credentials, ip: str, endpoint: str) -> None:
 
 def failure(error: ssl.SSLError, endpoint: str) -> TlsError:
     """The error for a handshake that has failed."""
-    return TlsError(f"TLS with the replica at {endpoint} has failed: {tls.describe(error)}")
+    why = tls.describe(error)
+    if tls.REPLICA_NAME in why:  # `operator` is missing for a Byzantine cluster, or the reverse
+        why = f"it belongs to another kind of cluster; {USE_CONNECTION_STRING}, with all options"
+    return TlsError(f"TLS with the replica at {endpoint} has failed: {why}")

@@ -20,6 +20,7 @@ from quorate.service.api.pbft_credentials import agreed_clock, node_credentials,
 from quorate.service.api.pbft_feeds import Received, Subscribe
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
+from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.feeds import Feeds
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
@@ -31,7 +32,7 @@ LOG_BYTES_MIN = 16 << 20
 """The log is not compacted below this size."""
 
 _NO_SINGLE_REPLICA = (
-    "no single replica can be trusted here: clients need the cluster.toml of this cluster"
+    "no single replica can be trusted here: clients need the connection string, or cluster.toml"
 )
 
 
@@ -42,7 +43,8 @@ class PbftBackend(Backend):
 
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
-        self.executor = Executor(self.machine)
+        self.access = AccessControl(config, self.machine)
+        self.executor = Executor(self.machine, self.access)
         self.ticker = Ticker(
             agreed_clock(config),
             self.machine,
@@ -59,6 +61,9 @@ class PbftBackend(Backend):
     def credentials(config: Config) -> Credentials:
         cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
         return Credentials(cluster, authenticator, Limits(guests=CLIENTS_MAX))
+
+    def start(self) -> None:
+        self.node.transport.is_stranger = self.access.is_stranger
 
     async def stop(self) -> None:
         self.ticker.stop()

@@ -25,9 +25,11 @@ from quorate.service.api.errors import (
 )
 from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft_credentials import Requests
+from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
 from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
 
 ANSWER_BYTES_MAX = 1 << 20
 """The most that the answers to one operation may have together, apart from the items that writes
@@ -49,8 +51,9 @@ _requests_decoder = msgspec.msgpack.Decoder(Requests)
 class Executor:
     """Applies operations to a store, with the same answers on every correct replica."""
 
-    def __init__(self, machine: StateMachine) -> None:
+    def __init__(self, machine: StateMachine, access: AccessControl) -> None:
         self.machine = machine
+        self.access = access
 
     def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
         """Execute operations at the time that was agreed for them, and return their results."""
@@ -72,6 +75,7 @@ class Executor:
         self.machine.quota_bytes = QUOTA_BYTES
         self.machine.keyspace.history.changes_max = HISTORY_CHANGES
         self.machine.keyspace.history.bytes_max = HISTORY_BYTES
+        self.access.adopt_root(operation.client)
         answers = []
         room = ANSWER_BYTES_MAX
         budget = Budget()
@@ -105,6 +109,7 @@ class Executor:
     def admit_watch(self, client: NodeId, watch: messages.Watch) -> None:
         """Raise RequestFailed unless a client may have this watch, in the store as it is now."""
         messages.validate_bound(max(len(watch.start), len(watch.end)))
+        self.access.authorize(client, watch, self.machine.now_ms / 1000)
 
     def _begin_watch(self, client: NodeId, watch: messages.Watch) -> messages.Changes:
         machine = self.machine
@@ -126,9 +131,10 @@ class Executor:
             if isinstance(request, messages.Watch):
                 return self._begin_watch(client, request)
             request.validate()
+            request, caller = self.access.authorize(client, request, self.machine.now_ms / 1000)
             if isinstance(request, messages.Query):
                 return self._read(request, budget)
-            return self._write(client, request, budget)
+            return self._write(client, request, budget, caller)
         except RequestFailed as error:
             return Refused.of(request, error)
 
@@ -147,13 +153,15 @@ class Executor:
                 break  # it will be refused
         return messages.Answer(query.id, 0, machine.revision, results, machine.store_id)
 
-    def _write(self, client: NodeId, write: messages.Write, budget: Budget) -> messages.Written:
+    def _write(
+        self, client: NodeId, write: messages.Write, budget: Budget, caller: Caller | None
+    ) -> messages.Written:
         for command in write.commands:
             if isinstance(command, messages.SetLimits):
                 raise Unsupported("the limits of a PBFT cluster are fixed")
         if self.may_be_replayed(write):
             raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")
-        results = self.machine.write(write, client, budget)
+        results = self.machine.write(write, client, budget, caller)
         return messages.Written(write.session, write.first, results)
 
 

@@ -98,6 +98,7 @@ class Feeds:
         self._feeds: dict[NodeId, Feed] = {}
         self._with_early: dict[Feed, None] = {}
         self._users_digest = machine.users.digest  # when all watches were last admitted
+        self._admitted_until_ms = 0.0  # when the next token expires
         self._sweep_timer: asyncio.TimerHandle | None = None
 
     def on_message(self, client: NodeId, message: Message) -> None:
@@ -122,7 +123,8 @@ class Feeds:
         """Send the changes of a batch that has just been executed for these clients."""
         if not self._feeds:
             return
-        if self._users_digest != self._machine.users.digest:
+        has_expiry = self._machine.now_ms >= self._admitted_until_ms
+        if has_expiry or self._users_digest != self._machine.users.digest:
             self._admit_again()
         self.watchers.notify()
         waiting = self._with_early
@@ -143,7 +145,9 @@ class Feeds:
 
     def _admit_again(self) -> None:
         """End the watches that would no longer be admitted."""
-        self._users_digest = self._machine.users.digest
+        users = self._machine.users
+        self._users_digest = users.digest
+        self._admitted_until_ms = 1000 * users.next_expiry(self._machine.now_ms / 1000)
         for feed in self._feeds.values():
             for watch in list(feed.watches.values()):
                 self._check(feed, watch)

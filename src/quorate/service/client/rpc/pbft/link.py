@@ -1,7 +1,7 @@
 """The way to a Byzantine cluster: the client believes an answer that f + 1 replicas give.
 
 It runs the client role of PBFT on links to all replicas. Its name is the public key of a key pair
-that it generates. It trusts only the public keys in the cluster's file.
+that it generates. It trusts only the public keys in the cluster's roster; see `Passport`.
 """
 
 from __future__ import annotations
@@ -11,24 +11,30 @@ import math
 import secrets
 import time
 from collections import deque
+from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
 import msgspec
 
+from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Invoke
 from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
-from quorate.runtime.keys import KEY_BYTES, public_of
+from quorate.runtime.keys import KEY_BYTES
 from quorate.service.api import messages
+from quorate.service.api.errors import TlsError, Unavailable
 from quorate.service.api.pbft_credentials import Answers, node_credentials, replica_group
 from quorate.service.api.pbft_feeds import FeedLost, Push
+from quorate.service.api.signatures import require_cryptography
 from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.dispatcher import SILENCE_S
+from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector
+from quorate.service.client.rpc.pbft.passport import Passport
 from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.config import Members, address
 
@@ -49,7 +55,7 @@ class _Identity:
 
     def __init__(self) -> None:
         self.private_key = secrets.token_bytes(KEY_BYTES)
-        self.name = public_of(self.private_key).hex()
+        self.name = ""  # depends on the token, which each link reads again
         self.operation = 0
 
 
@@ -59,7 +65,9 @@ class QuorumLink:
     They execute one operation at a time. Messages that are written meanwhile form the next one.
     """
 
-    def __init__(self, members: Members, identity: _Identity, receiver: Receiver) -> None:
+    def __init__(self, passport: Passport, identity: _Identity, receiver: Receiver) -> None:
+        members = passport.members
+        identity.name = passport.name(identity.private_key)
         self.lost = asyncio.Event()
         self.hello = messages.Hello()
         self.hello_at = 0.0
@@ -80,10 +88,12 @@ class QuorumLink:
             on_stop=lambda _: self.lost.set(),
             host_messages=(Push, FeedLost),
             on_message=self._on_message,
+            secure=passport.secure,
         )
         self.watches = QuorumWatches(
             self._group, self._order, self._node.tell, partial(receiver, self)
         )
+        passport.follow(self._node.transport, self.abort)  # the settings may have changed, too
 
     @property
     def is_busy(self) -> bool:
@@ -99,7 +109,7 @@ class QuorumLink:
         """Connect to all replicas but f: the correct ones among them are enough for an answer."""
         await self._node.start()
         enough = len(self._group.nodes) - self._group.strong.faults
-        while len(self._node.transport.linked) < enough:
+        while len(self._node.transport.linked) < enough and not self.lost.is_set():
             await asyncio.sleep(POLL_S)
         self._read_clock()
         self._abort_if_idle(last_seen=None)
@@ -174,14 +184,24 @@ class QuorumLink:
 class PbftConnector(Connector):
     """Reaches a Byzantine cluster, in which no single replica can deceive the client."""
 
-    def __init__(self, members: Members) -> None:
-        self._members = members
+    def __init__(
+        self, members: Members | None, endpoints: Sequence[str] = (), pin: ClusterPin | None = None
+    ) -> None:
+        self._passport = Passport(members, endpoints, pin)
         self._identity = _Identity()
         self._link: QuorumLink | None = None
 
-    async def connect(self, receiver: Receiver) -> Link:
+    async def connect(self, receiver: Receiver) -> Link | None:
         await self.close()
-        self._link = QuorumLink(self._members, self._identity, receiver)
+        try:
+            await self._passport.renew()
+        except TlsError:
+            raise
+        except (Unavailable, UsageError) as error:
+            self.problem = str(error)
+            return None
+        self.problem = None
+        self._link = QuorumLink(self._passport, self._identity, receiver)
         await self._link.start()
         return self._link
 
@@ -195,7 +215,9 @@ class PbftConnector(Connector):
             await self._link.stop()
 
 
-def check_usable(members: Members) -> None:
+def check_usable(members: Members | None) -> None:
     """Raise now whatever would later end the task that connects, such as a missing library."""
     require_assertions()
-    QuorumLink(members, _Identity(), lambda *_: None)
+    require_cryptography()
+    if members is not None:
+        QuorumLink(Passport(members), _Identity(), lambda *_: None)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterable
-from typing import Any
+from typing import Any, TypeVar, cast
 
 from quorate.service.api import messages
 from quorate.service.api.errors import PermissionDenied
@@ -13,6 +13,7 @@ from quorate.service.api.users import Identity
 from quorate.service.api.values import prefix_end
 
 _AFTER_ALL_KEYS = b"\xff" * (messages.KEY_BYTES_MAX + 2)
+RequestT = TypeVar("RequestT", bound=messages.Request)
 _Span = tuple[bytes, bytes]
 """The first key of a range, and the key after it."""
 
@@ -66,6 +67,16 @@ class Rights:
     def check(self, request: Any) -> None:
         """Raise PermissionDenied unless the user may make a valid request, or part of one."""
         _RULES.get(type(request), Rights._nobody)(self, request)
+
+    def personalize(self, request: RequestT) -> RequestT:
+        """Return the request with this user in each WhoAmI."""
+        if not isinstance(request, messages.Query) or messages.WhoAmI not in map(
+            type, request.reads
+        ):
+            return request
+        me = messages.WhoAmI(self.identity.user)
+        reads = [me if type(read) is messages.WhoAmI else read for read in request.reads]
+        return cast("RequestT", messages.Query(request.id, reads))
 
     # Rules for whole kinds of requests.
 

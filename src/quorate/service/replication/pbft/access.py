@@ -1,0 +1,99 @@
+"""Which user a client of a Byzantine cluster acts for, and what it may do.
+
+A client's name has its ticket (see `client_name`), so the check of an operation depends only on
+that operation and on the store. Every correct replica comes to the same result.
+"""
+
+from __future__ import annotations
+
+import functools
+from typing import TypeVar
+
+from quorate.kernel import NodeId
+from quorate.service.api import messages
+from quorate.service.api.errors import Unauthenticated
+from quorate.service.api.pbft_credentials import token_hash_in
+from quorate.service.config import Config
+from quorate.service.store.rights import Rights
+from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
+
+CACHED_TICKETS_MAX = 4096
+"""A ticket is verified once while it is among so many. The cache changes no result."""
+
+RequestT = TypeVar("RequestT", bound=messages.Request)
+
+
+class AccessControl:
+    """Checks the requests of clients against the users in a store, if the cluster has [auth]."""
+
+    def __init__(self, config: Config, machine: StateMachine) -> None:
+        self._cluster = config.cluster
+        self._auth = config.auth
+        self._machine = machine
+        self._token_hash = functools.lru_cache(CACHED_TICKETS_MAX)(self.verify_ticket)
+        self._rights: dict[str, Rights] = {}  # by user
+        self._rights_version = 0
+
+    def verify_ticket(self, client: NodeId) -> str:
+        """The hash of the token for which a client acts, or ""."""
+        return token_hash_in(client, self._cluster)
+
+    def is_new_root(self, client: NodeId) -> bool:
+        """Whether a client has the token of the configuration, which the store has not seen."""
+        if self._auth is None or self._auth.root_token_hash in self._machine.users.root_hashes:
+            return False
+        return self._token_hash(client) == self._auth.root_token_hash
+
+    def adopt_root(self, client: NodeId) -> None:
+        """Put root's token into the store if this is its first use. Only for ordered operations."""
+        if self.is_new_root(client):
+            self._machine.users.apply(messages.AdoptRootToken(self._token_hash(client)))
+
+    def is_stranger(self, client: NodeId) -> bool:
+        """Whether a client lacks the valid token that it needs, as far as this replica knows."""
+        if self._auth is None or self.is_new_root(client):
+            return False
+        try:
+            self._user_of(client, self._machine.now_ms / 1000)
+        except Unauthenticated:
+            return True
+        return False
+
+    def authorize(
+        self, client: NodeId, request: RequestT, now_s: float
+    ) -> tuple[RequestT, Caller | None]:
+        """Return a valid request as it is to be executed, and its caller if there are users.
+
+        Args:
+            client: The name of the client, which the protocol has authenticated.
+            request: The request.
+            now_s: The time by which tokens expire, in seconds since 1970.
+
+        Raises:
+            Unauthenticated: If the client has no valid token.
+            PermissionDenied: If its user lacks a right.
+        """
+        if self._auth is None:
+            return request, None
+        user = self._user_of(client, now_s)
+        rights = self._rights_of(user)
+        rights.check(request)
+        return rights.personalize(request), self._machine.users.caller(user)
+
+    def _user_of(self, client: NodeId, now_s: float) -> str:
+        token_hash = self._token_hash(client)
+        if not token_hash:
+            raise Unauthenticated(
+                "this cluster needs a token: set QUORATE to a connection string that has one"
+            )
+        return self._machine.users.user_of(token_hash, now_s)
+
+    def _rights_of(self, user: str) -> Rights:
+        users = self._machine.users
+        if users.version != self._rights_version:
+            self._rights.clear()
+            self._rights_version = users.version
+        if user not in self._rights:
+            self._rights[user] = Rights(users.identity(user))
+        return self._rights[user]
