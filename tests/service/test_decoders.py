@@ -19,6 +19,7 @@ from unittest import mock
 
 import msgspec
 import pytest
+from h2.connection import H2Connection
 from hypothesis import example, given, settings
 
 from meta.source import ROOT
@@ -44,13 +45,16 @@ from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
 from quorate.service.config import Tls, load_config
 from quorate.service.connection_string import ConnectionString
+from quorate.service.etcd import grpc, schema
 from quorate.service.replication.pbft.execution import _decode_requests
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.server import native
+from quorate.service.server.etcd import dispatch, json_messages
 from quorate.service.server.replica import initial_state
 from quorate.service.server.tls import ReplicaTls
 from quorate.service.store.log_entry import Entry, decode_entry
 from quorate.service.store.state_machine import StateMachine
+from service.etcd_wire import Front, grpc_headers, post
 from service.fakes import config_of, first_write
 from service.fuzzing import damaged
 from service.secured import SecuredReplica
@@ -131,6 +135,57 @@ def request_up_to_the_store(data: bytes, directory: Path) -> None:
         await replica.handler.stop()
 
     asyncio.run(main())
+
+
+TXN = schema.TxnRequest(
+    compare=[schema.Compare(key=b"key", result=schema.CompareResult.LESS, version=1)],
+    success=[schema.RequestOp(request_put=schema.PutRequest(key=b"key", value=b"value"))],
+)
+TXN_JSON = msgspec.json.encode(json_messages.fields_of(TXN))
+
+
+def etcd_requests(_: Path) -> list[bytes]:
+    client = H2Connection()
+    client.initiate_connection()
+    for stream_id, method in (1, schema.Method.TXN), (3, schema.Method.WATCH):
+        client.send_headers(stream_id, [*grpc_headers(method), ("grpc-timeout", "1S")])
+        client.send_data(stream_id, grpc.frame(TXN), end_stream=stream_id == 1)
+    client.ping(bytes(8))
+    client.reset_stream(3)
+    watch = b"POST /v3/watch HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n"
+    return [
+        client.data_to_send(),
+        post("/v3/kv/txn", TXN_JSON) + b"GET /health HTTP/1.0\r\n\r\n",
+        watch + b"4\r\n{}{}\r\n0\r\n\r\n",
+    ]
+
+
+@fuzzed("", etcd_requests)
+def etcd_request_up_to_the_api(data: bytes, _: Path) -> None:
+    async def main() -> None:
+        on_error = mock.Mock()
+        asyncio.get_running_loop().set_exception_handler(on_error)
+        listener = Front().listener
+        link = listener.accept()
+        link.connection_made(
+            mock.Mock(get_extra_info=lambda _: None, is_closing=bool, get_write_buffer_size=int)
+        )
+        link.data_received(data)
+        for _ in range(20):
+            await asyncio.sleep(0)
+        link.connection_lost(None)
+        await listener.stop()
+        on_error.assert_not_called()
+
+    with mock.patch.object(dispatch, "log") as log:
+        asyncio.run(main())
+    log.exception.assert_not_called()
+
+
+@fuzzed("service/server/etcd/json_messages.py", lambda _: [TXN_JSON], grpc.GrpcError)
+def etcd_request_as_json(data: bytes, _: Path) -> None:
+    for raw in json_messages.Splitter().feed(data):
+        json_messages.decode(raw, schema.TxnRequest)
 
 
 @fuzzed("service/client/rpc/connection.py", lambda _: [*map(pack, ANSWERS)])

@@ -2,8 +2,8 @@
 
 HTTP in Python is slow, and one read from a socket can hold thousands of frames. So a connection
 works on its input in turns of a few steps. One that needs more than a turn stops reading and queues
-for the next, and only one queued turn runs in each round of the event loop. However many clients
-flood, they share that one turn, and the replica and all other clients get the rest of the time.
+for the next, and the whole queue gets one turn's work in each round of the event loop. Clients that
+flood therefore wait for each other, and the replica and the other clients get the rest of the time.
 """
 
 from __future__ import annotations
@@ -47,22 +47,30 @@ class Session(Protocol):
 
 
 class Turns:
-    """A queue of connections that have more to do. One is served in each round of the loop."""
+    """A queue of connections that have more to do."""
 
     def __init__(self) -> None:
-        self._waiting: deque[Callable[[], None]] = deque()
+        self._waiting: deque[Callable[[], int]] = deque()
+        self._is_scheduled = False
 
-    def request(self, turn: Callable[[], None]) -> None:
-        """Call `turn` after those that are already waiting."""
-        if not self._waiting:
-            asyncio.get_running_loop().call_soon(self._serve)
+    def request(self, turn: Callable[[], int]) -> None:
+        """Call `turn` after those that are already waiting. It returns the steps that it took."""
         self._waiting.append(turn)
+        self._schedule()
+
+    def _schedule(self) -> None:
+        if self._waiting and not self._is_scheduled:
+            self._is_scheduled = True
+            asyncio.get_running_loop().call_soon(self._serve)
 
     def _serve(self) -> None:
-        turn = self._waiting.popleft()
-        if self._waiting:
-            asyncio.get_running_loop().call_soon(self._serve)
-        turn()
+        steps = 0
+        try:
+            while self._waiting and steps < TURN_STEPS:
+                steps += 1 + self._waiting.popleft()()
+        finally:
+            self._is_scheduled = False
+            self._schedule()
 
 
 class Port:
@@ -140,7 +148,9 @@ class Connection(asyncio.Protocol):
             if self._session is not None:
                 self._handshake_timeout.cancel()
                 self._common_name = common_name(self._transport)
-        if not self._is_queued:
+        if self._is_queued:
+            self._update_reading()
+        else:
             self._take_turn()
 
     def pause_writing(self) -> None:
@@ -153,7 +163,7 @@ class Connection(asyncio.Protocol):
         if self._session is not None:
             self._session.on_writable()
 
-    def _take_turn(self) -> None:
+    def _take_turn(self) -> int:
         self._is_queued = False
         steps = 0
         while self._session is not None and self._is_open and not self.congested:
@@ -164,6 +174,7 @@ class Connection(asyncio.Protocol):
                 break
             steps += done
         self._update_reading()
+        return steps
 
     def _update_reading(self) -> None:
         must_wait = self.congested or self._is_queued or len(self._received) > UNREAD_BYTES_MAX
@@ -204,7 +215,7 @@ class Connection(asyncio.Protocol):
         return caller
 
     def count(self, size: int) -> None:
-        """Note that the session has taken `size` bytes of memory, which may be one too many."""
+        """Note that the session has taken `size` bytes of memory, so that limits are checked."""
         self._connections.count_traffic(size)
 
     def write(self, data: bytes) -> None:

@@ -36,8 +36,11 @@ class Carrier(Protocol):
     def on_caught_up(self) -> None:
         """Note that no request waits any more, so the client may send further ones."""
 
+    async def reply(self, response: Any) -> None:
+        """Queue the response of a call that has only one."""
+
     def write(self, response: Any) -> None:
-        """Queue a response."""
+        """Queue a response of a stream."""
 
     async def drain(self) -> None:
         """Wait until the client has room for further responses."""
@@ -140,8 +143,9 @@ class Call:
         try:
             return carrier.decode(raw, self.method.request)
         except GrpcError as error:
-            self.fail(error)  # whichever task of the API is reading
-            raise asyncio.CancelledError from error
+            self.fail(error)
+        await asyncio.sleep(0)  # the call's task is cancelled before it sees an end of requests
+        return None
 
     async def send(self, response: Any) -> None:
         """Send a response, and wait while the client does not read."""
@@ -158,7 +162,7 @@ class Call:
             else:
                 response = await self._answer(await self._only_request())
                 if self._carrier is not None:
-                    self._carrier.write(response)
+                    await self._carrier.reply(response)
         except GrpcError as error:
             self._finish(error)
         except Exception:

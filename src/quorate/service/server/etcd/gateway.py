@@ -13,7 +13,7 @@ import msgspec
 from google.protobuf.message import Message
 
 from quorate.service.etcd.grpc import GrpcError, Status
-from quorate.service.etcd.schema import Method, ServingStatus
+from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
 from quorate.service.server.etcd import json_messages
 from quorate.service.server.etcd.connection import Connection
 from quorate.service.server.etcd.dispatch import REQUEST_S, STOPPED, Call, Dispatcher
@@ -190,7 +190,10 @@ class JsonSession:
         elif self._h11.our_state is h11.DONE and self._h11.their_state is h11.DONE:
             self._h11.start_next_cycle()
             self._wants_body = True
-        self._connection.wake()
+            if self._h11.trailing_data[0]:  # the client did not wait for the response
+                self._connection.wake()
+        elif self._h11.their_state is h11.SEND_BODY:
+            self._connection.wake()
 
     # Responses.
 
@@ -240,18 +243,19 @@ class JsonSession:
         """Go on reading the body."""
         self._connection.wake()
 
-    def write(self, response: Any) -> None:
-        """Send a response."""
-        assert self._call is not None
-        if self._call.method.is_stream:
-            self._send_chunk(HTTPStatus.OK, {"result": json_messages.fields_of(response)})
-        elif self._call.method is not Method.HEALTH_CHECK:
-            self._send_whole(HTTPStatus.OK, json_messages.fields_of(response))
+    async def reply(self, response: Any) -> None:
+        """Send the only response."""
+        if not isinstance(response, HealthCheckResponse):
+            self._send_whole(HTTPStatus.OK, await json_messages.fields_in_turns(response))
         elif response.status == ServingStatus.SERVING:
             self._send_whole(HTTPStatus.OK, {"health": "true", "reason": ""})
         else:
             fields = {"health": "false", "reason": "RAFT NO LEADER"}
             self._send_whole(HTTPStatus.SERVICE_UNAVAILABLE, fields)
+
+    def write(self, response: Any) -> None:
+        """Send a response of a stream."""
+        self._send_chunk(HTTPStatus.OK, {"result": json_messages.fields_of(response)})
 
     async def drain(self) -> None:
         """Wait until the client reads."""

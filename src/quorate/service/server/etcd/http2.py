@@ -333,7 +333,9 @@ class _Stream:
             self._session.flush()
         if not self._output:
             self._drained.set()
-        return len(self._output) < size_before
+        sent_bytes = size_before - len(self._output)
+        self._session.allowance.credit(payload_bytes=sent_bytes)
+        return sent_bytes > 0
 
     def send_status(self) -> bool:
         """End the stream if the call is over, and return whether it is."""
@@ -370,6 +372,9 @@ class _Stream:
             self._h2.increment_flow_control_window(used, self.id)
             self._session.flush()
 
+    async def reply(self, response: Any) -> None:
+        self.write(response)
+
     def write(self, response: Any) -> None:
         if not self._has_sent_headers:
             self._has_sent_headers = True
@@ -377,7 +382,7 @@ class _Stream:
         data = frame(response)
         self._output += data
         self._drained.clear()
-        self._session.allowance.credit(answers=1, payload_bytes=len(data))
+        self._session.allowance.credit(answers=1)
         self._session.pump(self)
         self._session.connection.count(min(len(data), len(self._output)))
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
+from collections.abc import Iterable
 from typing import Any
 
 import msgspec
@@ -18,6 +20,8 @@ OBJECT_BYTES_MAX = REQUEST_BYTES_MAX * 3 // 2
 PUNCTUATION_MAX = 16_384
 """The most brackets and commas in a request. Decoding takes time for each, and cannot pause."""
 DEPTH_MAX = 100
+TURN_BYTES = 8 << 10
+"""How much of a large response is converted before other tasks get a turn."""
 
 _SIGNIFICANT = re.compile(rb'[][{},"\\]')
 _NOT_BLANK = re.compile(rb"\S")
@@ -102,3 +106,30 @@ def decode(raw: bytes, kind: type[Message]) -> Message:
 def fields_of(message: Message) -> dict[str, Any]:
     """Return a message as a JSON object: without zeros, and with 64-bit numbers as strings."""
     return json_format.MessageToDict(message, preserving_proto_field_name=True)
+
+
+async def fields_in_turns(message: Message) -> dict[str, Any]:
+    """Like `fields_of`, but let other tasks run: a large range takes seconds to convert."""
+    if message.ByteSize() <= TURN_BYTES:
+        return fields_of(message)
+    fields: dict[str, Any] = {}
+    for field, value in message.ListFields():
+        if field.message_type is None:
+            fields |= fields_of(type(message)(**{field.name: value}))
+        elif isinstance(value, Message):
+            fields[field.name] = await fields_in_turns(value)
+        else:
+            fields[field.name] = await _list_in_turns(value)
+    return fields
+
+
+async def _list_in_turns(messages: Iterable[Message]) -> list[dict[str, Any]]:
+    converted = []
+    size = 0
+    for message in messages:
+        converted.append(await fields_in_turns(message))
+        size += message.ByteSize()
+        if size >= TURN_BYTES:
+            size = 0
+            await asyncio.sleep(0)
+    return converted

@@ -1,0 +1,112 @@
+"""Connections to the port for etcd's API take turns, and count against the replica's limits."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from unittest import mock
+
+import pytest
+
+from quorate.service.etcd import schema
+from quorate.service.etcd.grpc import Status
+from quorate.service.etcd.schema import Method
+from quorate.service.server.connections import HANDSHAKE_S
+from quorate.service.server.etcd.connection import TURN_STEPS
+from quorate.service.server.etcd.http2 import PREFACE
+from service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host, post
+
+PUT = schema.PutRequest(key=b"key")
+PING = b"\0\0\x08\6" + bytes(13)
+FLOODS = {
+    "pings": (PREFACE + PING * 400, b"\0\0\x08\6\1"),
+    "requests": (b"GET /version HTTP/1.1\r\nHost: a\r\n\r\n" * 60, b"HTTP/1.1 200"),
+}
+
+
+def connect(front: Front, written: bytearray, data: bytes) -> mock.Mock:
+    transport = mock.Mock(get_extra_info=lambda _: None, is_closing=bool, write=written.extend)
+    link = front.listener.accept()
+    link.connection_made(transport)
+    link.data_received(data)
+    return transport
+
+
+@pytest.mark.parametrize("flood", FLOODS)
+def test_floods_share_one_turn_in_each_round_and_other_clients_do_not_queue(flood: str) -> None:
+    data, answer = FLOODS[flood]
+
+    async def main() -> None:
+        front = Front()
+        to_floods = bytearray()
+        flooders = [connect(front, to_floods, data) for _ in range(5)]
+        await asyncio.sleep(0)
+        to_client = bytearray()
+        connect(front, to_client, post("/v3/kv/put", b"{}"))
+        for _ in range(4):
+            to_floods.clear()
+            await asyncio.sleep(0)
+            assert 0 < to_floods.count(answer) <= TURN_STEPS
+        assert to_client.startswith(b"HTTP/1.1 200")
+        for transport in flooders:
+            transport.pause_reading.assert_called_once()
+            transport.resume_reading.assert_not_called()
+
+    asyncio.run(main())
+
+
+def test_a_connection_that_never_begins_is_closed_and_an_idle_one_is_not() -> None:
+    async def test(_: Front) -> None:
+        idle = await GrpcClient.connect()
+        began = time.monotonic()
+        reader, writer = await asyncio.open_connection(*ADDRESS)
+        writer.write(PREFACE[:-1])
+        await asyncio.gather(reader.read(), return_exceptions=True)
+        assert time.monotonic() - began == pytest.approx(HANDSHAKE_S, abs=1)
+        await asyncio.sleep(600)
+        assert (await idle.call(Method.PUT, PUT)).status is Status.OK
+
+    on_simulated_host(test)
+
+
+def test_connections_without_a_login_displace_only_each_other() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        await client.call(Method.PUT, PUT)
+        strangers = []
+        for _ in range(20):
+            strangers.append(await GrpcClient.connect())
+            await strangers[-1].call(Method.PUT, PUT, [("token", "wrong")])
+        assert len(front.connections) == 8
+        assert (await client.call(Method.PUT, PUT)).status is Status.OK
+
+    on_simulated_host(test, connections=8)
+
+
+@pytest.mark.parametrize("hoard", ["requests", "responses", "calls"])
+def test_the_client_that_hoards_memory_is_disconnected(
+    hoard: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 10_000)
+    watch = schema.WatchRequest(create_request=schema.WatchCreateRequest(start_revision=1))
+
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        await client.call(Method.PUT, PUT)
+        greedy = await GrpcClient.connect()
+        if hoard == "requests":
+            await greedy.call(Method.PUT, PUT)  # it learns the sizes of the windows
+            await greedy.send(greedy.open(Method.PUT), b"\0\0\x10\0\0" + bytes(250_000))
+        elif hoard == "responses":
+            await greedy.send(
+                greedy.open(Method.RANGE), schema.RangeRequest(limit=30_000), end=True
+            )
+        else:
+            for _ in range(40):
+                await greedy.send(greedy.open(Method.WATCH), watch)
+        await asyncio.sleep(1)
+        assert "too much memory" in front.warnings()
+        assert len(front.connections) == 1
+        assert (await client.call(Method.PUT, PUT)).status is Status.OK
+
+    on_simulated_host(test, buffered_bytes=200_000)

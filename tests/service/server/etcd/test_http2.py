@@ -1,0 +1,271 @@
+"""gRPC on the port for etcd's API: calls, flow control, and clients that break the rules."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import time
+from collections.abc import Callable
+from unittest import mock
+
+import pytest
+from h2.errors import ErrorCodes
+from h2.settings import SettingCodes
+
+from quorate.service.etcd import schema
+from quorate.service.etcd.grpc import Status, frame
+from quorate.service.etcd.schema import Method
+from quorate.service.server.etcd import http2
+from quorate.service.server.etcd.calls import Caller
+from quorate.service.server.etcd.dispatch import REQUEST_BYTES_MAX, REQUEST_S
+from service.etcd_wire import EVENT_BYTES, Front, GrpcClient, on_simulated_host
+
+PUT = schema.PutRequest(key=b"key")
+LOCK = schema.LockRequest(name=b"never granted")
+
+
+def watch(events: int) -> schema.WatchRequest:
+    return schema.WatchRequest(create_request=schema.WatchCreateRequest(start_revision=events))
+
+
+def raw_frame(kind: int, stream_id: int, payload: bytes = b"") -> bytes:
+    return len(payload).to_bytes(3) + bytes([kind, 0]) + stream_id.to_bytes(4) + payload
+
+
+def test_calls_carry_their_metadata_and_messages_larger_than_any_window() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        value = bytes(range(256)) * 6000
+        for _ in range(3):  # more than the window of the connection
+            metadata = [("token", "secret"), ("hasleader", "true")]
+            reply = await client.call(Method.PUT, schema.PutRequest(value=value), metadata)
+            assert reply.status is Status.OK
+            assert schema.PutResponse.FromString(*reply.messages).prev_kv.value == value
+        assert front.api.callers == [Caller("secret", "", True, mock.ANY)] * 3
+        assert front.listener.finished == {(Method.PUT, Status.OK): 3}
+
+    on_simulated_host(test)
+
+
+def test_errors_have_a_status_and_a_text(caplog: pytest.LogCaptureFixture) -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        reply = await client.call(Method.COMPACT, schema.CompactionRequest())
+        assert (reply.status, reply.text) == (Status.OUT_OF_RANGE, "100% gelöscht")
+        reply = await client.call("/etcdserverpb.Maintenance/Hash", PUT)
+        assert reply.status is Status.UNIMPLEMENTED
+        with mock.patch.object(front.api, "call", side_effect=KeyError("private")):
+            reply = await client.call(Method.PUT, PUT)
+        assert reply.status is Status.INTERNAL
+        assert "private" not in reply.text
+
+    on_simulated_host(test)
+    assert "KeyError: 'private'" in caplog.text
+
+
+def test_health_checks_and_pings_are_answered() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        client.h2.ping(bytes(8))
+        for front.api.healthy, expected in (True, "SERVING"), (False, "NOT_SERVING"):
+            reply = await client.call(Method.HEALTH_CHECK, schema.HealthCheckRequest())
+            response = schema.HealthCheckResponse.FromString(*reply.messages)
+            assert response.status == schema.ServingStatus[expected]
+        assert client.pongs == 1
+
+    on_simulated_host(test)
+
+
+def test_a_call_is_cancelled_by_its_deadline_by_a_reset_and_by_the_end_of_its_connection() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        began = time.monotonic()
+        reply = await client.call(Method.LOCK, LOCK, [("grpc-timeout", "2500m")])
+        assert reply.status is Status.DEADLINE_EXCEEDED
+        assert time.monotonic() - began == pytest.approx(2.5, abs=0.2)
+        streams = [client.open(Method.LOCK) for _ in range(2)]
+        for stream_id in streams:
+            await client.send(stream_id, LOCK, end=True)
+        await client.read_for(2 * REQUEST_S)
+        assert front.api.running == 2
+        client.h2.reset_stream(streams[0])
+        await client.read_for(1)
+        assert front.api.running == 1
+        client.writer.close()
+        await asyncio.sleep(1)
+        assert (front.api.running, len(front.connections)) == (0, 0)
+
+    on_simulated_host(test)
+
+
+def test_stopping_fails_open_calls_and_sends_goaway() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        await client.send(stream_id := client.open(Method.LOCK), LOCK, end=True)
+        await client.read_for(1)
+        front.connections.close()
+        await front.listener.stop()
+        await client.read_for(1)
+        assert client.replies[stream_id].status is Status.UNAVAILABLE
+        assert client.goaway == ErrorCodes.NO_ERROR
+
+    on_simulated_host(test)
+
+
+def test_a_stream_that_is_not_read_waits_without_holding_up_others() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        client.starved.add(stream_id := client.open(Method.WATCH))
+        await client.send(stream_id, watch(50))
+        await client.read_for(60)
+        assert front.api.sent == 65_535 // EVENT_BYTES
+        assert (await client.call(Method.PUT, PUT)).status is Status.OK
+        client.starved.clear()
+        client.h2.increment_flow_control_window(65_535, stream_id)
+        await client.read_for(60)
+        received = map(schema.WatchResponse.FromString, client.replies[stream_id].messages)
+        assert [response.watch_id for response in received] == [*range(50)]
+
+    on_simulated_host(test)
+
+
+def test_a_client_with_wide_windows_that_never_reads_costs_little_memory() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        client.h2.update_settings({SettingCodes.INITIAL_WINDOW_SIZE: 1 << 30})
+        client.h2.increment_flow_control_window(1 << 30)
+        await client.send(client.open(Method.WATCH), watch(2000))
+        await asyncio.sleep(60)
+        assert 0 < front.api.sent < 1000
+        await client.read_for(60)
+        assert front.api.sent == 2000
+
+    on_simulated_host(test)
+
+
+def test_a_client_cannot_run_far_ahead_of_the_api() -> None:
+    async def test(front: Front) -> None:
+        front.api.reads.clear()
+        client = await GrpcClient.connect()
+        stream_id = client.open(Method.WATCH)
+        request = schema.WatchRequest(create_request=schema.WatchCreateRequest(key=bytes(10_000)))
+        sending = asyncio.create_task(client.send(stream_id, frame(request) * 60))
+        await asyncio.sleep(60)
+        assert not sending.done()
+        front.api.reads.set()
+        await sending
+        await asyncio.sleep(1)
+        assert front.api.received == 60
+
+    on_simulated_host(test)
+
+
+def nested(levels: int) -> bytes:
+    txn = schema.TxnRequest()
+    inner = txn
+    for _ in range(levels):
+        inner = inner.success.add().request_txn
+    inner.SetInParent()
+    return frame(txn)
+
+
+@pytest.mark.parametrize(
+    ("data", "status"),
+    [
+        pytest.param(b"\1\0\0\0\0", Status.UNIMPLEMENTED, id="compressed"),
+        pytest.param(
+            b"\0" + (REQUEST_BYTES_MAX + 1).to_bytes(4), Status.RESOURCE_EXHAUSTED, id="big"
+        ),
+        pytest.param(b"\0\0\0\0\2\xff\xff", Status.INTERNAL, id="not protobuf"),
+        pytest.param(b"\0\0\0\0\2\x08", Status.INTERNAL, id="cut off"),
+        pytest.param(bytes(10), Status.INVALID_ARGUMENT, id="two requests"),
+        pytest.param(nested(200), Status.INTERNAL, id="deep"),
+    ],
+)
+def test_a_bad_request_fails_alone_and_never_reaches_the_api(data: bytes, status: Status) -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        assert (await client.call(Method.TXN, data)).status is status
+        assert front.api.callers == []
+        assert (await client.call(Method.TXN, nested(10))).status is Status.OK
+
+    on_simulated_host(test)
+
+
+def test_a_bad_message_ends_its_stream_and_a_request_that_never_comes_ends_its_call() -> None:
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        reply = await client.call(Method.WATCH, b"\0\0\0\0\2\xff\xff")
+        assert (reply.status, front.api.received) == (Status.INTERNAL, 0)
+        reply = await client.result(client.open(Method.PUT))
+        assert reply.status is Status.DEADLINE_EXCEEDED
+
+    on_simulated_host(test)
+
+
+def rapid_resets(client: GrpcClient) -> bytes:
+    for _ in range(200):
+        client.h2.reset_stream(client.open(Method.LOCK))
+    return client.h2.data_to_send()
+
+
+def too_many_streams(client: GrpcClient) -> bytes:
+    for _ in range(21):
+        client.open(Method.LOCK)
+    return client.h2.data_to_send()
+
+
+CALM = ErrorCodes.ENHANCE_YOUR_CALM
+ATTACKS: dict[str, tuple[Callable[[GrpcClient], bytes], ErrorCodes]] = {
+    "pings": (lambda _: raw_frame(6, 0, bytes(8)) * 400, CALM),
+    "settings": (lambda _: raw_frame(4, 0) * 400, CALM),
+    "unknown frames": (lambda _: raw_frame(99, 0) * 400, CALM),
+    "rapid resets": (rapid_resets, CALM),
+    "endless headers": (lambda _: raw_frame(1, 1) + raw_frame(9, 1, bytes(9000)) * 2, CALM),
+    "too many streams": (too_many_streams, ErrorCodes.PROTOCOL_ERROR),
+    "huge frame": (lambda _: b"\xff\xff\xff" + bytes(6), ErrorCodes.FRAME_SIZE_ERROR),
+    "data without a stream": (lambda _: raw_frame(0, 0, b"x"), ErrorCodes.PROTOCOL_ERROR),
+}
+
+
+@pytest.fixture
+def low_limits(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(http2.Allowance, "FRAMES_MAX", 100)
+    monkeypatch.setattr(http2, "STREAMS_MAX", 20)
+
+
+@pytest.mark.usefixtures("low_limits")
+@pytest.mark.parametrize("attack", ATTACKS)
+def test_an_attack_ends_its_connection_and_no_other(attack: str) -> None:
+    make, code = ATTACKS[attack]
+
+    async def test(front: Front) -> None:
+        bystander = await GrpcClient.connect()
+        client = await GrpcClient.connect()
+        client.writer.write(make(client))
+        answer = b""
+        with contextlib.suppress(ConnectionError):
+            while data := await client.reader.read(1 << 16):
+                answer += data
+        goaway = answer[answer.rindex(b"\7" + bytes(5)) + 6 :]
+        assert int.from_bytes(goaway[4:8]) == code
+        assert "was disconnected" in front.warnings()
+        assert front.api.callers == []
+        assert (await bystander.call(Method.PUT, PUT)).status is Status.OK
+
+    on_simulated_host(test)
+
+
+@pytest.mark.usefixtures("low_limits")
+def test_a_busy_client_is_not_taken_for_a_flood(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(http2.Allowance, "FRAMES_PER_S", 0)
+
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        for method in (Method.PUT, Method.COMPACT) * 50:
+            client.h2.ping(bytes(8))  # as Go's client does, to measure the link
+            await client.call(method, method.request())
+        reply = await client.call(Method.PUT, schema.PutRequest(value=bytes(2_000_000)))
+        assert (reply.status, front.warnings()) == (Status.OK, "")
+
+    on_simulated_host(test)
