@@ -47,7 +47,7 @@ def test_calls_carry_their_metadata_and_messages_larger_than_any_window() -> Non
     on_simulated_host(test)
 
 
-def test_errors_have_a_status_and_a_text(caplog: pytest.LogCaptureFixture) -> None:
+def test_errors_have_a_status_and_a_text() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         reply = await client.call(Method.COMPACT, schema.CompactionRequest())
@@ -59,8 +59,9 @@ def test_errors_have_a_status_and_a_text(caplog: pytest.LogCaptureFixture) -> No
         assert reply.status is Status.INTERNAL
         assert "private" not in reply.text
 
-    on_simulated_host(test)
-    assert "KeyError: 'private'" in caplog.text
+    with mock.patch("quorate.service.server.etcd.dispatch.log") as log:
+        on_simulated_host(test)
+    log.exception.assert_called_once()
 
 
 def test_health_checks_and_pings_are_answered() -> None:

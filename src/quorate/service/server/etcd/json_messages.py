@@ -24,6 +24,7 @@ TURN_BYTES = 8 << 10
 """How much of a large response is converted before other tasks get a turn."""
 
 _SIGNIFICANT = re.compile(rb'[][{},"\\]')
+_BASE64 = re.compile(r"[\w+/\r\n-]*+=*[\r\n]*", re.ASCII)
 _NOT_BLANK = re.compile(rb"\S")
 
 
@@ -98,9 +99,30 @@ def decode(raw: bytes, kind: type[Message]) -> Message:
     """Return the message in a JSON object. Unknown fields are ignored. Raises GrpcError."""
     try:
         fields = msgspec.json.decode(raw, type=dict[str, Any])
-        return json_format.ParseDict(fields, kind(), ignore_unknown_fields=True)
-    except (json_format.ParseError, *DECODE_ERRORS) as error:
+        return json_format.ParseDict(_known(fields, kind.DESCRIPTOR), kind())
+    except (json_format.ParseError, OverflowError, *DECODE_ERRORS) as error:
         raise GrpcError(Status.INVALID_ARGUMENT, f"invalid request: {error}"[:200]) from None
+
+
+def _known(value: Any, descriptor: Any) -> Any:
+    """Return a value without its unknown fields, and check its base64.
+
+    protobuf can ignore unknown fields, but then takes a mistyped enum for the default. It also
+    skips characters that are not base64, and so would write to another key than was meant.
+    """
+    if isinstance(value, list):
+        return [_known(each, descriptor) for each in value]
+    if not isinstance(value, dict) or descriptor is None:
+        return value
+    known = {}
+    for name, each in value.items():
+        field = descriptor.fields_by_name.get(name) or descriptor.fields_by_camelcase_name.get(name)
+        if field is None:
+            continue
+        if field.type == field.TYPE_BYTES and isinstance(each, str) and not _BASE64.fullmatch(each):
+            raise json_format.ParseError(f"{name} is not base64")
+        known[field.name] = _known(each, field.message_type)
+    return known
 
 
 def fields_of(message: Message) -> dict[str, Any]:
