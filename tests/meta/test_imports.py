@@ -15,7 +15,7 @@ from meta.source import files, label, module, tree
 EVERYWHERE = {"_util", "_version", "errors"}
 CATALOGUE = {"kernel", "properties", "protocols"}
 CORE = {*CATALOGUE, "runtime"}
-CONFIG = {"service.config", "service.connection_string", "service.location"}
+CONFIG = {"service.config", "service.connection_string", "service.etcd_url", "service.location"}
 API = {*CONFIG, "service.api"}
 
 MAY_IMPORT: dict[str, set[str]] = {
@@ -33,13 +33,16 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.config": {"service.api.tokens", "service.environment"},
     "service.environment": set(),
     "service.connection_string": {"service.config"},
-    "service.location": {*CONFIG, "service.api.tokens"},
+    "service.etcd_url": {"service.config"},
+    "service.location": {*CONFIG, "service.api.errors", "service.api.tokens"},
     "service.api": {"service.config"},
     "service.api.pbft_credentials": {*API, *CORE},
     "service.client": API,
+    "service.client.etcd": {*API, "service.client.rpc", "service.etcd"},
     "service.client.fencing": {*API, "service.client.sql"},
     "service.client.recipes": {*API, "service.client.rpc"},
     "service.client.rpc": API,
+    "service.client.rpc.service_handle": {*API, "service.client", "service.etcd"},
     # Only the client of a Byzantine cluster runs a protocol. Other clients load no kernel.
     "service.client.rpc.pbft": {*API, *CORE, "service.client.rpc"},
     "service.client.sql": set(),

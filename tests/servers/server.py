@@ -21,7 +21,59 @@ START_MAX_S = 120
 ACCOUNT = "nobody" if os.getuid() == 0 else None  # the servers refuse to run as root
 
 
-class Server(abc.ABC):
+class Process(abc.ABC):
+    """The process of a server, and the faults that a test can cause in it."""
+
+    _process: subprocess.Popen[bytes]
+    _is_paused = False
+
+    @property
+    def is_running(self) -> bool:
+        """Whether it is neither killed nor paused."""
+        return self._process.poll() is None and not self._is_paused
+
+    @abc.abstractmethod
+    def start(self) -> None:
+        """Start the server."""
+
+    def kill(self) -> None:
+        """Kill all processes of the server. Its data stays."""
+        pids = self._signal(signal.SIGKILL)
+        self._process.wait()
+        self._is_paused = False
+        while any(map(_is_alive, pids)):  # they would keep a new server from starting
+            time.sleep(0.01)
+
+    def restart(self) -> None:
+        """Kill the server, and let it recover."""
+        self.kill()
+        self.start()
+
+    def pause(self) -> None:
+        """Stop all processes of the server. Its connections stay open."""
+        self._signal(signal.SIGSTOP)
+        self._is_paused = True
+
+    def resume(self) -> None:
+        """Let a paused server continue."""
+        self._signal(signal.SIGCONT)
+        self._is_paused = False
+
+    def _signal(self, number: signal.Signals) -> list[int]:
+        """Send a signal to all processes of the server, and return their ids."""
+        if self._process.poll() is not None:
+            return []
+        main = self._process.pid
+        os.kill(main, signal.SIGSTOP)  # so that it forks no more
+        children = Path(f"/proc/{main}/task/{main}/children").read_text().split()
+        pids = [*map(int, children), main]
+        for pid in pids:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, number)
+        return pids
+
+
+class Server(Process):
     """A server on a free port, with its data in a temporary folder. It runs in a `with` block.
 
     The fixtures `postgres` and `mariadb` share one server among the tests of a pytest worker. A
@@ -40,7 +92,7 @@ class Server(abc.ABC):
 
     def __init__(self, **settings: object) -> None:
         self.settings = {**self.defaults, **settings}
-        self.port = _free_port()
+        self.port = free_port()
         self._numbers = itertools.count(1)
 
     def __enter__(self) -> Self:
@@ -76,26 +128,6 @@ class Server(abc.ABC):
                 raise RuntimeError(f"{self.scheme} did not start:\n{log.read_text()}")
             time.sleep(0.05)
 
-    def kill(self) -> None:
-        """Kill all processes of the server. Its data stays."""
-        pids = self._signal(signal.SIGKILL)
-        self._process.wait()
-        while any(map(_is_alive, pids)):  # they would keep a new server from starting
-            time.sleep(0.01)
-
-    def restart(self) -> None:
-        """Kill the server, and let it recover."""
-        self.kill()
-        self.start()
-
-    def pause(self) -> None:
-        """Stop all processes of the server. Its connections stay open."""
-        self._signal(signal.SIGSTOP)
-
-    def resume(self) -> None:
-        """Let a paused server continue."""
-        self._signal(signal.SIGCONT)
-
     @abc.abstractmethod
     def connect(self, database: str | None, **options: Any) -> Any:
         """Open a blocking DB-API connection, to a database or only to the server."""
@@ -123,19 +155,6 @@ class Server(abc.ABC):
             command, user=ACCOUNT, cwd=self.directory, stdin=subprocess.DEVNULL, **options
         )
 
-    def _signal(self, number: signal.Signals) -> list[int]:
-        """Send a signal to all processes of the server, and return their ids."""
-        if self._process.poll() is not None:
-            return []
-        main = self._process.pid
-        os.kill(main, signal.SIGSTOP)  # so that it forks no more
-        children = Path(f"/proc/{main}/task/{main}/children").read_text().split()
-        pids = [*map(int, children), main]
-        for pid in pids:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, number)
-        return pids
-
 
 @dataclass(frozen=True)
 class Database:
@@ -161,7 +180,7 @@ class Database:
             return list(cursor.fetchall()) if cursor.description else []
 
 
-def _free_port() -> int:
+def free_port() -> int:
     """A port that the system chooses, so that test runs side by side get different ones."""
     with socket.create_server((HOST, 0)) as probe:
         return int(probe.getsockname()[1])

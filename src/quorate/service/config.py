@@ -339,7 +339,8 @@ def needs_tls(host: str, *, insecure: bool) -> bool:
 
 
 def redact(text: str) -> str:
-    """Text for people, with the tokens in it replaced by ***."""
+    """Text for people, with the tokens and passwords in it replaced by ***."""
+    text = re.sub(r"(?<=etcd://).*(?=@)", "***", text)  # a password may have any character
     return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from quorate._util.files import read_file
 from quorate.errors import UsageError
+from quorate.service.api.errors import Unsupported
 from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 from quorate.service.config import (
     CLUSTER_FILE,
@@ -21,14 +22,16 @@ from quorate.service.config import (
     redact,
 )
 from quorate.service.connection_string import NO_CREDENTIALS, SCHEME, ConnectionString, Credentials
+from quorate.service.etcd_url import SCHEME as ETCD_SCHEME
+from quorate.service.etcd_url import EtcdUrl
 
 STRAY_CHARACTERS = " \t\r\n,;'\""
 """Characters that environment files and some shells leave around an argument."""
 CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
 """Text that is meant as a connection string. It must never be taken for a new folder."""
-Where = str | os.PathLike[str] | Sequence[str] | ConnectionString | None
+Where = str | os.PathLike[str] | Sequence[str] | ConnectionString | EtcdUrl | None
 """How a caller names a store; see `locate`."""
-Location = str | list[str] | ConnectionString
+Location = str | list[str] | ConnectionString | EtcdUrl
 
 
 def split_endpoints(text: str) -> list[str]:
@@ -37,12 +40,12 @@ def split_endpoints(text: str) -> list[str]:
 
 
 def locate(where: Where) -> Location:
-    """Where a client connects: endpoints, a connection string, or a path.
+    """Where a client connects: endpoints, a connection string, the URL of etcd, or a path.
 
-    The path is that of a folder, a `cluster.toml`, or a file with a connection string. None stands
+    The path is that of a folder, a `cluster.toml`, or a file with such a string. None stands
     for $QUORATE, or for the folder ./.quorate if that is not set.
     """
-    if isinstance(where, ConnectionString):
+    if isinstance(where, ConnectionString | EtcdUrl):
         return where
     if where is None:
         where = os.environ.get("QUORATE", DEFAULT_FOLDER)
@@ -60,6 +63,8 @@ def locate(where: Where) -> Location:
             raise TypeError(f"name a folder, or replicas as in host1:7001, not {shown}")
         return endpoints
     where = where.strip(STRAY_CHARACTERS)
+    if where.startswith(ETCD_SCHEME):
+        return EtcdUrl.parse(where)
     if CONNECTION_STRING.match(where):
         return ConnectionString.parse(where)
     if is_path(where):  # nothing has expanded ~ after --endpoints= or in an environment file
@@ -80,19 +85,39 @@ def find_cluster(path: Where) -> Members | None:
     return load_members(Path(file))
 
 
-def find_connection_string(location: Location) -> ConnectionString | None:
-    """The connection string that a location is, or that its file has. Raises UsageError."""
+def find_etcd(location: Location) -> EtcdUrl | None:
+    """The URL of etcd that a location is, or that its file has. Raises UsageError."""
     if not isinstance(location, str):
-        return None if isinstance(location, list) else location
-    if location.endswith(".toml") or not os.path.isfile(location):
+        return location if isinstance(location, EtcdUrl) else None
+    text = _text_in(location) or ""
+    return EtcdUrl.parse(text) if text.startswith(ETCD_SCHEME) else None
+
+
+def find_connection_string(location: Location) -> ConnectionString | None:
+    """The connection string that a location is, or that its file has.
+
+    Raises UsageError; Unsupported for etcd, because the caller needs replicas of Quorate.
+    """
+    if etcd := find_etcd(location):
+        raise Unsupported(f"this needs a cluster of Quorate: manage {etcd} with etcd's own tools")
+    if not isinstance(location, str):
+        return location if isinstance(location, ConnectionString) else None
+    text = _text_in(location)
+    if text is None:
         return None
-    try:
-        text = read_file(Path(location)).decode("utf-8-sig", "replace").strip()
-    except OSError as error:
-        raise UsageError(f"cannot read {location}: {error.strerror}") from error
     if not text.startswith(SCHEME):
         raise UsageError(f"{location} is not a folder, nor a file with a connection string")
     return ConnectionString.parse(text)
+
+
+def _text_in(path: str) -> str | None:
+    """The text of a file that is not a `cluster.toml`; None for any other path."""
+    if path.endswith(".toml") or not os.path.isfile(path):
+        return None
+    try:
+        return read_file(Path(path)).decode("utf-8-sig", "replace").strip()
+    except OSError as error:
+        raise UsageError(f"cannot read {path}: {error.strerror}") from error
 
 
 def named_cluster(where: Where) -> str:

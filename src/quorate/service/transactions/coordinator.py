@@ -10,6 +10,7 @@ from typing import Any, Self
 
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
+from quorate.service.api.errors import Unsupported
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.sync_client import Client, async_client_of, loop_of
@@ -53,6 +54,7 @@ class Coordinator:
     Raises:
         Refused: If a database is SQLite.
         UsageError: If a duration is not positive, or a database is given in another way.
+        Unsupported: If the client uses etcd.
     """
 
     def __init__(
@@ -67,6 +69,12 @@ class Coordinator:
         key_retention: Duration = timedelta(days=7),
         recover: bool = True,
     ) -> None:
+        service = channel_of(client if isinstance(client, AsyncClient) else async_client_of(client))
+        if (etcd := service.etcd) is not None:
+            raise Unsupported(
+                f"transactions across databases need a cluster of Quorate: on {etcd}, a decision "
+                "whose answer is lost could still take effect later. An outbox works there"
+            )
         self._timeouts = Timeouts(
             _positive("lock_timeout", lock_timeout), _positive("timeout", timeout)
         )

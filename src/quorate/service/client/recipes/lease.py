@@ -15,7 +15,7 @@ from quorate._util import clock
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import ACCESS_ERRORS, OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.messages import KEY_BYTES_MAX, sequential_key
+from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
 from quorate.service.client.recipes.store import Store, watching
@@ -186,7 +186,7 @@ class LeasedKey:
         except OutcomeUnknown as error:
             raise Unavailable(str(error)) from None  # `end` undoes whatever has happened
         self.id = result.lease
-        self.key = sequential_key(prefix, result.revision)
+        self.key = self._store.queue_key(prefix, result)
         self.value = value
         self._renewal = Renewal(self._store, self.id, self._ttl_s, asked_at, self._expire)
         return result

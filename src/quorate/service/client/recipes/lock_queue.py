@@ -1,6 +1,6 @@
 """The queue behind a lock or semaphore, shared by the asyncio and the blocking lock.
 
-Each contender creates a key that is bound to its lease and sorts after all earlier ones, and those
+Each contender creates a key that is bound to its lease and goes to the end of the queue, and those
 with the first keys hold the lock. A waiter reads and watches only the keys just ahead of its own,
 so its cost does not depend on the length of the queue. Source: Hunt et al., ZooKeeper, USENIX ATC
 2010, section 2.4.
@@ -27,10 +27,9 @@ from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.items import Item
-from quorate.service.api.messages import Range
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.values import FOREVER_S, prefix_end, seconds
+from quorate.service.api.values import FOREVER_S, seconds
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.store import (
     Store,
@@ -182,7 +181,7 @@ class Contender:
                 )
             try:
                 async with asyncio.timeout_at(deadline):
-                    store_id = await self._wait_for_turn(lease, lease.key)
+                    store_id = await self._wait_for_turn(lease, queued.revision)
             except LockLost:
                 return False
             except TimeoutError:
@@ -205,42 +204,33 @@ class Contender:
             taken += item is not None and item.value == lease.value
         return taken >= self.spec.permits
 
-    async def _wait_for_turn(self, lease: LeasedKey, key: bytes) -> int:
+    async def _wait_for_turn(self, lease: LeasedKey, revision: int) -> int:
         """Wait until fewer keys than permits are ahead, and return the id of the store in which
         that is so. Raises LockLost if the lease ends."""
         while True:
-            ahead, store_id = await self._nearest_ahead(lease, key)
+            ahead, store_id = await self._nearest_ahead(lease, revision)
             if len(ahead) < self.spec.permits:
                 return store_id
             await self._wait_for_vacancy(lease, ahead)
 
-    async def _nearest_ahead(self, lease: LeasedKey, key: bytes) -> tuple[set[bytes], int]:
-        """The keys just ahead of `key`, and the id of the store.
+    async def _nearest_ahead(self, lease: LeasedKey, revision: int) -> tuple[set[bytes], int]:
+        """The keys just ahead of the one that `revision` has created, and the id of the store.
 
         For a lock, that is one key. For a semaphore, it is almost twice the permits. As many as the
         permits would do, but then each release would make that many waiters look again.
         """
-        spec = self.spec
-        wanted = 2 * spec.permits  # including its own
-        items: list[Item] = []
-        end = key + b"\0"
-        # Keys ahead can only disappear, so several pages need not be of one revision.
-        while len(items) < wanted:
-            request = Range(spec.prefix, end, limit=wanted - len(items), reverse=True)
-            page = await self._read_while_live(lease, request)
-            items += page.items
-            if not page.more:
-                break
-            end = items[-1].key
+        page = await self._read_while_live(lease, 2 * self.spec.permits, revision)
+        items = page.items  # including its own
         if not items or items[0].lease != lease.id:
             raise LockLost("its key is gone")
         return {item.key for item in items[1:]}, page.store_id
 
-    async def _read_while_live(self, lease: LeasedKey, request: Range) -> RangeResult:
-        """Read a page. An outage costs a waiter its place only if its lease runs out."""
+    async def _read_while_live(self, lease: LeasedKey, count: int, revision: int) -> RangeResult:
+        """Read the queue. An outage costs a waiter its place only if its lease runs out."""
+        spec = self.spec
         while (remaining_s := lease.remaining_s) > 0:
             try:
-                return await self.spec.store.page(request, remaining_s)
+                return await spec.store.read_queue(spec.prefix, count, revision, remaining_s)
             except Unavailable as error:
                 if not error.retryable:
                     raise
@@ -313,11 +303,4 @@ async def _head_of_queue(
     store: Store, prefix: bytes, count: int, timeout: float | None
 ) -> list[Item]:
     """The first `count` keys of a queue, or all if it is shorter."""
-    items: list[Item] = []
-    while len(items) < count:
-        start = items[-1].key + b"\0" if items else prefix
-        page = await store.page(Range(start, prefix_end(prefix), limit=count - len(items)), timeout)
-        items += page.items
-        if not page.more:
-            break
-    return items
+    return list((await store.read_queue(prefix, count, None, timeout)).items)

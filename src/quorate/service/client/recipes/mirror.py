@@ -237,9 +237,9 @@ class _Follower(Generic[T]):
                 await self._confirm()
 
     async def _confirm(self) -> None:
-        """Make sure that the value is current: a read is answered after all earlier changes."""
+        """Make sure that the value is current."""
         asked_at = clock.now()
-        await self._store.get(self._decoder.prefix)
+        await self._store.catch_up(self._watch)
         if self._watch.changes:
             await self._catch_up()
         if not self._watch.is_catching_up:

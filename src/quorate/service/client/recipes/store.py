@@ -1,6 +1,6 @@
 """The interface on which all recipes are built: keys, transactions, leases and watches.
 
-A recipe does not know whether a folder, a Paxos cluster or a PBFT cluster is behind it.
+A recipe does not know whether a folder, a Paxos cluster, a PBFT cluster or etcd is behind it.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ class Store(Protocol):
     """The replicated store, as one client sees it.
 
     A call raises RequestFailed if it had no effect, and a write raises OutcomeUnknown if it may
-    have had one. Timeouts are in seconds; None stands for `timeout`.
+    have had one, or may yet have. A recipe cannot count on finding that out, except for `enqueue`.
+    Timeouts are in seconds; None stands for `timeout`.
     """
 
     timeout: float
@@ -57,7 +58,7 @@ class Store(Protocol):
     # Keys and transactions.
 
     async def get(self, key: bytes, timeout: float | None = None) -> Item | None:
-        """Read a key. Watches have received all earlier changes when this returns."""
+        """Read a key."""
 
     async def page(self, request: Range, timeout: float | None = None) -> RangeResult:
         """Read one page of a range."""
@@ -76,10 +77,20 @@ class Store(Protocol):
     # Leases.
 
     def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
-        """Create a key that sorts after all others with this prefix, and a lease that ends with it.
+        """Create a key at the end of the queue with this prefix, and a lease that ends with it.
 
-        The result has the `lease`, the key's `position`, and the `revision` for `sequential_key`.
+        The result has the `lease`, the key's `position`, and the `revision` that created it.
+        After OutcomeUnknown, its `resolve` returns the result, or None if there is no such key.
         """
+
+    def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
+        """The key that `enqueue` has created."""
+
+    async def read_queue(
+        self, prefix: bytes, count: int, back_from: int | None, timeout: float | None
+    ) -> RangeResult:
+        """The `count` oldest keys of a queue, oldest first. With `back_from`, the newest ones that
+        were created up to that revision, newest first."""
 
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has ended."""
@@ -94,6 +105,10 @@ class Store(Protocol):
 
     def end_watch(self, watch: Watch) -> None:
         """End a watch."""
+
+    async def catch_up(self, watch: Watch) -> None:
+        """Wait until a watch that began with a snapshot has received the keys as they are now, or
+        is known to lag: see its `is_catching_up`."""
 
 
 @contextlib.contextmanager

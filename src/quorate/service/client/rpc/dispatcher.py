@@ -24,7 +24,10 @@ from quorate.service.api.errors import (
     Unavailable,
     error_for,
 )
-from quorate.service.api.results import WriteResult
+from quorate.service.api.items import Item
+from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.api.users import Identity
+from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.leader import RETRY_S, Connector, LinkKeeper
 from quorate.service.client.rpc.session import Session
@@ -154,6 +157,15 @@ class Dispatcher:
         problem = self._connector.problem
         return TIMED_OUT if problem is None else f"{TIMED_OUT}: {problem}"
 
+    @property
+    def is_connected(self) -> bool:
+        """Whether requests are on their way to a leader, and not waiting for one to be found."""
+        return self.keeper.link is not None
+
+    def when_closed(self) -> asyncio.Future[None]:
+        """A future that is done after `stop`."""
+        return self.keeper.task
+
     def stop(self, why: str) -> None:
         """End the session and the connection, and fail everything that is pending."""
         self.keeper.stop()
@@ -191,6 +203,45 @@ class Dispatcher:
     def end_watch(self, watch: Watch) -> None:
         """End a watch, unless it has ended or belongs to another dispatcher."""
         self._watches.end(watch)
+
+    async def catch_up(self, watch: Watch, timeout_s: float) -> None:
+        """Wait until a watch shows the present: a read is answered after all earlier changes."""
+        await self.read(messages.Get(watch.spec.start), timeout_s)
+
+    async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
+        """The longer prefixes, beginning with this one, whose keys the client's user may read."""
+        me = msgspec.convert(await self.read(messages.WhoAmI(), timeout_s), Identity)
+        named = (each for name in me.lock for each in messages.lock_right_prefixes(name))
+        return [each for each in (*me.read, *named) if each.startswith(prefix)]
+
+    def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
+        """Queue a sequential Put."""
+        return self.write(put, timeout_s)
+
+    def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
+        """The key that `enqueue` has created."""
+        return messages.sequential_key(prefix, queued.revision)
+
+    async def read_queue(
+        self, prefix: bytes, count: int, back_from: int | None, timeout_s: float
+    ) -> RangeResult:
+        """The first keys of a queue, or the last ones up to the revision `back_from`."""
+        query = messages.Range(prefix, prefix_end(prefix))
+        if back_from is not None:
+            end = messages.sequential_key(prefix, back_from) + b"\0"
+            query = messages.Range(prefix, end, reverse=True)
+        items: list[Item] = []
+        # New keys appear only at the end, so several pages need not be of one revision.
+        while True:
+            answer = await self.read(replace(query, limit=count - len(items)), timeout_s)
+            page = msgspec.convert(answer, RangeResult)
+            items += page.items
+            if not page.more or len(items) >= count:
+                return RangeResult(tuple(items), False, len(items), page.revision, page.store_id)
+            last = items[-1].key
+            query = (
+                replace(query, end=last) if query.reverse else replace(query, start=last + b"\0")
+            )
 
     def _send_if_linked(self, message: Any) -> None:
         if self.keeper.link is not None:

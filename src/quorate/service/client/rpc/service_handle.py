@@ -1,6 +1,6 @@
 """A client's handle on the service, which outlives event loops and forks.
 
-It finds out where the service is, and gives each event loop that uses it a Dispatcher of its own.
+It finds out where the service is, and gives each event loop that uses it a Backend of its own.
 It implements the interface of the recipes, `recipes.store.Store`.
 """
 
@@ -26,15 +26,19 @@ from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.users import Identity
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.rpc.admin import collect_reports
+from quorate.service.client.rpc.backend import Backend
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.watch import Watch, WatchSpec
 from quorate.service.config import Members, client_address
+from quorate.service.etcd import require_extra
+from quorate.service.etcd_url import EtcdUrl
 from quorate.service.location import (
     Location,
     Where,
     find_cluster,
+    find_etcd,
     locate,
     resolve_credentials,
     resolve_endpoints,
@@ -54,7 +58,7 @@ class ServiceHandle:
     """
 
     new_connector: Callable[[], Connector]
-    _dispatcher: Dispatcher | None = None  # for `__del__`, even if `__init__` raises
+    _dispatcher: Backend | None = None  # for `__del__`, even if `__init__` raises
 
     def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
         self._locate(endpoints)
@@ -63,7 +67,7 @@ class ServiceHandle:
         # A module may create a client on import, before the program has set $QUORATE.
         self._follows_environment = endpoints is None
         self._open_blocks = 0
-        self._inherited: list[Dispatcher] = []
+        self._inherited: list[Backend] = []
 
     def _locate(self, endpoints: Where | Members) -> None:
         """Find the replicas, and the way to reach them. Raises UsageError."""
@@ -74,6 +78,10 @@ class ServiceHandle:
             where = locate(endpoints)
             cluster = find_cluster(where)
         self._location = endpoints if isinstance(endpoints, Members) else where
+        self._etcd = find_etcd(where)
+        if self._etcd is not None:
+            require_extra()
+            return
         self._endpoints = resolve_endpoints(where)
         addresses = [client_address(endpoint) for endpoint in self._endpoints]
         if not addresses:
@@ -100,6 +108,11 @@ class ServiceHandle:
         return self._location
 
     @property
+    def etcd(self) -> EtcdUrl | None:
+        """The etcd cluster that the client uses, if it uses one."""
+        return self._etcd
+
+    @property
     def name(self) -> str:
         """The folder or the addresses, which tell stores apart within this process."""
         return str(self._location)
@@ -112,7 +125,7 @@ class ServiceHandle:
     @property
     def is_connected(self) -> bool:
         """Whether requests are on their way to a leader, and not waiting for one to be found."""
-        return self._dispatcher is not None and self._dispatcher.keeper.link is not None
+        return self._dispatcher is not None and self._dispatcher.is_connected
 
     @property
     def timeout_message(self) -> str:
@@ -152,9 +165,9 @@ class ServiceHandle:
 
     def when_closed(self) -> asyncio.Future[None]:
         """A future for `asyncio.wait` that is done when the client has been closed."""
-        return self._bind().keeper.task
+        return self._bind().when_closed()
 
-    def _bind(self) -> Dispatcher:
+    def _bind(self) -> Backend:
         """The dispatcher for the running event loop. Raises Unavailable if there can be none."""
         if self.closed:
             raise Unavailable("the client is closed: make a new one", retryable=False)
@@ -172,10 +185,20 @@ class ServiceHandle:
             self._locate(None)
             self._follows_environment = False
         self._open_blocks = 0  # those on an earlier event loop will never end
-        self._dispatcher = Dispatcher(self.new_connector())
+        self._dispatcher = self._new_backend()
         return self._dispatcher
 
-    def _retire(self, dispatcher: Dispatcher, loop: asyncio.AbstractEventLoop) -> None:
+    def _new_backend(self) -> Backend:
+        if self._etcd is None:
+            return Dispatcher(self.new_connector())
+        from quorate.service.client.etcd.backend import EtcdBackend  # needs the extra
+
+        return EtcdBackend(self._etcd)
+
+    def _seconds(self, timeout: Duration | None) -> float:
+        return self.timeout if timeout is None else seconds(timeout)
+
+    def _retire(self, dispatcher: Backend, loop: asyncio.AbstractEventLoop) -> None:
         """Give up the dispatcher of another event loop or process."""
         if dispatcher.pid != current_pid():
             if dispatcher.loop is loop:
@@ -240,8 +263,21 @@ class ServiceHandle:
             return False
 
     def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
-        """Create a key that sorts after all others with this prefix, with a lease of its own."""
-        return self.write(messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True))
+        """Create a key at the end of the queue with this prefix, with a lease of its own."""
+        put = messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True)
+        dispatcher = self._bind()
+        messages.validate(put)
+        return dispatcher.enqueue(put, self.timeout)
+
+    def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
+        """The key that `enqueue` has created."""
+        return self._bind().queue_key(prefix, queued)
+
+    async def read_queue(
+        self, prefix: bytes, count: int, back_from: int | None, timeout: float | None
+    ) -> RangeResult:
+        """The first keys of a queue, or the last ones up to a revision."""
+        return await self._bind().read_queue(prefix, count, back_from, self._seconds(timeout))
 
     async def keep_alive(self, lease_id: int) -> bool:
         """Renew a lease. Returns False if it has ended."""
@@ -268,19 +304,23 @@ class ServiceHandle:
         if self._dispatcher is not None:
             self._dispatcher.end_watch(watch)
 
+    async def catch_up(self, watch: Watch) -> None:
+        """Wait until a watch that began with a snapshot shows the present."""
+        await self._bind().catch_up(watch, self.timeout)
+
     async def whoami(self, timeout: Duration | None = None) -> Identity:
         """The client's user and its rights."""
         return msgspec.convert(await self.read(messages.WhoAmI(), timeout), Identity)
 
     async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
         """The longer prefixes, beginning with this one, whose keys the client's user may read."""
-        me = await self.whoami(timeout)
-        named = (each for name in me.lock for each in messages.lock_right_prefixes(name))
-        return [each for each in (*me.read, *named) if each.startswith(prefix)]
+        return await self._bind().readable_below(prefix, self._seconds(timeout))
 
     async def replica_clocks(self, timeout: float) -> list[float]:
         """The time of day on each replica that answers, in seconds since 1970. Where replicas may
         lie, each reading is within the range of the correct ones, or there is none."""
+        if self._etcd is not None:
+            return []  # its members do not tell
         reports = await collect_reports(
             self._endpoints, timeout, credentials=self._pin.credentials()
         )

@@ -1,0 +1,1 @@
+"""The client on an etcd cluster. These modules need the extra ``quorate[etcd]``."""

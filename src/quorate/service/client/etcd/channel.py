@@ -1,0 +1,345 @@
+"""Calls to an etcd cluster, through whichever of its members answers.
+
+Any member passes requests on to the leader, so the client stays with one until that fails, has no
+leader, or is silent. A call that could take effect twice is never sent twice.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import random
+from collections.abc import Awaitable, Callable
+from functools import partial
+from itertools import cycle
+from typing import Any
+
+from quorate.service.api.errors import (
+    OutcomeUnknown,
+    PermissionDenied,
+    RequestFailed,
+    ServiceError,
+    TlsError,
+    Unavailable,
+)
+from quorate.service.client.etcd import refusals
+from quorate.service.client.etcd.connection import Connection, NotSent, Stream
+from quorate.service.client.rpc.backoff import Backoff
+from quorate.service.client.rpc.dispatcher import PING_S, SILENCE_S, TIMED_OUT, WATCH_ONLY_FACTOR
+from quorate.service.etcd import schema
+from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.schema import Method
+from quorate.service.etcd_url import EtcdUrl
+
+ATTEMPT_S = 1.0
+"""The time for a first attempt to connect, or at a call that can be repeated. It doubles, because
+the cause may be slowness. A member does not report that a request was lost with the leader."""
+ATTEMPT_MAX_S = 30.0
+PAUSE_FIRST_S = 0.02
+PAUSE_MAX_S = 0.25
+FRESH_S = 1.0
+"""A member that has not been heard for this long must answer a probe before it gets a write."""
+
+_PROBE = schema.RangeRequest(key=b"health", count_only=True)
+"""A read that needs a majority. HTTP/2's own ping would not, and etcd punishes frequent ones."""
+_READS = Method.RANGE, Method.LEASE_TIME_TO_LIVE, Method.USER_GET, Method.ROLE_GET
+
+Exchange = Callable[[Method, Any], Awaitable[Any]]
+"""Makes one repeatable call on a certain connection."""
+
+
+class Login:
+    """The token of a user, which is replaced when etcd no longer accepts it."""
+
+    def __init__(self, url: EtcdUrl) -> None:
+        self.token = ""
+        self._url = url
+        self._turn = asyncio.Lock()
+
+    @property
+    def has_password(self) -> bool:
+        """Whether a token can be asked for."""
+        return bool(self._url.password)
+
+    async def renew(self, connection: Connection, refused: str) -> None:
+        """Replace the token `refused`, unless another call has. Raises GrpcError and NotSent."""
+        async with self._turn:
+            if self.token != refused:
+                return
+            request = schema.AuthenticateRequest(name=self._url.user, password=self._url.password)
+            with connection.begin(Method.AUTHENTICATE, request, "", is_repeatable=True) as stream:
+                try:
+                    self.token = (await stream.receive()).token
+                except GrpcError as error:
+                    if "authentication is not enabled" not in error.message:
+                        raise
+                    self.token = ""
+
+
+class Channel:
+    """Keeps a connection to one member, and makes calls on it.
+
+    Deadlines are on the event loop's clock.
+
+    Args:
+        url: The cluster.
+        greet: Called for each new connection, before any other call uses it.
+    """
+
+    def __init__(
+        self, url: EtcdUrl, greet: Callable[[Exchange], Awaitable[None]] | None = None
+    ) -> None:
+        self._url = url
+        self._greet = greet
+        self._loop = asyncio.get_running_loop()
+        self._login = Login(url)
+        self._endpoints = cycle(random.sample(url.endpoints, len(url.endpoints)))
+        self._connections: list[Connection] = []  # all but the last are retired
+        self._search: asyncio.Task[ServiceError | None] | None = None
+        self._monitor: asyncio.Task[None] | None = None
+        self._is_busy = asyncio.Event()
+        self._attempt_s = ATTEMPT_S
+        self._problem = ""
+        self._stopped_because = ""
+
+    @property
+    def connection(self) -> Connection | None:
+        """The connection for new calls, if there is one."""
+        if self._connections and not self._connections[-1].is_retired:
+            return self._connections[-1]
+        return None
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+        if self._stopped_because:
+            return self._stopped_because
+        return f"{TIMED_OUT}: {self._problem}" if self._problem else TIMED_OUT
+
+    def stop(self, why: str) -> None:
+        """End all connections, and fail pending and later calls."""
+        self._stopped_because = self._stopped_because or why
+        self.disconnect(why)
+
+    def disconnect(self, why: str = "the event loop has ended") -> None:
+        """End all connections."""
+        for task in filter(None, (self._search, self._monitor)):
+            task.cancel()
+        for connection in self._connections:
+            connection.abort(why)
+
+    async def close(self) -> None:
+        """Stop, and wait until no task is left."""
+        self.stop("the client was closed")
+        await asyncio.gather(*filter(None, (self._search, self._monitor)), return_exceptions=True)
+
+    def reconnect(self) -> None:
+        """Use a new connection for further calls."""
+        if self.connection is not None:
+            self.connection.retire("the client connects anew")
+
+    # Calls.
+
+    async def call(
+        self, method: Method, request: Any, deadline: float, *, is_repeatable: bool = True
+    ) -> Any:
+        """The response to a request.
+
+        Args:
+            method: The method.
+            request: Its request.
+            deadline: When to give up.
+            is_repeatable: Whether it does no harm if the request takes effect twice.
+
+        Raises:
+            RequestFailed: If etcd refuses it, or it was not sent in time.
+            OutcomeUnknown: If it is a write that was sent, and has no answer.
+        """
+        backoff = Backoff(PAUSE_FIRST_S, PAUSE_MAX_S)
+        attempt_s = ATTEMPT_S if is_repeatable else math.inf
+        is_in_doubt = False
+        while is_repeatable or not is_in_doubt:
+            try:
+                connection = await self.connect(deadline, verified=not is_repeatable)
+            except RequestFailed:
+                if is_in_doubt and _writes(method, request):
+                    break
+                raise
+            try:
+                async with until(min(deadline, self._loop.time() + attempt_s)):
+                    return await self._exchange(connection, method, request, is_repeatable)
+            except TimeoutError:
+                is_in_doubt = True
+                attempt_s *= 2
+            except NotSent as error:
+                self._note(connection.endpoint, str(error))
+                await backoff.wait()
+            except GrpcError as error:
+                is_in_doubt |= not refusals.had_no_effect(error)
+                self.report(connection, error)
+                await backoff.wait()
+        raise OutcomeUnknown(self.timeout_message, _cannot_resolve)
+
+    def begin_watch(self, connection: Connection, request: schema.WatchCreateRequest) -> Stream:
+        """The stream of one watch. Raises NotSent."""
+        self._is_busy.set()
+        message = schema.WatchRequest(create_request=request)
+        return connection.begin(Method.WATCH, message, self._login.token, is_repeatable=True)
+
+    def report(self, connection: Connection, error: GrpcError) -> None:
+        """Leave the member at which a call has failed, unless it is only busy."""
+        if connection is self._connections[-1]:
+            self._note(connection.endpoint, error.message)
+        if not refusals.is_busy(error):
+            connection.retire(error.message)
+
+    async def _exchange(
+        self, connection: Connection, method: Method, request: Any, is_repeatable: bool = True
+    ) -> Any:
+        """Make a call on one connection, with a new token if the old one is refused.
+
+        Raises RequestFailed if etcd refuses the call, and GrpcError or NotSent in an outage.
+        """
+        self._is_busy.set()
+        try:
+            while True:
+                token = self._login.token
+                try:
+                    with connection.begin(
+                        method, request, token, is_repeatable=is_repeatable
+                    ) as stream:
+                        return await stream.receive()
+                except GrpcError as error:
+                    if not (refusals.needs_login(error) and self._login.has_password):
+                        raise
+                await self._login.renew(connection, token)
+        except GrpcError as error:
+            raise refusals.refusal(error) or error from None
+
+    # The choice of a member.
+
+    async def connect(self, deadline: float, *, verified: bool = False) -> Connection:
+        """The connection; with `verified`, one that has just been heard. Raises RequestFailed."""
+        while not self._stopped_because and self._loop.time() < deadline:
+            connection = self.connection
+            if connection is None:
+                await self._wait_for_search(deadline)
+            elif verified and self._loop.time() > connection.heard_at + FRESH_S:
+                with contextlib.suppress(TimeoutError):
+                    async with until(deadline):
+                        await self._check(connection)
+            else:
+                return connection
+        raise Unavailable(self.timeout_message, retryable=not self._stopped_because)
+
+    async def _wait_for_search(self, deadline: float) -> None:
+        if self._search is None or self._search.done():
+            self._search = self._loop.create_task(self._try_members())
+        search = self._search
+        timeout_s = None if deadline == math.inf else deadline - self._loop.time()
+        await asyncio.wait({search}, timeout=timeout_s)
+        if search.done() and not search.cancelled() and (error := search.result()):
+            raise type(error)(str(error))
+
+    async def _try_members(self) -> ServiceError | None:
+        """Try each member once. Returns the error if trying again cannot help."""
+        tls_errors = []
+        was_slow = False
+        for _ in self._url.endpoints:
+            endpoint = next(self._endpoints)
+            try:
+                async with asyncio.timeout(self._attempt_s):
+                    self._adopt(await self._open(endpoint))
+                return None
+            except TimeoutError:
+                was_slow = True
+                self._note(endpoint, "it is silent")
+            except GrpcError as error:
+                self._note(endpoint, error.message)
+            except (OSError, NotSent) as error:
+                self._note(endpoint, str(error))
+            except TlsError as error:
+                self._problem = str(error)
+                tls_errors.append(error)
+            except RequestFailed as error:
+                return error
+        if len(tls_errors) == len(self._url.endpoints):
+            return tls_errors[0]
+        if was_slow:
+            self._attempt_s = min(2 * self._attempt_s, ATTEMPT_MAX_S)
+        await asyncio.sleep(random.uniform(PAUSE_FIRST_S, PAUSE_MAX_S))
+        return None
+
+    async def _open(self, endpoint: str) -> Connection:
+        connection = await Connection.open(self._url, endpoint)
+        try:
+            await (self._greet or _probe)(partial(self._exchange, connection))
+        except BaseException:
+            connection.abort("it has not answered")
+            raise
+        return connection
+
+    def _adopt(self, connection: Connection) -> None:
+        self._connections = [each for each in self._connections if not each.is_closed]
+        self._connections.append(connection)
+        self._attempt_s = ATTEMPT_S
+        self._problem = ""
+        if self._monitor is not None:
+            self._monitor.cancel()
+        self._monitor = self._loop.create_task(self._keep_checking(connection))
+
+    def _note(self, endpoint: str, problem: str) -> None:
+        self._problem = f"etcd at {endpoint}: {problem.removeprefix('etcdserver: ')}"
+
+    # Silence.
+
+    async def _keep_checking(self, connection: Connection) -> None:
+        """Probe the member whenever it is quiet although calls or watches wait for it."""
+        while not connection.is_retired:
+            if connection.is_idle:
+                self._is_busy.clear()
+                await self._is_busy.wait()
+            await asyncio.sleep(PING_S)
+            factor = 1.0 if connection.owes_answers else WATCH_ONLY_FACTOR
+            is_quiet = self._loop.time() >= connection.heard_at + PING_S * factor
+            if is_quiet and not connection.is_idle:
+                await self._check(connection)
+
+    async def _check(self, connection: Connection) -> None:
+        """Probe a member, and leave it if it says nothing at all, or is cut off."""
+        heard_at = connection.heard_at
+        try:
+            async with asyncio.timeout(SILENCE_S):
+                await _probe(partial(self._exchange, connection))
+        except GrpcError as error:
+            self.report(connection, error)
+        except (TimeoutError, RequestFailed):
+            if connection.heard_at == heard_at:
+                self._note(connection.endpoint, "it is silent")
+                connection.retire("it is silent")
+        except NotSent:
+            await asyncio.sleep(PAUSE_FIRST_S)
+
+
+async def _probe(exchange: Exchange) -> None:
+    with contextlib.suppress(PermissionDenied):  # etcd asks the majority before it looks at rights
+        await exchange(Method.RANGE, _PROBE)
+
+
+def until(deadline: float) -> asyncio.Timeout:
+    """A timeout at a deadline, which may be infinite."""
+    return asyncio.timeout_at(None if deadline == math.inf else deadline)
+
+
+def _writes(method: Method, request: Any) -> bool:
+    return changes_keys(request) if method is Method.TXN else method not in _READS
+
+
+def changes_keys(txn: schema.TxnRequest) -> bool:
+    """Whether a transaction has anything but reads in a branch."""
+    return not all(each.HasField("request_range") for each in (*txn.success, *txn.failure))
+
+
+async def _cannot_resolve(_: float | None) -> None:
+    raise OutcomeUnknown("etcd cannot tell what became of a write: read the keys to find out")

@@ -1,0 +1,292 @@
+"""A connection to one member of etcd: gRPC's calls as streams of HTTP/2."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import ssl
+from collections import deque
+from typing import Any, Self, cast
+from urllib.parse import unquote
+
+import h2.config
+import h2.connection
+import h2.errors
+import h2.events
+import h2.exceptions
+import h2.settings
+
+from quorate._util import tls
+from quorate.service.api.errors import TlsError
+from quorate.service.config import address
+from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
+from quorate.service.etcd.schema import Method
+from quorate.service.etcd_url import EtcdUrl
+
+WINDOW_BYTES = 8 << 20
+"""How much a member may send before it hears that the data has arrived."""
+RETIRED_MAX_S = 15.0
+"""How long a connection stays open for its last writes after the client has left the member."""
+
+_STATUSES = {b"%d" % status: status for status in Status}
+
+
+class NotSent(Exception):
+    """A call was not begun, because its connection takes no more."""
+
+
+class Stream:
+    """One call, which has sent its only request. Leaving its `with` block ends it.
+
+    Attributes:
+        method: The method that it calls.
+        is_repeatable: Whether it can be begun again on another connection.
+        unsent: The part of the request for which flow control has had no room yet.
+    """
+
+    def __init__(
+        self, connection: Connection, id: int, method: Method, request: Any, is_repeatable: bool
+    ) -> None:
+        self.id = id
+        self.method = method
+        self.is_repeatable = is_repeatable
+        self.unsent = memoryview(frame(request))
+        self._connection = connection
+        self._deframer = Deframer()
+        self._responses: deque[bytes] = deque()
+        self._error: Exception | None = None
+        self._wakeup = asyncio.Event()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._connection.end(self)
+
+    async def receive(self) -> Any:
+        """The next response. Raises GrpcError if there will be none, or TlsError."""
+        while not self._responses:
+            if self._error is not None:
+                raise self._error
+            self._wakeup.clear()
+            await self._wakeup.wait()
+        return self.method.response.FromString(self._responses.popleft())
+
+    def on_data(self, data: bytes) -> None:
+        """Take a part of the responses."""
+        self._responses += self._deframer.feed(data)
+        self._wakeup.set()
+
+    def on_headers(self, headers: dict[bytes, bytes]) -> None:
+        """Take the headers or the trailers."""
+        if (status := headers.get(b"grpc-status")) is not None:
+            message = unquote(headers.get(b"grpc-message", b"").decode(errors="replace"))
+            self.fail(GrpcError(_STATUSES.get(status, Status.UNKNOWN), message or "it has ended"))
+        elif not headers.get(b"content-type", b"").startswith(b"application/grpc"):
+            self.fail(GrpcError(Status.UNAVAILABLE, "its answer is not gRPC"))
+
+    def fail(self, error: Exception) -> None:
+        """Let `receive` raise `error` once all responses have been read."""
+        self._error = self._error or error
+        self._wakeup.set()
+
+
+class Connection(asyncio.Protocol):
+    """Carries any number of calls to one member.
+
+    Attributes:
+        endpoint: The member's address.
+        heard_at: When the member last sent something, on the event loop's clock.
+        is_retired: Whether it takes no more calls.
+    """
+
+    def __init__(self, endpoint: str, uses_tls: bool) -> None:
+        self.endpoint = endpoint
+        self.is_retired = False
+        self._loop = asyncio.get_running_loop()
+        self.heard_at = self._loop.time()
+        self._scheme = "https" if uses_tls else "http"
+        config = h2.config.H2Configuration(
+            validate_outbound_headers=False, normalize_outbound_headers=False
+        )
+        self._http = h2.connection.H2Connection(config)
+        self._streams: dict[int, Stream] = {}
+        self._uploads: dict[int, Stream] = {}
+        self._has_answered = False
+        self._abort_timer: asyncio.TimerHandle | None = None
+
+    @classmethod
+    async def open(cls, url: EtcdUrl, endpoint: str) -> Connection:
+        """Connect to a member. Raises OSError and TlsError."""
+        connection = cls(endpoint, url.uses_tls)
+        host, port = address(endpoint)
+        protocol: asyncio.Protocol = connection
+        if url.uses_tls:
+            protocol = tls.TlsLayer(connection, _context(url), host, on_error=connection._on_tls)
+        await asyncio.get_running_loop().create_connection(lambda: protocol, host, port)
+        return connection
+
+    @property
+    def is_closed(self) -> bool:
+        """Whether it has ended."""
+        return self._transport.is_closing()
+
+    @property
+    def owes_answers(self) -> bool:
+        """Whether a call other than a watch is pending."""
+        return any(stream.method is not Method.WATCH for stream in self._streams.values())
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether it has no calls."""
+        return not self._streams
+
+    def begin(self, method: Method, request: Any, token: str, *, is_repeatable: bool) -> Stream:
+        """Send a request. Raises NotSent."""
+        if self.is_retired:
+            raise NotSent("the connection has ended")
+        headers = [
+            (":method", "POST"),
+            (":scheme", self._scheme),
+            (":path", method.path),
+            (":authority", self.endpoint),
+            ("content-type", "application/grpc"),
+            ("te", "trailers"),
+        ]
+        if method is not Method.STATUS:
+            headers.append(("hasleader", "true"))  # a member without a leader refuses at once
+        if token:
+            headers.append(("token", token))
+        try:
+            id = self._http.get_next_available_stream_id()
+            stream = Stream(self, id, method, request, is_repeatable)
+            self._http.send_headers(id, headers)
+        except h2.exceptions.TooManyStreamsError:
+            raise NotSent("it takes no more calls and watches at once") from None
+        except h2.exceptions.NoAvailableStreamIDError:
+            self.retire("the connection is used up")
+            raise NotSent("the connection is used up") from None
+        self._streams[id] = self._uploads[id] = stream
+        self._flush()
+        return stream
+
+    def end(self, stream: Stream) -> None:
+        """Forget a call, and cancel it unless it is complete."""
+        self._uploads.pop(stream.id, None)
+        if self._streams.pop(stream.id, None) is None:
+            return
+        with contextlib.suppress(h2.exceptions.ProtocolError):  # it is complete
+            self._http.reset_stream(stream.id, h2.errors.ErrorCodes.CANCEL)
+        self._flush()
+        if self.is_retired and self.is_idle:
+            self.abort("the connection has ended")
+
+    def retire(self, why: str) -> None:
+        """Take no more calls, and fail those that can be repeated elsewhere.
+
+        The others keep waiting: if the member was only slow, their outcome is still learned.
+        """
+        if self.is_retired:
+            return
+        self.is_retired = True
+        self._abort_timer = self._loop.call_later(RETIRED_MAX_S, self.abort, why)
+        for stream in self._streams.values():
+            if stream.is_repeatable:
+                stream.fail(GrpcError(Status.UNAVAILABLE, why))
+        if self.is_idle:
+            self.abort(why)
+
+    def abort(self, why: str) -> None:
+        """Close the connection, and fail all calls."""
+        self.is_retired = True
+        if self._abort_timer is not None:
+            self._abort_timer.cancel()
+        for stream in self._streams.values():
+            stream.fail(GrpcError(Status.UNAVAILABLE, why))
+        self._streams.clear()
+        self._uploads.clear()
+        self._transport.abort()
+
+    # Events of the transport.
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._transport = cast("asyncio.Transport", transport)
+        self._http.initiate_connection()
+        self._http.update_settings({h2.settings.SettingCodes.INITIAL_WINDOW_SIZE: WINDOW_BYTES})
+        self._http.increment_flow_control_window(WINDOW_BYTES)
+        self._flush()
+
+    def connection_lost(self, error: Exception | None) -> None:
+        self.abort("it has closed the connection")
+
+    def data_received(self, data: bytes) -> None:
+        self.heard_at = self._loop.time()
+        self._has_answered = True
+        try:
+            for event in self._http.receive_data(data):
+                self._on_event(event)
+        except (h2.exceptions.ProtocolError, GrpcError):
+            self.abort("its answer is not gRPC")
+        self._flush()
+
+    def _on_tls(self, error: ssl.SSLError) -> None:
+        if self._has_answered:
+            return  # TlsError would claim that nothing was sent
+        for stream in self._streams.values():
+            why = tls.describe(error)
+            stream.fail(TlsError(f"TLS with etcd at {self.endpoint} has failed: {why}"))
+
+    def _on_event(self, event: h2.events.Event) -> None:
+        if isinstance(event, h2.events.ConnectionTerminated):
+            return self.abort("it has closed the connection")
+        if isinstance(event, h2.events.DataReceived):
+            self._http.acknowledge_received_data(event.flow_controlled_length, event.stream_id)
+        stream = self._streams.get(getattr(event, "stream_id", 0))
+        if stream is None:
+            return
+        match event:
+            case h2.events.DataReceived():
+                stream.on_data(event.data)
+            case h2.events.ResponseReceived() | h2.events.TrailersReceived():
+                stream.on_headers(dict(event.headers))
+            case h2.events.StreamEnded() | h2.events.StreamReset():
+                self._uploads.pop(stream.id, None)
+                stream.fail(GrpcError(Status.UNAVAILABLE, "it has ended the call"))
+
+    def _flush(self) -> None:
+        for stream in list(self._uploads.values()):
+            self._upload(stream)
+        if (data := self._http.data_to_send()) and not self.is_closed:
+            self._transport.write(data)
+
+    def _upload(self, stream: Stream) -> None:
+        """Send as much of a request as flow control allows."""
+        http = self._http
+        while stream.unsent:
+            size = min(http.local_flow_control_window(stream.id), http.max_outbound_frame_size)
+            if size <= 0:
+                return
+            part = bytes(stream.unsent[:size])
+            stream.unsent = stream.unsent[size:]
+            is_last = not stream.unsent and stream.method is not Method.WATCH
+            http.send_data(stream.id, part, end_stream=is_last)
+        del self._uploads[stream.id]
+
+
+def _context(url: EtcdUrl) -> ssl.SSLContext:
+    """A context for one connection, so that renewed files take effect. Raises TlsError."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.minimum_version = ssl.TLSVersion.TLSv1_2  # etcd 3.4 has nothing newer
+    context.set_alpn_protocols(["h2"])
+    file = url.ca
+    try:
+        if file:
+            context.load_verify_locations(file)
+        else:
+            context.load_default_certs()
+        if file := url.cert:
+            context.load_cert_chain(file, url.key or None, password="")
+    except OSError as error:
+        why = "it lacks a certificate or its key" if isinstance(error, ssl.SSLError) else error
+        raise TlsError(f"cannot use {file}: {why}") from error
+    return context

@@ -1,0 +1,112 @@
+"""The id of the store in an etcd cluster, from which fencing tokens follow.
+
+etcd's own cluster id will not do: a cluster that is rebuilt with the same settings has the same
+one. So the first client stores an id in a key, and later ones read it whenever they connect.
+"""
+
+from __future__ import annotations
+
+import secrets
+import time
+from collections.abc import Callable
+
+from quorate.service.api import store_ids
+from quorate.service.api.errors import InvalidArgument, PermissionDenied, StoreFull
+from quorate.service.client.etcd.channel import Exchange
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import CompareResult, CompareTarget, Method
+
+KEY = b"quorate/store"
+"""Its value is the id of the store and that of the cluster, in hexadecimal."""
+READ = schema.RequestOp(request_range=schema.RangeRequest(key=KEY))
+"""The step of a transaction that reads the key."""
+
+
+class StoreIdentity:
+    """The id of the store, as this client last saw it.
+
+    Attributes:
+        store_id: The id; 0 until the first connection, or if the client's user cannot get one.
+    """
+
+    def __init__(self) -> None:
+        self.store_id = 0
+        self._cluster_id = 0
+        self._revision = 0  # the highest that this store has reported
+        self._problem = ""
+
+    def observe(self, header: schema.ResponseHeader) -> None:
+        """Note the revision in a response, to recognize a store that has gone back in time."""
+        self._revision = max(self._revision, header.revision)
+
+    def require(self) -> int:
+        """The id. Raises PermissionDenied if the client has none."""
+        if not self.store_id:
+            raise PermissionDenied(
+                f"locks, groups and jobs on etcd need the key {KEY.decode()}, which this client "
+                f"cannot read or create: {self._problem}"
+            )
+        return self.store_id
+
+    def guard(self, store_id: int) -> schema.Compare:
+        """The condition that the store has this id."""
+        value = self._value(store_id)
+        return schema.Compare(
+            result=CompareResult.EQUAL, target=CompareTarget.VALUE, key=KEY, value=value
+        )
+
+    def matches(self, store_id: int, found: schema.ResponseOp) -> bool:
+        """Whether the response to `READ` shows this id."""
+        return [kv.value for kv in found.response_range.kvs] == [self._value(store_id)]
+
+    async def load(self, exchange: Exchange) -> None:
+        """Read the id. Store a new one if there is none, or the store is a restored copy."""
+        try:
+            await self.change(exchange, lambda store_id: store_id)
+        except (PermissionDenied, InvalidArgument, StoreFull) as error:
+            self.store_id = 0  # keys and watches work without it
+            self._problem = str(error)
+
+    async def change(self, exchange: Exchange, function: Callable[[int], int]) -> None:
+        """Replace the id by what an idempotent function makes of it."""
+        while True:
+            seen = self._revision
+            found = await exchange(Method.RANGE, READ.request_range)
+            header = found.header
+            self._cluster_id = header.cluster_id
+            stored, cluster_id = _parse(found.kvs[0].value if found.kvs else b"")
+            went_back = stored == self.store_id and header.revision < seen
+            is_valid = stored and cluster_id == header.cluster_id and not went_back
+            wanted = function(stored if is_valid else _successor(stored, header.revision))
+            if wanted == stored:
+                self.store_id = stored
+                self._revision = header.revision
+                return
+            await exchange(Method.TXN, self._replacement(found, wanted))
+
+    def _replacement(self, found: schema.RangeResponse, store_id: int) -> schema.TxnRequest:
+        unchanged = schema.Compare(
+            result=CompareResult.EQUAL,
+            target=CompareTarget.MOD,
+            key=KEY,
+            mod_revision=found.kvs[0].mod_revision if found.kvs else 0,
+        )
+        put = schema.PutRequest(key=KEY, value=self._value(store_id))
+        return schema.TxnRequest(compare=[unchanged], success=[schema.RequestOp(request_put=put)])
+
+    def _value(self, store_id: int) -> bytes:
+        return b"%x %x" % (store_id, self._cluster_id)
+
+
+def _parse(value: bytes) -> tuple[int, int]:
+    try:
+        store_id, cluster_id = (int(part, 16) for part in value.split())
+    except ValueError:
+        return 0, 0
+    return store_id, cluster_id
+
+
+def _successor(store_id: int, revision: int) -> int:
+    """An id whose tokens go on from the present time, and are above those of `store_id`."""
+    origin = store_ids.new_id(int(1000 * time.time()), secrets.randbits(store_ids.RANDOM_BITS))
+    return store_ids.id_of_copy(store_id, revision, origin)

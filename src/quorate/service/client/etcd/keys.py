@@ -1,0 +1,117 @@
+"""Reads and transactions on etcd."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec.structs import replace
+
+from quorate.service.api import messages, store_ids
+from quorate.service.api.errors import Code, error_for
+from quorate.service.api.items import Item
+from quorate.service.api.results import RangeResult
+from quorate.service.client.etcd import identity, translation
+from quorate.service.client.etcd.channel import Channel, changes_keys
+from quorate.service.client.etcd.identity import StoreIdentity
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import Method
+from quorate.service.etcd_url import EtcdUrl
+
+PAGE_KEYS = 1000
+"""The most items in a page. etcd cannot limit their bytes."""
+
+
+class Keys:
+    """The keys of one cluster, and the identity of the store that they are in.
+
+    Attributes:
+        identity: The id of the store.
+        channel: The way to the cluster.
+    """
+
+    def __init__(self, url: EtcdUrl) -> None:
+        self.identity = StoreIdentity()
+        self.channel = Channel(url, self.identity.load)
+
+    async def call(
+        self, method: Method, request: Any, deadline: float, *, is_repeatable: bool = True
+    ) -> Any:
+        """The response to a request; see `Channel.call`."""
+        response = await self.channel.call(method, request, deadline, is_repeatable=is_repeatable)
+        if method in (Method.RANGE, Method.TXN):
+            self.identity.observe(response.header)
+        return response
+
+    async def get(self, key: bytes, deadline: float) -> Item | None:
+        """Read a key."""
+        request = schema.RangeRequest(**translation.span(key, None))
+        found = await self.call(Method.RANGE, request, deadline)
+        return translation.item(found.kvs[0]) if found.kvs else None
+
+    async def page(self, query: messages.Range, deadline: float) -> RangeResult:
+        """Read one page of a range."""
+        query = replace(query, limit=min(query.limit or PAGE_KEYS, PAGE_KEYS))
+        found = await self.call(Method.RANGE, translation.range_request(query), deadline)
+        return translation.range_result(query, found, found.header.revision, self.identity.store_id)
+
+    async def transact(
+        self,
+        txn: schema.TxnRequest,
+        store_id: int,
+        deadline: float,
+        *,
+        is_repeatable: bool = False,
+    ) -> schema.TxnResponse:
+        """Run a transaction, in any store if `store_id` is 0. Raises WrongStore.
+
+        The branch that ran may have more responses than it had steps.
+        """
+        is_repeatable = is_repeatable or not changes_keys(txn)
+        if not store_id:
+            request = _linearizable(txn)
+            return await self._run(request, deadline, is_repeatable)
+
+        await self.channel.connect(deadline)  # the guard needs the id of the cluster
+        guard = self.identity.guard(store_id)
+        # Nest no more than necessary: older versions of etcd do not check rights in nested steps.
+        is_nested = not all(step.HasField("request_range") for step in txn.failure)
+        failure = list(txn.failure)
+        if is_nested:
+            inner = schema.TxnRequest(compare=[guard], success=failure)
+            failure = [schema.RequestOp(request_txn=inner)]
+        request = schema.TxnRequest(
+            compare=[*txn.compare, guard], success=txn.success, failure=[*failure, identity.READ]
+        )
+        response = await self._run(request, deadline, is_repeatable)
+        is_expected = response.succeeded or self.identity.matches(store_id, response.responses[-1])
+        if is_expected != (store_id == self.identity.store_id):
+            self.channel.reconnect()  # which reads the id again
+        if not is_expected:
+            raise error_for(Code.WRONG_STORE)
+        if is_nested and not response.succeeded:
+            steps = response.responses[0].response_txn.responses
+            return schema.TxnResponse(header=response.header, succeeded=False, responses=steps)
+        return response
+
+    async def _run(
+        self, txn: schema.TxnRequest, deadline: float, is_repeatable: bool
+    ) -> schema.TxnResponse:
+        response: schema.TxnResponse
+        response = await self.call(Method.TXN, txn, deadline, is_repeatable=is_repeatable)
+        return response
+
+    async def raise_tokens(self, above: int, deadline: float) -> None:
+        """Give the store an id whose tokens are above this one."""
+        await self.identity.change(
+            lambda method, request: self.call(method, request, deadline),
+            lambda store_id: store_ids.id_above(store_id, above),
+        )
+        self.channel.reconnect()  # so that watches notice
+
+
+def _linearizable(txn: schema.TxnRequest) -> schema.TxnRequest:
+    """The transaction, with a read if it has no steps: a member would answer it on its own."""
+    if txn.success or txn.failure or not txn.compare:
+        return txn
+    read = schema.RangeRequest(key=txn.compare[0].key, count_only=True)
+    return schema.TxnRequest(compare=txn.compare, failure=[schema.RequestOp(request_range=read)])

@@ -1,0 +1,78 @@
+"""Leases on etcd. The client chooses their ids, so each of these calls can be repeated."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import secrets
+
+from quorate.service.api.errors import LeaseExpired, PermissionDenied
+from quorate.service.client.etcd import identity
+from quorate.service.client.etcd.keys import Keys
+from quorate.service.client.etcd.refusals import LeaseExists
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import Method
+
+
+def new_lease_id() -> int:
+    """An id that no other lease has."""
+    return 1 << 62 | secrets.randbits(62)
+
+
+class Leases:
+    """Grants, renews and revokes leases. Deadlines are on the event loop's clock."""
+
+    def __init__(self, keys: Keys) -> None:
+        self._keys = keys
+        self._ends_with: dict[int, bytes] = {}
+
+    async def grant(self, lease: int, ttl_ms: int, deadline: float) -> None:
+        """Begin a lease that lasts at least `ttl_ms`, so that its holder can rely on that."""
+        request = schema.LeaseGrantRequest(TTL=math.ceil(ttl_ms / 1000), ID=lease)
+        with contextlib.suppress(LeaseExists):  # by an attempt whose answer was lost
+            await self._keys.call(Method.LEASE_GRANT, request, deadline)
+
+    def end_with(self, lease: int, key: bytes) -> None:
+        """Treat a lease as ended once it has lost this key. etcd's leases outlive their keys."""
+        self._ends_with[lease] = key
+
+    async def keep_alive(self, lease: int, deadline: float) -> bool:
+        """Renew a lease. Returns False if it has ended.
+
+        etcd's leader renews a lease without asking the others, even if they have replaced it. So a
+        renewal counts only if a linearizable read then finds the same term.
+        """
+        renewal = schema.LeaseKeepAliveRequest(ID=lease)
+        key = self._ends_with.get(lease)
+        read = schema.RangeRequest(key=key or identity.KEY, keys_only=True)
+        while True:
+            renewed = await self._keys.call(Method.LEASE_KEEP_ALIVE, renewal, deadline)
+            if renewed.TTL <= 0:
+                return False
+            try:
+                found = await self._keys.call(Method.RANGE, read, deadline)
+            except PermissionDenied:
+                if key is not None:
+                    raise
+                return True  # it is not a lock's lease, so nothing relies on the time it has left
+            if key is not None and not found.kvs:
+                return False
+            if found.header.raft_term == renewed.header.raft_term:
+                return True
+
+    async def time_to_live_ms(self, lease: int, deadline: float) -> int | None:
+        """The time that a lease has left, in whole seconds; None if it has ended."""
+        request = schema.LeaseTimeToLiveRequest(ID=lease)
+        found = await self._keys.call(Method.LEASE_TIME_TO_LIVE, request, deadline)
+        return None if found.TTL < 0 else 1000 * int(found.TTL)
+
+    async def revoke(self, lease: int, deadline: float) -> bool:
+        """End a lease. Returns False if it had ended, perhaps by an attempt without an answer."""
+        self._ends_with.pop(lease, None)
+        try:
+            await self._keys.call(
+                Method.LEASE_REVOKE, schema.LeaseRevokeRequest(ID=lease), deadline
+            )
+        except LeaseExpired:
+            return False
+        return True

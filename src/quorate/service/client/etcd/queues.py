@@ -1,0 +1,106 @@
+"""The queues of locks and groups on etcd.
+
+etcd cannot put the revision into a key. So a key is named for its lease, and the order of a queue
+is that of the revisions that created its keys. Since the client knows the name beforehand, it can
+repeat a request whose answer was lost without joining twice.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+from functools import partial
+
+from quorate.service.api import messages
+from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, Unavailable, WrongStore
+from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.api.values import prefix_end
+from quorate.service.client.etcd import translation
+from quorate.service.client.etcd.keys import Keys
+from quorate.service.client.etcd.leases import Leases, new_lease_id
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
+
+
+def queue_key(prefix: bytes, lease: int) -> bytes:
+    """The key with which the holder of a lease is in a queue."""
+    return messages.sequential_key(prefix, lease)
+
+
+class Queues:
+    """Joins and reads queues. Each request checks the id of the store, which is part of tokens."""
+
+    def __init__(self, keys: Keys, leases: Leases) -> None:
+        self._keys = keys
+        self._leases = leases
+
+    async def join(self, put: messages.Put, deadline: float) -> WriteResult:
+        """Create a key at the end of the queue `put.key`, with a lease of its own."""
+        while True:
+            lease = new_lease_id()
+            try:
+                await self._leases.grant(lease, put.ttl_ms, deadline)
+            except OutcomeUnknown as error:
+                raise Unavailable(str(error)) from None  # a lease without keys does no harm
+            try:
+                with contextlib.suppress(LeaseExpired):  # in an outage
+                    return await self._create(put, lease, deadline)
+            except OutcomeUnknown as error:
+                raise OutcomeUnknown(str(error), partial(self._withdraw, lease)) from None
+
+    async def _create(self, put: messages.Put, lease: int, deadline: float) -> WriteResult:
+        key = queue_key(put.key, lease)
+        queue = translation.span(put.key, prefix_end(put.key))
+        is_new = schema.Compare(
+            result=CompareResult.EQUAL, target=CompareTarget.VERSION, key=key, version=0
+        )
+        count = schema.RequestOp(request_range=schema.RangeRequest(**queue, count_only=True))
+        create = schema.PutRequest(key=key, value=put.value, lease=lease)
+        txn = schema.TxnRequest(
+            compare=[is_new],
+            success=[count, schema.RequestOp(request_put=create)],
+            failure=[schema.RequestOp(request_range=schema.RangeRequest(**queue, keys_only=True))],
+        )
+        response, store_id = await self._transact(txn, deadline)
+        found = response.responses[0].response_range
+        if response.succeeded:
+            revision = response.header.revision
+            position = found.count
+        else:  # an earlier attempt has created it
+            revision = next(kv.create_revision for kv in found.kvs if kv.key == key)
+            position = sum(kv.create_revision < revision for kv in found.kvs)
+        self._leases.end_with(lease, key)
+        return WriteResult(True, revision, store_id, lease, position=position)
+
+    async def _withdraw(self, lease: int, timeout_s: float | None) -> None:
+        """Make sure that a key whose creation is in doubt neither exists nor appears later."""
+        now = asyncio.get_running_loop().time()
+        await self._leases.revoke(lease, math.inf if timeout_s is None else now + timeout_s)
+
+    async def read(
+        self, prefix: bytes, count: int, back_from: int | None, deadline: float
+    ) -> RangeResult:
+        """The first keys of a queue, or the last ones that were created up to `back_from`."""
+        request = schema.RangeRequest(
+            **translation.span(prefix, prefix_end(prefix)),
+            limit=count,
+            sort_target=SortTarget.CREATE,
+            sort_order=SortOrder.ASCEND if back_from is None else SortOrder.DESCEND,
+            max_create_revision=back_from or 0,
+        )
+        txn = schema.TxnRequest(success=[schema.RequestOp(request_range=request)])
+        response, store_id = await self._transact(txn, deadline)
+        items = tuple(map(translation.item, response.responses[0].response_range.kvs))
+        return RangeResult(items, False, len(items), response.header.revision, store_id)
+
+    async def _transact(
+        self, txn: schema.TxnRequest, deadline: float
+    ) -> tuple[schema.TxnResponse, int]:
+        """Run a repeatable transaction, and learn for certain in which store it ran."""
+        keys = self._keys
+        while True:
+            await keys.channel.connect(deadline)
+            store_id = keys.identity.require()
+            with contextlib.suppress(WrongStore):
+                return await keys.transact(txn, store_id, deadline, is_repeatable=True), store_id

@@ -1,0 +1,201 @@
+"""Watches on etcd, each with a stream of its own."""
+
+from __future__ import annotations
+
+import asyncio
+import math
+from typing import Any
+
+from msgspec.structs import replace
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Code, Compacted, ServiceError, Unavailable, error_for
+from quorate.service.api.messages import NO_REVISION, Relation, Target
+from quorate.service.client.etcd import translation
+from quorate.service.client.etcd.channel import PAUSE_FIRST_S, PAUSE_MAX_S, until
+from quorate.service.client.etcd.connection import Connection, NotSent, Stream
+from quorate.service.client.etcd.keys import Keys
+from quorate.service.client.rpc.backoff import Backoff
+from quorate.service.client.rpc.watch import Position, Watch
+from quorate.service.etcd import schema
+from quorate.service.etcd.grpc import GrpcError
+
+
+class _Cancelled(Exception):
+    """etcd has ended a watch, for another reason than compaction."""
+
+
+class Follower:
+    """Feeds one watch, and resumes it at its position whenever its stream ends."""
+
+    def __init__(self, keys: Keys, watch: Watch) -> None:
+        self._keys = keys
+        self._watch = watch
+        self._range = messages.Range(watch.spec.start, watch.spec.end)
+        self._needs_snapshot = watch.spec.since == NO_REVISION
+        self._key_count = 0  # at the watch's position, if it has begun with a snapshot
+        self._advanced = asyncio.Event()
+        self._backoff = Backoff(PAUSE_FIRST_S, PAUSE_MAX_S)
+
+    async def run(self) -> None:
+        """Follow the keys until the watch fails."""
+        try:
+            while True:
+                try:
+                    await self._follow()
+                except Compacted:
+                    if not (self._needs_snapshot or self._watch.spec.resync):
+                        raise
+                    self._needs_snapshot = True
+                self._watch.interrupt()
+                await self._wait_for_reader()
+                await self._backoff.wait()
+        except ServiceError as error:
+            self._watch.fail(error)
+
+    @property
+    def _deadline(self) -> float:
+        return math.inf if self._watch.is_answered else self._watch.deadline
+
+    async def _wait_for_reader(self) -> None:
+        watch = self._watch
+        if watch.is_full:
+            has_read_all = asyncio.Event()
+            watch.resume = lambda _: has_read_all.set()
+            await has_read_all.wait()
+            watch.resume = None
+
+    async def _follow(self) -> None:
+        """Follow the keys for as long as one stream lasts, and the reader keeps up."""
+        channel = self._keys.channel
+        if not self._needs_snapshot:
+            await self._check_position()
+        connection = await channel.connect(self._deadline)
+        try:
+            with self._begin(connection) as stream:
+                await self._start(stream, connection)
+                while not self._watch.is_full:
+                    self._take(await self._receive(stream))
+        except GrpcError as error:
+            channel.report(connection, error)
+        except NotSent:
+            pass
+        except _Cancelled:
+            # The reason is vague. A read renews the token, or raises if a right is missing.
+            await self._keys.page(replace(self._range, limit=1), self._deadline)
+
+    async def _check_position(self) -> None:
+        """Raise Compacted if the watch cannot go on from its position."""
+        page = await self._keys.page(replace(self._range, limit=1), self._deadline)
+        revision, store_id = self._watch.position
+        if store_id not in (0, page.store_id) or revision > page.revision:
+            raise Compacted(f"revision {revision} is of another store than this one")
+
+    def _begin(self, connection: Connection) -> Stream:
+        spec = self._watch.spec
+        # Begin at the position, and not after it: older versions of etcd silently omit a deletion
+        # at the very revision to which they have compacted.
+        start = 0 if self._needs_snapshot else max(self._watch.position.revision, 1)
+        request = schema.WatchCreateRequest(
+            **translation.span(spec.start, spec.end),
+            start_revision=start,
+            prev_kv=spec.previous,
+            progress_notify=True,
+        )
+        return self._keys.channel.begin_watch(connection, request)
+
+    async def _start(self, stream: Stream, connection: Connection) -> None:
+        """Wait until etcd has created the watch. The snapshot is read after that, so no change
+        falls between them."""
+        store_id = self._keys.identity.store_id
+        await self._receive(stream)
+        if self._needs_snapshot:
+            await self._take_snapshot()
+        elif self._watch.position.store_id in (0, store_id):
+            self._deliver(Position(self._watch.position.revision, store_id), [])
+        else:
+            raise Compacted("the store was replaced or restored")
+        if connection.is_retired:  # the snapshot may be of another store than the stream
+            raise NotSent("the connection has ended")
+        self._backoff.reset()
+
+    async def _receive(self, stream: Stream) -> schema.WatchResponse:
+        response: schema.WatchResponse = await stream.receive()
+        if response.compact_revision:
+            raise error_for(Code.COMPACTED)
+        if response.canceled:
+            raise _Cancelled
+        return response
+
+    async def _take_snapshot(self) -> None:
+        first = page = await self._keys.page(self._range, self._deadline)
+        items = list(page.items)
+        while page.more:
+            rest = replace(self._range, start=items[-1].key + b"\0", revision=first.revision)
+            page = await self._keys.page(rest, self._deadline)
+            if page.store_id != first.store_id:
+                raise Compacted("the store was replaced or restored")
+            items += page.items
+        events = [(item.key, item[1:], item.mod_revision, None) for item in items]
+        self._key_count = len(items)
+        self._deliver(Position(first.revision, first.store_id), events, is_snapshot=True)
+        self._needs_snapshot = False
+
+    def _take(self, response: schema.WatchResponse) -> None:
+        """Pass on the revisions after the position. A response has only whole ones."""
+        revision, store_id = self._watch.position
+        # A response without events is etcd's periodic notice that the watch is up to date.
+        last = response.events[-1].kv if response.events else None
+        reached = response.header.revision if last is None else last.mod_revision
+        if reached <= revision:
+            return
+        self._keys.identity.observe(response.header)
+        events = [each for each in response.events if each.kv.mod_revision > revision]
+        for event in events:
+            is_deleted = event.type == schema.EventType.DELETE
+            self._key_count += -1 if is_deleted else event.kv.version == 1
+        self._deliver(Position(reached, store_id), list(map(_event, events)))
+
+    def _deliver(
+        self, position: Position, events: list[messages.WatchEvent], *, is_snapshot: bool = False
+    ) -> None:
+        revision, store_id = position
+        self._watch.take(messages.Changes(0, revision, is_snapshot, events, False, store_id))
+        self._advanced.set()
+        self._advanced = asyncio.Event()
+
+    async def catch_up(self, deadline: float) -> None:
+        """Wait until a watch that began with a snapshot has the keys as they are now, or later.
+
+        etcd's answers to requests for progress can overtake events. So this asks whether any key
+        is newer than the watch's position, and counts the keys to notice deletions.
+        """
+        keys = self._keys
+        count = translation.range_request(replace(self._range, count_only=True))
+        steps = [schema.RequestOp(request_range=count)]
+        goal = math.inf
+        while True:
+            advanced = self._advanced
+            revision, store_id = self._watch.position
+            key_count = self._key_count
+            if revision >= goal and store_id == keys.identity.store_id:
+                return
+            start, end = self._range.start, self._range.end
+            is_old = messages.Compare(start, Target.MOD_REVISION, Relation.LESS, revision + 1, end)
+            txn = schema.TxnRequest(compare=[translation.comparison(is_old)], success=steps)
+            found = await keys.transact(txn, 0, deadline)
+            goal = min(goal, found.header.revision)
+            is_same = found.succeeded and found.responses[0].response_range.count == key_count
+            if is_same and store_id == keys.identity.store_id:
+                return
+            try:
+                async with until(deadline):
+                    await advanced.wait()
+            except TimeoutError:
+                raise Unavailable(keys.channel.timeout_message) from None
+
+
+def _event(event: schema.Event) -> messages.WatchEvent:
+    new: Any = None if event.type == schema.EventType.DELETE else translation.item(event.kv)[1:]
+    old = translation.item(event.prev_kv)[1:] if event.HasField("prev_kv") else None
+    return event.kv.key, new, event.kv.mod_revision, old

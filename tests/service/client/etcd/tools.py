@@ -1,0 +1,74 @@
+"""Tools for tests of the client on a real etcd."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import functools
+from collections.abc import Awaitable, Callable, Coroutine, Iterator
+from typing import Any, ParamSpec
+from unittest import mock
+
+from quorate import AsyncClient
+from quorate.service.client.etcd.connection import Connection, Stream
+from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.schema import Method
+
+PATIENCE_S = 60
+
+P = ParamSpec("P")
+
+
+def run(test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
+    """Run an asynchronous test, which fails if it hangs."""
+
+    @functools.wraps(test)
+    def wrapper(*args: P.args, **kwargs: P.kwargs) -> None:
+        asyncio.run(asyncio.wait_for(test(*args, **kwargs), 3 * PATIENCE_S))
+
+    return wrapper
+
+
+def connect(url: str) -> AsyncClient:
+    return AsyncClient(url, timeout=PATIENCE_S)
+
+
+async def eventually(condition: Callable[[], object | Awaitable[object]]) -> None:
+    async with asyncio.timeout(PATIENCE_S):
+        while True:
+            result = condition()
+            if await result if isinstance(result, Awaitable) else result:
+                return
+            await asyncio.sleep(0.02)
+
+
+def puts(part: bytes) -> Callable[[Method, Any], bool]:
+    """Selects the transactions that put a key which contains `part`."""
+    return lambda method, request: (
+        method is Method.TXN and any(part in step.request_put.key for step in request.success)
+    )
+
+
+@contextlib.contextmanager
+def losing_answers(is_chosen: Callable[[Method, Any], bool], count: int = 1) -> Iterator[list[Any]]:
+    """Let etcd carry out the next `count` chosen calls, and break the connection in place of each
+    answer. Yields the list of their requests."""
+    lost: list[Any] = []
+    begin = Connection.begin
+
+    def faulty_begin(self: Connection, method: Method, request: Any, *args: Any, **kw: Any) -> Any:
+        stream = begin(self, method, request, *args, **kw)
+        if len(lost) < count and is_chosen(method, request):
+            lost.append(request)
+
+            async def receive() -> None:
+                with contextlib.suppress(GrpcError):
+                    await Stream.receive(stream)
+                self.abort("the test has cut the connection")
+                raise GrpcError(Status.UNAVAILABLE, "the test has cut the connection")
+
+            stream.receive = receive  # type: ignore[method-assign]
+        return stream
+
+    with mock.patch.object(Connection, "begin", faulty_begin):
+        yield lost
