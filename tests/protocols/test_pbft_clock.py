@@ -11,7 +11,6 @@ from protocols.manual_network import Cast
 from quorate.kernel import At, Effect, Ignore, NodeId, Send, SetTimer, Signed, World
 from quorate.properties.replication import Performed
 from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.clock_worlds import early_expiry, neglect
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     Commit,
@@ -27,6 +26,7 @@ from quorate.protocols.pbft.messages import (
 from quorate.protocols.pbft.replica import PIPELINE, TimedReplica
 from quorate.protocols.pbft.state import Operation, Sealed, Stamp, batch_digest
 from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants.pbft_clock_worlds import early_expiry, neglect
 
 CLOCK = Clock(skew_ms=100, delay_ms=300)
 GROUP = msgspec.structs.replace(group_of(4, True, 8, 8, 0, True), clock=CLOCK)

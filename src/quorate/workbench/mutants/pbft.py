@@ -15,7 +15,6 @@ from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, Wor
 from quorate.protocols import pbft
 from quorate.protocols.pbft import Client
 from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.clock_worlds import CLOCK, Waiter, early_expiry, neglect
 from quorate.protocols.pbft.messages import (
     Commit,
     Prepare,
@@ -40,6 +39,7 @@ from quorate.protocols.pbft.state import (
     digest,
 )
 from quorate.workbench import mutants
+from quorate.workbench.mutants.pbft_clock_worlds import CLOCK, Waiter, early_expiry, neglect
 
 GENESIS = (0, digest(Snapshot()))
 A, B, C2 = (

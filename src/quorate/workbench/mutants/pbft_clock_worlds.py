@@ -1,4 +1,4 @@
-"""Worlds in which the checker tries the agreed clock against a Byzantine primary.
+"""Worlds in which the checker tries the agreed clock of PBFT against a Byzantine primary.
 
 They are as small as the rules permit. The skew, the delay and the term of a lease are 1 ms each.
 r2 has the true time, r3 is ahead by the skew, and nothing arrives from r4.
