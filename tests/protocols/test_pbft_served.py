@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import random
 from typing import Any
 
@@ -21,9 +20,9 @@ from quorate.kernel import (
     Send,
     Timeout,
 )
-from quorate.properties.log import Installed
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world
+from quorate.protocols.pbft.allowance import PERIOD_BYTES
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     Executed,
@@ -33,9 +32,12 @@ from quorate.protocols.pbft.messages import (
     PrePrepare,
     Reply,
     Request,
+    Restored,
     State,
+    StateNeeded,
+    Status,
 )
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.replica import LAG_PERIODS, Replica
 from quorate.protocols.pbft.state import (
     BATCH_BYTES_SOFT,
     EACH_BYTES_MIN,
@@ -61,6 +63,7 @@ class Hosts(Cast):
 
     def __init__(self, clients: int = 0, **settings: Any) -> None:
         self.logs: dict[NodeId, list[str]] = {}
+        self.saved: dict[bytes, list[str]] = {}  # the checkpoints of all hosts, by digest
         self.asleep: set[NodeId] = set()
         self.asked: list[tuple[NodeId, Ordered]] = []
         super().__init__(served(clients, **settings))
@@ -69,8 +72,9 @@ class Hosts(Cast):
         effects = super().take(name, event)
         for effect in effects:
             output = effect.output if type(effect) is Emit else None
-            if type(output) is Installed:
-                self.logs[name] = json.loads(output.state)
+            if type(output) is StateNeeded and name not in self.asleep:
+                self.logs[name] = list(self.saved[output.digest])
+                self.say(name, name, Restored(output.turn))
             elif type(output) is Ordered:
                 self.asked.append((name, output))
                 if name not in self.asleep:
@@ -83,8 +87,8 @@ class Hosts(Cast):
         for it in output.operations:
             log.append(it.op.decode())
             results.append(f"{len(log)} {it.op.decode()}".encode())
-        body = json.dumps(log).encode() if output.due else b""
-        return Executed(output.turn, tuple(results), body)
+        self.saved[digest(log)] = list(log)
+        return Executed(output.turn, tuple(results), digest(log) if output.due else b"")
 
     def restart(self, name: NodeId) -> None:
         self.logs[name] = []
@@ -107,6 +111,13 @@ def after(*texts: str, lost: Any = lambda *_: False, **settings: Any) -> Hosts:
         table.say("c9", "r1", request(text, number))
         table.run(lost)
     return table
+
+
+def lag(table: Hosts, name: NodeId, periods: int = LAG_PERIODS + 1) -> None:
+    """Let a replica send its status several times."""
+    for _ in range(periods):
+        table.ring(name, "status")
+        table.run()
 
 
 def test_hosts_execute_in_order_and_clients_get_their_results() -> None:
@@ -148,43 +159,81 @@ def test_only_the_host_reports_an_execution_and_only_once() -> None:
     assert table.say("r2", "r2", done) == NO
 
 
-def test_a_checkpoint_has_the_state_of_the_host() -> None:
+def test_a_checkpoint_has_the_digest_of_the_host() -> None:
     table = after("a", "b")
     for replica in table.actors.values():
         assert replica.stable_seq == 2
-        assert replica.bodies.get(2) == b'["a", "b"]'
-        assert replica.state.service == digest(b'["a", "b"]')
+        assert replica.state.service == digest(["a", "b"])
     table.asleep.update(NODES)
     for number, text in enumerate(("c", "d"), 3):
         table.say("c9", "r1", request(text, number))
         table.run()
         for name, output in [each for each in table.asked if each[1].seq == number]:
             table.execute(name, output)
-            body = (b'["one"]' if name == "r3" else b'["other"]') if output.due else b""
-            table.say(name, name, Executed(output.turn, (b"",), body))
+            service = (b"one" if name == "r3" else b"other") if output.due else b""
+            table.say(name, name, Executed(output.turn, (b"",), service))
     table.run()
     assert table.actors["r1"].stable_seq == 4
     assert table.actors["r3"].stable_seq == 2  # its own state is wrong
-    table.ring("r3", "status")
-    table.run()
-    assert table.actors["r3"].bodies.get(4) == b'["other"]'
+    lag(table, "r3")
+    [(name, needed)] = table.outputs(StateNeeded)
+    assert (name, needed.seq, needed.digest) == ("r3", 4, b"other")
 
 
-def test_a_state_is_accepted_only_with_its_body() -> None:
-    table = after("a", "b", lost=lambda src, to, m: "r4" in (src, to))
-    state = table.say("r4", "r1", Fetch(2))[0]
-    assert isinstance(state, Send)
-    assert isinstance(state.msg, State)
+def test_a_state_is_accepted_only_with_the_digest_that_the_others_have() -> None:
+    table = after(*"abcdef", lost=lambda src, to, m: "r4" in (src, to))
+    state = State(table.actors["r1"].state)
     for node in ("r1", "r2"):
-        table.say(node, "r4", Checkpoint(2, digest(state.msg.snapshot)))
-    no = (Ignore("not a confirmed state, or not a new one"),)
-    for body in (b"", b'["a"]', state.msg.body + b" "):
-        assert table.say("r3", "r4", State(state.msg.snapshot, body)) == no
-    other = msgspec.structs.replace(state.msg.snapshot, service=digest(b'["a"]'))
-    assert table.say("r3", "r4", State(other, b'["a"]')) == no
+        table.say(node, "r4", Checkpoint(6, digest(state.snapshot)))
+    other = msgspec.structs.replace(state.snapshot, service=digest(["a"]))
+    assert table.say("r3", "r4", State(other)) == (
+        Ignore("not a confirmed state, or not a new one"),
+    )
     assert "r4" not in table.logs
-    assert Emit(Installed(2, state.msg.body)) in table.say("r3", "r4", state.msg)
+    table.say("r3", "r4", state)
+    assert table.logs["r4"] == [*"abcdef"]
+
+
+def test_a_replica_that_is_just_behind_waits_for_the_log() -> None:
+    table = after("a", "b", lost=lambda _, to, m: to == "r4" and type(m) is not Checkpoint)
+    lag(table, "r4", LAG_PERIODS - 1)
+    assert not table.outputs(StateNeeded)
+    lag(table, "r4", 1)
     assert table.logs["r4"] == ["a", "b"]
+
+
+def test_a_replica_votes_but_keeps_its_view_while_its_host_restores() -> None:
+    table = after("a", "b", lost=lambda src, to, m: "r4" in (src, to))
+    table.asleep.add("r4")
+    lag(table, "r4")
+    [(_, needed)] = table.outputs(StateNeeded)
+    table.say("c9", "r1", request("c", 3))
+    table.run(lambda src, to, m: "r3" in (src, to))
+    assert table.logs["r1"] == ["a", "b", "c"]
+    table.ring("r4", "view")
+    assert (table.actors["r4"].view, table.actors["r4"].reached()) == (0, 3)
+    assert "r4" not in table.logs
+    table.asleep.clear()
+    table.logs["r4"] = ["a", "b"]
+    assert table.say("r1", "r4", Restored(needed.turn)) == NO
+    table.say("r4", "r4", Restored(needed.turn))
+    assert table.logs["r4"] == ["a", "b", "c"]
+
+
+@pytest.mark.parametrize("greed", [Status(0, False, 2, 0, ()), Fetch(2)])
+def test_a_replica_that_asks_again_and_again_gets_only_its_allowance(greed: Message) -> None:
+    table = after("a", "b", "c" * 500_000)
+
+    def answered_bytes() -> int:
+        effects = [effect for _ in range(100) for effect in table.say("r4", "r1", greed)]
+        assert effects[-1] == Ignore("has spent its allowance")
+        return sum(len(msgspec.msgpack.encode(it.msg)) for it in effects if type(it) is Send)
+
+    assert 0 < answered_bytes() < PERIOD_BYTES + 500_000
+    assert answered_bytes() == 0
+    assert type(table.say("r3", "r1", greed)[0]) is Send
+    table.ring("r1", "status")
+    assert answered_bytes() > 0
 
 
 def test_a_client_cannot_fetch_the_state() -> None:
@@ -222,9 +271,10 @@ def test_results_from_before_an_installed_state_are_ignored() -> None:
         table.say("c9", "r1", request(text, number))
         table.run()
     [(_, output)] = [each for each in table.asked if each[0] == "r4"]
-    table.ring("r4", "status")
-    table.run()
-    assert table.logs["r4"] == ["a", "b"]
+    for number, text in enumerate("def", 4):
+        table.say("c9", "r1", request(text, number))
+        table.run()
+    assert table.actors["r4"].state.seq == 6
     assert table.say("r4", "r4", Executed(output.turn, (b"1 a",), b"")) == NO
 
 

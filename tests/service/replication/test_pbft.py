@@ -15,8 +15,8 @@ from quorate import Code, InvalidArgument, Unsupported
 from quorate.errors import UsageError
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Group
-from quorate.protocols.pbft.state import LATEST_BYTES_MAX, Operation
-from quorate.runtime import Limits, run
+from quorate.protocols.pbft.state import Operation
+from quorate.runtime import run
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
@@ -250,23 +250,6 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
         ),
     ]
     assert len(backend.machine.keyspace) == 3
-
-
-def test_the_store_stays_small_enough_to_be_sent_to_a_replica(tmp_path: Path) -> None:
-    backend = backend_in(tmp_path)
-    backend.executor.execute(
-        Operation(
-            "c", 1, messages.encode_body([messages.Write(7, 1, 1, 0, [messages.OpenSession()])])
-        )
-    )
-    for number in range(2, 200):
-        put = messages.Write(7, number, number, 0, [messages.Put(b"%d" % number, bytes(500_000))])
-        [told] = msgspec.msgpack.decode(
-            backend.executor.execute(Operation("c", number, messages.encode_body([put]))),
-            type=Answers,
-        )
-    assert told == messages.Written(7, 199, [Code.STORE_FULL])
-    assert 40 << 20 < len(backend.machine.to_bytes()) < Limits().frame_bytes - LATEST_BYTES_MAX
 
 
 def test_no_more_is_read_than_fits_in_an_answer(tmp_path: Path) -> None:

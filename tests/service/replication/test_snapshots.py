@@ -30,7 +30,7 @@ from quorate.service.store.state_machine import Header, StateMachine, encode
 from quorate.testing import World, run_seed
 from runtime.fixtures import Box, FakeDisk
 from service.replication.stores import change, saved, store_at
-from service.store.machines import store_of
+from service.store.machines import encoded, store_of
 
 END_MARK = 0xA5
 
@@ -64,17 +64,17 @@ def test_a_snapshot_of_another_version_is_refused_with_a_clear_message(
 
 
 def on_disk(directory: Path) -> bytes:
-    return SnapshotStore(directory).load().to_bytes()
+    return encoded(SnapshotStore(directory).load())
 
 
 def test_without_a_snapshot_the_store_is_empty(tmp_path: Path) -> None:
-    assert on_disk(tmp_path) == StateMachine().to_bytes()
+    assert on_disk(tmp_path) == encoded(StateMachine())
 
 
 def test_a_snapshot_is_the_store_as_it_was_when_saving_began(tmp_path: Path) -> None:
     store = store_at(1)
     store.members = b"members"
-    expected = store.to_bytes()
+    expected = encoded(store)
 
     async def save_while_it_changes() -> None:
         saving = asyncio.create_task(SnapshotStore(tmp_path, FakeDisk()).save(store))
@@ -94,7 +94,7 @@ def test_a_snapshot_is_the_store_as_it_was_when_saving_began(tmp_path: Path) -> 
 def test_the_latest_snapshot_replaces_earlier_ones(tmp_path: Path) -> None:
     saved(tmp_path, 1, 2)
     assert [path.name for path in tmp_path.iterdir()] == ["000000000002.state"]
-    assert on_disk(tmp_path) == store_at(2).to_bytes()
+    assert on_disk(tmp_path) == encoded(store_at(2))
 
 
 def test_files_of_other_programs_are_left_alone(tmp_path: Path) -> None:
@@ -102,14 +102,14 @@ def test_files_of_other_programs_are_left_alone(tmp_path: Path) -> None:
         (tmp_path / name).write_bytes(b"")
     saved(tmp_path, 1, 2)
     assert len(list(tmp_path.iterdir())) == 3
-    assert on_disk(tmp_path) == store_at(2).to_bytes()
+    assert on_disk(tmp_path) == encoded(store_at(2))
 
 
 def test_a_snapshot_begun_earlier_does_not_replace_a_later_one(tmp_path: Path) -> None:
     """This happens when a state is fetched while an older one is being saved. The log begins after
     the fetched one."""
     saved(tmp_path, 2, 1)
-    assert on_disk(tmp_path) == store_at(2).to_bytes()
+    assert on_disk(tmp_path) == encoded(store_at(2))
 
 
 @pytest.mark.parametrize("fault", ["fail_write", "fail_sync"])
@@ -121,7 +121,7 @@ def test_a_snapshot_that_cannot_be_written_leaves_the_previous_one(
     setattr(disk, fault, True)
     with pytest.raises(OSError, match=r"No space|Input/output"):
         asyncio.run(snapshots.save(store_at(2)))
-    assert on_disk(tmp_path) == store_at(1).to_bytes()
+    assert on_disk(tmp_path) == encoded(store_at(1))
     assert [path.name for path in tmp_path.iterdir()] == ["000000000001.state"]
 
 
@@ -258,7 +258,7 @@ def fetched(directory: Path, ask: Ask, slot: int = 1) -> StateMachine | None:
 def test_a_fetched_snapshot_is_the_same_in_memory_and_on_disk(tmp_path: Path) -> None:
     store = fetched(tmp_path / "b", answers(saved(tmp_path / "a", 3)))
     assert store is not None
-    assert store.to_bytes() == on_disk(tmp_path / "b") == store_at(3).to_bytes()
+    assert encoded(store) == on_disk(tmp_path / "b") == encoded(store_at(3))
     assert store.keyspace.size_bytes == store_at(3).keyspace.size_bytes
 
 
@@ -278,7 +278,7 @@ def test_a_source_may_save_more_snapshots_meanwhile(tmp_path: Path, saves: int, 
 
     store = fetched(tmp_path / "b", ask)
     assert store is not None
-    assert store.to_bytes() == on_disk(tmp_path / "b") == store_at(slot).to_bytes()
+    assert encoded(store) == on_disk(tmp_path / "b") == encoded(store_at(slot))
 
 
 def test_nothing_is_taken_from_a_source_that_is_behind_or_goes_silent(tmp_path: Path) -> None:
@@ -294,7 +294,7 @@ def test_nothing_is_taken_from_a_source_that_is_behind_or_goes_silent(tmp_path: 
     assert fetched(tmp_path / "c", answers(source), slot=2) is None
     assert fetched(tmp_path / "d", answers(saved(tmp_path / "empty"))) is None
     for name in "bcd":
-        assert on_disk(tmp_path / name) == StateMachine().to_bytes()
+        assert on_disk(tmp_path / name) == encoded(StateMachine())
 
 
 def test_an_urgent_snapshot_takes_few_turns_of_the_event_loop(tmp_path: Path) -> None:
@@ -306,4 +306,4 @@ def test_an_urgent_snapshot_takes_few_turns_of_the_event_loop(tmp_path: Path) ->
     ):
         asyncio.run(SnapshotStore(tmp_path).save(store, urgent=lambda: True))
     assert to_thread.call_count < 10
-    assert SnapshotStore(tmp_path).load().to_bytes() == store.to_bytes()
+    assert encoded(SnapshotStore(tmp_path).load()) == encoded(store)

@@ -30,6 +30,7 @@ from quorate.testing import World, run_seed
 from service.members import add
 from service.replication.stores import saved, store_at
 from service.simulated import ENDPOINTS, start_replicas
+from service.store.machines import encoded
 
 
 def on_a_host(program: Callable[[], Any]) -> Any:
@@ -70,7 +71,7 @@ def test_a_state_is_fetched_through_a_bad_link(
         await restored.wait()
 
     on_a_host(fetch)
-    assert store.to_bytes() == store_at(3).to_bytes()
+    assert encoded(store) == encoded(store_at(3))
     answered = [offset for offset, lost in asked if not lost]
     assert len(asked) > len(answered) == len(set(answered)) > 10
 

@@ -20,6 +20,7 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Users
 from service.fakes import FakeClient, first_write
 from service.secured import ROOT, SecuredReplica
+from service.store.machines import reloaded
 
 Check = Callable[[SecuredReplica, Principal], Awaitable[None]]
 CHECKS: list[Check] = []
@@ -157,7 +158,7 @@ async def a_restored_store_keeps_its_users_and_takes_a_new_root_token(
 ) -> None:
     await replica.write(ROOT, m.SetUser(User("root")))  # no administrator is left
     restored = SecuredReplica(Path(replica.backend.config.directory), Principal.of(token="new"))
-    restored.machine.install(StateMachine.from_bytes(replica.machine.to_bytes()))
+    restored.machine.install(reloaded(replica.machine))
     restored.machine.start_afresh(1)
     restored.machine.slot = 0
     await restored.start()

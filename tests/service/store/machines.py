@@ -6,8 +6,9 @@ from typing import Any
 
 from quorate import Item, RequestFailed
 from quorate.service.api.messages import PAGE_BYTES, Command, OpenSession, Put, Range, Write
+from quorate.service.replication.snapshot_streams import snapshot_parts
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
-from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
 from service.results import DONE
 
 ME = 7
@@ -62,3 +63,14 @@ def store_of(count: int) -> StateMachine:
     puts = [Put(b"%d" % number, b"x" * 100) for number in range(count)]
     write(store, 1, OpenSession(), *puts, session=1)
     return store
+
+
+def encoded(store: StateMachine) -> list[bytes]:
+    """The records of a snapshot of a store. Stores with the same state have the same ones."""
+    return [part.body for part in snapshot_parts(store) if part.body]
+
+
+def reloaded(store: StateMachine) -> StateMachine:
+    """The store that is loaded from a snapshot of this one."""
+    header, *chunks = encoded(store)
+    return StateMachine.restored(decode_header(header), map(decode_chunk, chunks))

@@ -26,8 +26,8 @@ from quorate.service.api.messages import (
 )
 from quorate.service.store import budget, keyspace, sessions
 from quorate.service.store.log_entry import Entry, Stamp
-from quorate.service.store.state_machine import RESERVE_BYTES, StateMachine
-from service.store.machines import ME, advance, opened, write
+from quorate.service.store.state_machine import RESERVE_BYTES
+from service.store.machines import ME, advance, encoded, opened, reloaded, write
 
 BIG = bytes(messages.VALUE_BYTES_MAX)
 EVERY_KEY = Compare(b"", Target.VERSION, Relation.GREATER, 0, end=b"")
@@ -126,12 +126,12 @@ def test_many_leases_end_over_several_entries_and_alike_after_a_snapshot(
     writer.fill(25, ttl_ms=5)
     store = writer.store
     for left in (15, 5, 0):
-        restored = StateMachine.from_bytes(store.to_bytes())
+        restored = reloaded(store)
         advance(store, 5)
         advance(restored, 5)
         assert len(store.keyspace) == left
         assert store.leases.next_expiry_ms == (5 if left else 0)  # the leader ticks again at once
-        assert restored.to_bytes() == store.to_bytes()
+        assert encoded(restored) == encoded(store)
 
 
 def test_many_compactions_of_a_long_history_are_spread_over_entries() -> None:
@@ -145,7 +145,7 @@ def test_many_compactions_of_a_long_history_are_spread_over_entries() -> None:
 def test_deleting_a_large_value_does_not_read_it() -> None:
     writer = Writer()
     writer(Put(b"a", BIG))
-    writer.store = StateMachine.from_bytes(writer.store.to_bytes())
+    writer.store = reloaded(writer.store)
     with mock.patch.object(keyspace, "crc32", wraps=keyspace.crc32) as crc32:
         writer(Delete(b"a"))
     assert [call.args[0] for call in crc32.call_args_list] == [b"a"]
@@ -165,7 +165,7 @@ def test_sessions_keep_few_large_results_but_every_outcome() -> None:
     results = [write(store, number, swap)[0] for number in range(2, 40)]
     with store.snapshot() as (header, _):
         assert len(messages.encode_body(header)) < sessions.DETAILS_BYTES_MAX + 10_000
-    store = StateMachine.from_bytes(store.to_bytes())
+    store = reloaded(store)
     assert write(store, 39, swap) == results[-1:]
     (old,) = write(store, 3, swap)
     assert (old.succeeded, old.revision, old.previous, old.truncated) == (True, 2, (), True)

@@ -13,8 +13,7 @@ from quorate.service.api.messages import (
     Put,
 )
 from quorate.service.store import history
-from quorate.service.store.state_machine import StateMachine
-from service.store.machines import keys, opened, page, paged, store_of, write
+from service.store.machines import keys, opened, page, paged, reloaded, store_of, write
 
 
 def test_a_range_is_in_key_order_and_excludes_its_end() -> None:
@@ -53,7 +52,7 @@ def test_changes_are_reported_in_order_from_any_remembered_revision(
     write(store, 5, Put(b"c", b""))
     assert store.keyspace.history.compacted == 1
     assert store.keyspace.history.after(3) == [(b"c", (b"", 4, 4, 1, 0), 4, None)]
-    restored = StateMachine.from_bytes(store.to_bytes())
+    restored = reloaded(store)
     assert restored.keyspace.history.after(1) == store.keyspace.history.after(1)
 
 

@@ -11,8 +11,7 @@ from hypothesis import strategies as st
 from quorate import Code, Item, RangeResult
 from quorate.service.api import messages
 from quorate.service.api.messages import Compare, Delete, Put, Range, Relation, Target, Txn
-from quorate.service.store.state_machine import StateMachine
-from service.store.machines import advance, opened, write
+from service.store.machines import advance, encoded, opened, reloaded, write
 
 State = dict[bytes, Item]
 RELATIONS = operator.eq, operator.ne, operator.lt, operator.gt, operator.le, operator.ge
@@ -160,7 +159,7 @@ class Comparison:
 
     def step(self, step: Any) -> None:
         if step == "snapshot":
-            self.stores[0] = StateMachine.from_bytes(self.stores[0].to_bytes())
+            self.stores[0] = reloaded(self.stores[0])
         elif step == "10 ms pass":
             for store in self.stores:
                 advance(store, store.now_ms + 10)
@@ -187,7 +186,7 @@ class Comparison:
                 assert list(result.items) == sorted(state.values())
         assert history.after(0) == twin.keyspace.history.after(0)
         assert store.read(messages.Info()) == twin.read(messages.Info())
-        assert store.to_bytes() == twin.to_bytes()
+        assert encoded(store) == encoded(twin)
 
 
 @settings(max_examples=150, deadline=None)

@@ -24,7 +24,7 @@ from quorate.service.store import cursor, state_machine
 from quorate.service.store.log_entry import EntryKind
 from quorate.service.store.state_machine import StateMachine
 from service.results import changed, deleted, unmet
-from service.store.machines import ME, advance, keys, opened, page, write
+from service.store.machines import ME, advance, encoded, keys, opened, page, reloaded, write
 
 # Commands.
 
@@ -132,14 +132,14 @@ def test_a_snapshot_is_the_state_at_its_beginning_whatever_is_written_between_ch
         patch.setattr(cursor, "CHUNK_BYTES", 3)
         store, number = opened(), 2
         write(store, number, OpenSession(), *before)
-        expected, copied = store.to_bytes(), []
+        expected, copied = encoded(store), []
         with store.snapshot() as (header, chunks):
             for chunk in chunks:
                 copied.append(chunk)
                 number += 100
                 advance(store, store.now_ms + 1)
                 write(store, number, OpenSession(), *(between.pop() if between else []))
-        assert StateMachine.restored(header, copied).to_bytes() == expected
+        assert encoded(StateMachine.restored(header, copied)) == expected
 
 
 @given(COMMANDS, COMMANDS)
@@ -148,11 +148,11 @@ def test_a_restored_store_goes_on_as_the_old_one_would(
 ) -> None:
     old = opened()
     write(old, 2, OpenSession(), *before)
-    new = StateMachine.from_bytes(old.to_bytes())
+    new = reloaded(old)
     for store in (old, new):
         advance(store, 5)
         write(store, 2, OpenSession(), *before, *after)
-    assert new.to_bytes() == old.to_bytes()
+    assert encoded(new) == encoded(old)
     assert (new.keyspace.size_bytes, new.keyspace.digest) == (
         old.keyspace.size_bytes,
         old.keyspace.digest,

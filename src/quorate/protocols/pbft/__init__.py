@@ -8,8 +8,9 @@ Tolerance and Proactive Recovery, TOCS 20(4) 2002, sections 4.1 to 4.6.
 Differences: quorums of ⌈(n + f + 1)/2⌉ for every n; with signatures, view changes need no
 acknowledgement, and only requests and view changes are signed; a view change may be shown to others
 by the MAC meant for them; replicas ask for messages that they miss; state transfer sends whole
-states; tentative execution and read-only operations, both off by default, work for the built-in
-service only; the agreed clock, which is also off by default, differs as `clock` says.
+states of the built-in service, and leaves the state of a host's service to the host; tentative
+execution and read-only operations, both off by default, work for the built-in service only; the
+agreed clock, which is also off by default, differs as `clock` says.
 """
 
 from __future__ import annotations

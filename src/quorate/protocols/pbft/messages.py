@@ -106,13 +106,21 @@ class ViewStart(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
 
 class Ordered(Output, frozen=True):
-    """The next operations for the host to execute; `due`: it then returns its whole state."""
+    """The next operations for the host to execute; `due`: it then takes a checkpoint."""
 
     turn: int
     seq: int
     operations: tuple[Operation, ...]
     due: bool
     stamp: Stamp | None = None
+
+
+class StateNeeded(Output, frozen=True):
+    """The host has to restore its checkpoint with this digest, from its disk or from others."""
+
+    turn: int
+    seq: int
+    digest: bytes
 
 
 class Invoke(Message, frozen=True):
@@ -123,11 +131,18 @@ class Invoke(Message, frozen=True):
 
 
 class Executed(Message, frozen=True):
-    """Host → replica: the results of the operations it was given to execute."""
+    """Host → replica: the results of the operations it was given to execute, and the digest of its
+    checkpoint if one was due. That checkpoint is durable."""
 
     turn: int
     results: tuple[bytes, ...]
-    body: bytes
+    digest: bytes = NULL
+
+
+class Restored(Message, frozen=True):
+    """Host → replica: it has the state that was needed, and that state is durable."""
+
+    turn: int
 
 
 class Tick(Message, frozen=True):
@@ -234,14 +249,11 @@ class Fetch(Message, frozen=True):
 
 
 class State(Message, frozen=True):
-    """Replica → replica: a state it asked for."""
+    """Replica → replica: a state it asked for. A host's part of it is fetched by the host."""
 
     snapshot: Snapshot
-    body: bytes = b""
 
     @property
     def claim(self) -> tuple[int, bytes]:
-        """The checkpoint that f + 1 replicas must vouch for; NULL if the body is not the
-        snapshot's."""
-        whole = self.snapshot.service == (digest(self.body) if self.body else NULL)
-        return self.snapshot.seq, digest(self.snapshot) if whole else NULL
+        """The checkpoint that f + 1 replicas must vouch for."""
+        return self.snapshot.seq, digest(self.snapshot)

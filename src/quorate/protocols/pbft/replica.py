@@ -12,7 +12,6 @@ NSDI 2009, section 4.2.
 from __future__ import annotations
 
 from quorate.kernel import Actor, Context, Map, NodeId, Signed, Stable, Timed
-from quorate.properties.log import Installed
 from quorate.properties.replication import (
     Committed,
     Performed,
@@ -21,6 +20,7 @@ from quorate.properties.replication import (
     Tried,
     equivocation,
 )
+from quorate.protocols.pbft import allowance
 from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.messages import (
     Checkpoint,
@@ -36,7 +36,9 @@ from quorate.protocols.pbft.messages import (
     Read,
     Reply,
     Request,
+    Restored,
     State,
+    StateNeeded,
     Status,
     Tick,
     ViewChange,
@@ -63,6 +65,10 @@ STATUS_MS = (150, 250)
 PACE_MS = (1_000, 1_000)
 DOUBLINGS_MAX = 6
 """How often the timeout of the primary doubles, at most."""
+LAG_PERIODS = 2
+"""For how many statuses a host's replica waits for the log before it fetches a checkpoint."""
+RESTORING_PERIODS = 6
+"""For how many statuses a host may go on restoring a checkpoint although there is a later one."""
 PIPELINE = 4
 """The most batches that a primary has ordered and not yet executed."""
 
@@ -86,15 +92,17 @@ class Replica(Actor):
     batches: Stable[Map[bytes, Batch]] = Map()  # otherwise the requests of a new view could be lost
     stamps: Stable[Map[bytes, Stamp]] = Map()  # those of the batches, if the group has a clock
     checkpoints: Stable[Map[int, Snapshot]] = Map({0: Snapshot()})  # the stable one and later ones
-    bodies: Stable[Map[int, bytes]] = Map()  # the host's part of these checkpoints
 
     # Execution.
     state: Snapshot = Snapshot()
     running: tuple[Operation, ...] | None = None  # being executed by the host
     turn: int = 0  # numbers the batches given to the host, so that a late answer is recognized
+    restoring: bool = False  # the host does not have `state` yet
+    lagged: int = 0  # statuses sent while it lacked a checkpoint and executed nothing
 
     # What other nodes have sent.
     claims: Map[NodeId, Claims] = Map()  # the latest checkpoints of each replica
+    spent: Map[NodeId, int] = Map()  # what their statuses and fetches have cost; see `allowance`
     prepares: Votes = Map()
     commits: Votes = Map()
     pending: Map[NodeId, Sealed] = Map()  # the open request of each client
@@ -156,8 +164,7 @@ class Replica(Actor):
         return tuple(d for d in wanted if d and d not in self.batches)
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
-        last, snapshot = max(self.checkpoints.items())
-        self.restore(ctx, snapshot, self.bodies.get(last) or b"")
+        self.restore(ctx, self.checkpoints[max(self.checkpoints)])
         # A vote on disk may not have been announced before the crash.
         for seq, vote in self.prepared.sorted():
             ctx.output(Prepared(vote.view, seq, vote.digest))
@@ -180,6 +187,8 @@ class Replica(Actor):
         self.timer_running = False
         if self.group.clock and not self.leaving and self.is_catching_up():
             return self.start_timer(ctx)  # its requests wait for this replica, not for the primary
+        if not self.leaving and self.awaits_host():
+            return self.start_timer(ctx)
         self.start_view_change(ctx, self.view + 1)
 
     def restart_timer(self, ctx: Context) -> None:
@@ -416,7 +425,7 @@ class Replica(Actor):
 
     def execute(self, ctx: Context) -> None:
         """Execute the committed requests that are next."""
-        while not self.leaving and self.running is None:
+        while not self.leaving and self.is_host_ready():
             seq = self.state.seq + 1
             vote = self.prepared.get(seq)
             if vote is None or vote.view != self.view:
@@ -444,7 +453,7 @@ class Replica(Actor):
             return ctx.ignore("not the answer that the host owes")
         operations = self.running
         self.running = None
-        self.finish_batch(ctx, operations, m.results, m.body)
+        self.finish_batch(ctx, operations, m.results, m.digest)
         self.execute(ctx)
         if self.leads:
             self.propose(ctx)
@@ -454,19 +463,19 @@ class Replica(Actor):
         ctx: Context,
         operations: tuple[Operation, ...],
         results: tuple[bytes, ...],
-        body: bytes,
+        service: bytes,
     ) -> None:
-        """Record the results of the next batch, and reply to its clients. `body`: the host's state
-        after it."""
-        service = digest(body) if body else self.state.service
+        """Record the results of the next batch, and reply to its clients. `service`: the digest of
+        the host's checkpoint, if it took one."""
+        self.lagged = 0
         answered = self.replied_tentatively(self.state.seq + 1)
-        self.state, done = self.state.after(operations, results, service)
+        self.state, done = self.state.after(operations, results, service or self.state.service)
         for each in done:
             ctx.output(each)
             if not answered:
                 self.reply(ctx, each)
         self.drop_answered(ctx, done)
-        self.take_checkpoint(ctx, body)
+        self.take_checkpoint(ctx)
 
     def reply(self, ctx: Context, done: Performed) -> None:
         """Send a result to its client. A replica that has requested a tick takes no replies."""
@@ -490,12 +499,10 @@ class Replica(Actor):
 
     # Checkpoints (section 4.3): the log is truncated once a quorum has the state.
 
-    def take_checkpoint(self, ctx: Context, body: bytes) -> None:
+    def take_checkpoint(self, ctx: Context) -> None:
         if self.state.seq % self.group.interval:
             return
         self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        if body:
-            self.bodies = self.bodies.put(self.state.seq, body)
         ctx.broadcast(self.others, Checkpoint(self.state.seq, digest(self.state)))
         self.stabilize(ctx)
 
@@ -521,6 +528,9 @@ class Replica(Actor):
 
     def stabilize(self, ctx: Context) -> None:
         """Truncate the log at the highest checkpoint that a quorum shares with this replica."""
+        if self.restoring and self.is_stable_without_me((self.state.seq, digest(self.state))):
+            # Its window moves at once, so that it has the later batches when its host is done.
+            self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
         own = [(seq, digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()]
         shared = [claim[0] for claim in own[1:] if self.group.strong.won(self.claimants(claim))]
         seq = max(shared, default=0)
@@ -528,10 +538,13 @@ class Replica(Actor):
             self.collect_garbage(seq)
             self.window_moved(ctx)
 
+    def is_stable_without_me(self, claim: tuple[int, bytes]) -> bool:
+        """Return whether a checkpoint is stable, whether or not this replica has its data."""
+        return self.group.strong.won(self.claimants(claim) - {self.me})
+
     def collect_garbage(self, stable: int) -> None:
         """Drop everything that the stable checkpoint at `stable` makes unnecessary."""
         self.checkpoints = self.checkpoints.drop([s for s in self.checkpoints if s < stable])
-        self.bodies = self.bodies.drop([s for s in self.bodies if s < stable])
         self.pre_prepared = self.pre_prepared.drop([s for s in self.pre_prepared if s <= stable])
         self.prepared = self.prepared.drop([s for s in self.prepared if s <= stable])
         self.prepares = self.prepares.drop([key for key in self.prepares if key[0] <= stable])
@@ -550,38 +563,90 @@ class Replica(Actor):
         starts_view = claim == (self.view_start.seq, self.view_start.checkpoint)
         return is_new and (starts_view or self.group.weak.won(self.claimants(claim)))
 
+    def wants(self, claim: tuple[int, bytes]) -> bool:
+        """Return whether to fetch a checkpoint. A host's state is fetched only if the log will not
+        lead there, and a transfer is not redirected by each checkpoint that the others take."""
+        if not self.lacks(claim):
+            return False
+        if not self.group.served:
+            return True
+        is_far = claim[0] > max(self.stable_seq, self.state.seq) + self.group.window
+        if not self.restoring:
+            return is_far or self.lagged >= LAG_PERIODS
+        is_other = claim[0] >= self.state.seq and claim[1] != digest(self.state)
+        return is_other and (is_far or self.lagged >= RESTORING_PERIODS)
+
     def fetch(self, ctx: Context) -> None:
-        """Request the highest state that this replica lacks."""
+        """Request the highest state that this replica wants."""
         claims = {claim for _, claims in self.claims.items() for claim in claims}
-        lacking = filter(self.lacks, claims | {(self.view_start.seq, self.view_start.checkpoint)})
-        seq, _ = max(lacking, default=(0, NULL))
+        wanted = filter(self.wants, claims | {(self.view_start.seq, self.view_start.checkpoint)})
+        seq, _ = max(wanted, default=(0, NULL))
         if seq:
             ctx.broadcast(self.others, Fetch(seq))
 
     def on_fetch(self, ctx: Context, src: NodeId, m: Fetch) -> None:
-        if self.group.reads and m.seq == self.state.seq:  # announced by `on_status`
-            return ctx.send(src, State(self.state))
+        if self.group.reads and m.seq == self.state.seq and not self.group.served:
+            return ctx.send(src, State(self.state))  # announced by `on_status`
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
         snapshot = self.checkpoints.get(m.seq)
         if snapshot is None:
             return ctx.ignore("no such checkpoint")
-        ctx.send(src, State(snapshot, self.bodies.get(m.seq) or b""))
+        if not self.may_send(src, allowance.snapshot_bytes(snapshot)):
+            return ctx.ignore("has spent its allowance")
+        ctx.send(src, State(snapshot))
 
     def on_state(self, ctx: Context, src: NodeId, m: State) -> None:
-        if not self.lacks(m.claim):
+        if not self.wants(m.claim):
             return ctx.ignore("not a confirmed state, or not a new one")
-        self.restore(ctx, m.snapshot, m.body)
+        self.restore(ctx, m.snapshot)
+        if self.restoring:
+            self.pending = Map()  # the state may have forgotten their answers; clients ask again
+            self.arrivals = Map()
+            return self.stabilize(ctx)
         self.drop_answered(ctx, self.state.latest)
-        self.take_checkpoint(ctx, m.body)
+        self.take_checkpoint(ctx)
         self.execute(ctx)
 
-    def restore(self, ctx: Context, snapshot: Snapshot, body: bytes) -> None:
+    def restore(self, ctx: Context, snapshot: Snapshot) -> None:
         """Continue from a checkpoint, and drop what the host is executing."""
         self.state = snapshot
         self.running = None
-        if body:
-            ctx.output(Installed(snapshot.seq, body))
+        self.lagged = 0
+        self.restoring = snapshot.service != NULL
+        if self.restoring:
+            self.turn += 1
+            ctx.output(StateNeeded(self.turn, snapshot.seq, snapshot.service))
+
+    def on_restored(self, ctx: Context, src: NodeId, m: Restored) -> None:
+        if src != self.me or not self.restoring or not self.is_current(m.turn):
+            return ctx.ignore("not the answer that the host owes")
+        self.restoring = False
+        self.lagged = 0
+        # The time that this took, and the operations that it skipped, say nothing of the primary.
+        self.count_before_period = self.state.count
+        self.required = 1
+        if self.group.clock:
+            self.entered_ms = self.now_ms(ctx)
+        if not self.leaving:
+            self.restart_timer(ctx)
+        self.take_checkpoint(ctx)
+        self.execute(ctx)
+        if self.leads:
+            self.propose(ctx)
+
+    def is_current(self, turn: int) -> bool:
+        """Return whether the host has answered the latest thing that it was asked."""
+        return turn == self.turn
+
+    def is_host_ready(self) -> bool:
+        """Return whether the host has the state, and has answered the last batch."""
+        return self.running is None and not self.restoring
+
+    def awaits_host(self) -> bool:
+        """Return whether the host is restoring or writing a checkpoint, which no primary speeds."""
+        is_due = (self.state.seq + 1) % self.group.interval == 0
+        return self.restoring or (self.running is not None and is_due)
 
     def on_missing_batch(self, ctx: Context, src: NodeId, m: MissingBatch) -> None:
         if batch_digest(m.batch, m.stamp) not in self.missing():
@@ -771,15 +836,45 @@ class Replica(Actor):
 
     def send_status(self, ctx: Context) -> None:
         """Report this replica's status if it may be missing something."""
+        if self.group.served:
+            self.end_period()
         if self.group.served or self.is_waiting():
             waits = self.leaving is not None
-            status = Status(self.view, waits, self.stable_seq, self.state.seq, self.missing())
+            status = Status(self.view, waits, self.stable_seq, self.reached(), self.missing())
             ctx.broadcast(self.others, status)
             self.fetch(ctx)
         self.remind_primary(ctx)
         ctx.set_timer("status", STATUS_MS)
 
+    def end_period(self) -> None:
+        """Renew the allowances, and note whether this replica is stuck behind a checkpoint."""
+        self.spent = allowance.after_period(self.spent)
+        is_behind = self.is_catching_up() or self.state.seq < self.view_start.seq
+        self.lagged = self.lagged + 1 if is_behind and self.running is None else 0
+
+    def reached(self) -> int:
+        """The sequence number up to which this replica needs no votes: those that it has executed,
+        and the committed ones that wait for its host."""
+        seq = self.state.seq
+        while not self.is_host_ready() and (vote := self.prepared.get(seq + 1)) is not None:
+            voters = self.voters(self.commits, seq + 1, vote) | {self.me}
+            if vote.view != self.view or not self.group.strong.won(voters):
+                break
+            seq += 1
+        return seq
+
+    def may_send(self, to: NodeId, size_bytes: int) -> bool:
+        """Return whether a replica has allowance left for an answer, and charge it if so."""
+        if not self.group.served or to not in self.group.nodes:
+            return True
+        if allowance.is_exhausted(self.spent, to):
+            return False
+        self.spent = allowance.charged(self.spent, to, size_bytes)
+        return True
+
     def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
+        if not self.may_send(src, allowance.ANSWER_BYTES):
+            return ctx.ignore("has spent its allowance")
         self.resend_view_change(ctx, src, m)
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
@@ -791,11 +886,23 @@ class Replica(Actor):
             if seq > m.stable:
                 ctx.send(src, Checkpoint(seq, digest(snapshot)))
         for each in m.missing:
-            if each in self.batches:
+            if each in self.batches and self.may_send(src, self.resent_bytes(each)):
                 ctx.send(src, MissingBatch(self.batches[each], self.stamps.get(each)))
         if m.view == self.view and not (m.waits or self.leaving):
             for seq in range(max(m.executed, self.stable_seq) + 1, self.last + 1):
+                if not self.may_resend(src, seq, m):
+                    break
                 self.resend_votes(ctx, src, seq)
+
+    def may_resend(self, to: NodeId, seq: int, status: Status) -> bool:
+        """Return whether to repeat the votes for a sequence number, and charge for them if so."""
+        if self.group.served and seq > status.stable + self.group.window:
+            return False  # it would drop them
+        return self.may_send(to, self.resent_bytes(self.accepted(seq) if self.leads else None))
+
+    def resent_bytes(self, batch: bytes | None) -> int:
+        """What a message counts for that carries the batch with this digest, if any."""
+        return allowance.message_bytes(self.batches.get(batch or NULL) or ())
 
     def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
         """Help a replica through a view change, unless both have started the same view."""

@@ -15,7 +15,17 @@ from quorate.protocols.pbft.messages import Group, quorums
 from quorate.runtime import Authenticator, Cluster, Keys
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.transport import Transport
-from quorate.service.api.messages import Answer, Changes, Query, Refused, Watch, Write, Written
+from quorate.service.api.messages import (
+    Answer,
+    Changes,
+    Query,
+    ReadSnapshot,
+    Refused,
+    SnapshotPart,
+    Watch,
+    Write,
+    Written,
+)
 from quorate.service.api.roster import decode_roster, encode_roster
 from quorate.service.api.signatures import Purpose, is_signed, sign
 from quorate.service.api.tokens import hash_token, signing_key
@@ -26,11 +36,12 @@ CHECKPOINT_INTERVAL = 256
 WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
 
-Requests = list[Write | Query | Watch]
+Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
-Answers = list[Written | Answer | Changes | Refused]
+Answers = list[Written | Answer | Changes | SnapshotPart | Refused]
 """The result of one operation: an answer to each of its requests. That to a Watch has no events: it
-admits the watch, and names the present revision."""
+admits the watch, and names the present revision. That to a ReadSnapshot has the digest of the store
+as its body."""
 
 
 def replica_group(members: Members) -> Group:

@@ -28,7 +28,9 @@ from quorate.kernel import Message
 from quorate.runtime import wal_segment
 from quorate.runtime.disk import Disk, free_bytes, read_all, write_all
 from quorate.service.store.state_machine import (
+    Header,
     Restorer,
+    SnapshotChunk,
     StateMachine,
     decode_chunk,
     decode_header,
@@ -81,9 +83,9 @@ class Record(Message, frozen=True):
         return begins or (self.slot, self.offset) == (request.slot, request.offset)
 
 
-def snapshot_files(directory: Path) -> list[Path]:
+def snapshot_files(directory: Path, suffix: str = SUFFIX) -> list[Path]:
     """The snapshots in a directory, the latest last. Ignores other files."""
-    return sorted(path for path in directory.glob("*" + SUFFIX) if path.stem.isdecimal())
+    return sorted(path for path in directory.glob("*" + suffix) if path.stem.isdecimal())
 
 
 def _decode(decode: Callable[[bytes], T], body: bytes) -> T:
@@ -130,16 +132,19 @@ class SnapshotWriter:
 
     def finish(self, slot: int) -> None:
         """Sync the snapshot to disk, and replace earlier ones."""
+        self.finish_as(f"{slot:012}{SUFFIX}")
+        for other in snapshot_files(self._path.parent):
+            if int(other.stem) < slot:
+                other.unlink(missing_ok=True)
+
+    def finish_as(self, name: str) -> None:
+        """Sync the file to disk, and give it its final name."""
         self.add(b"")
         self.flush()
         self._disk.sync(self._fd)
-        path = self._path.with_name(f"{slot:012}{SUFFIX}")
-        os.rename(self._path, path)
-        self._disk.sync_directory(path.parent)
+        os.rename(self._path, self._path.with_name(name))
+        self._disk.sync_directory(self._path.parent)
         self.close()
-        for other in snapshot_files(path.parent):
-            if int(other.stem) < slot:
-                other.unlink(missing_ok=True)
 
     def close(self) -> None:
         """Close the file, and remove it if it is incomplete: it may have filled the disk."""
@@ -197,6 +202,18 @@ class SnapshotReader:
         return Record(self.slot, offset, body, end, self.size_bytes)
 
 
+def open_snapshot(path: Path) -> SnapshotReader:
+    """Open a file that was on the disk at the start. Raises StorageError."""
+    # Read it once: in a mapped file, a bad sector would end the process with SIGBUS.
+    with open(path, "rb", opener=open_file) as file:
+        try:
+            read_all(file.fileno())
+        except OSError as error:
+            why = f"{error.strerror}: a part of the store is lost here"
+            raise StorageError(f"{path}: {why}") from error
+    return SnapshotReader(path)
+
+
 def snapshot_bytes(machine: StateMachine) -> int:
     """About how large a snapshot of the store is, with its leases and its history."""
     keyspace = machine.keyspace
@@ -217,25 +234,22 @@ class SnapshotStore:
     def load(self) -> StateMachine:
         """The store of the latest snapshot, or an empty one if there is none. Raises StorageError,
         or UsageError if another version wrote the snapshot."""
+        snapshot = self.read()
+        return StateMachine() if snapshot is None else StateMachine.restored(*snapshot)
+
+    def read(self) -> tuple[Header, Iterator[SnapshotChunk]] | None:
+        """The latest snapshot, if there is one. This and its chunks raise what `load` raises."""
         self._disk.enter(self._directory)
         for name in (SAVING_FILE, FETCHING_FILE):  # left by a process that was killed
             with contextlib.suppress(OSError):
                 (self._directory / name).unlink()
         paths = snapshot_files(self._directory)
         if not paths:
-            return StateMachine()
-        # Read it once: in a mapped file, a bad sector would end the process with SIGBUS.
-        with open(paths[-1], "rb", opener=open_file) as file:
-            try:
-                read_all(file.fileno())
-            except OSError as error:
-                why = f"{error.strerror}: a part of the store is lost here"
-                raise StorageError(f"{paths[-1]}: {why}") from error
-        self._latest = SnapshotReader(paths[-1])
+            return None
+        self._latest = open_snapshot(paths[-1])
         records = self._latest.records()
         header = _decode(decode_header, next(records)[0])
-        chunks = (_decode(decode_chunk, body) for body, _ in records if body)
-        return StateMachine.restored(header, chunks)
+        return header, (_decode(decode_chunk, body) for body, _ in records if body)
 
     async def save(
         self,
@@ -246,28 +260,35 @@ class SnapshotStore:
     ) -> tuple[int, bytes]:
         """Write a snapshot of `machine` as it is now, while it keeps running. Skips the pauses when
         `urgent()` is true. Returns the slot and the members. Raises OSError."""
+        keys = len(machine.keyspace)
         with machine.snapshot() as (header, chunks):
-            writer = SnapshotWriter(self._directory, SAVING_FILE, self._disk)
-            try:
-                writer.add(encode(header))
-                began = time.monotonic()
-                keys = len(machine.keyspace)
-                keys_written = 0
-                for chunk in chunks:
-                    batch = [chunk, *islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)]
-                    await asyncio.to_thread(writer.write, *map(encode, batch))
-                    keys_written += sum(len(each.items) for each in batch)
-                    on_progress("writing the store", keys_written, keys)
-                    if not urgent():
-                        await asyncio.sleep(
-                            min(PAUSE_FACTOR * (time.monotonic() - began), PAUSE_S_MAX)
-                        )
-                    began = time.monotonic()
-                await asyncio.to_thread(writer.finish, header.slot)
-            finally:
-                writer.close()
-        self._open(header.slot)
+            await self.write(
+                header, chunks, urgent, lambda done: on_progress("writing the store", done, keys)
+            )
         return header.slot, header.members
+
+    async def write(
+        self,
+        header: Header,
+        chunks: Iterator[SnapshotChunk],
+        urgent: Callable[[], bool],
+        on_keys: Callable[[int], None] = lambda _: None,
+    ) -> None:
+        """Write a snapshot like `save`, and tell `on_keys` how many keys are written."""
+        with contextlib.closing(SnapshotWriter(self._directory, SAVING_FILE, self._disk)) as writer:
+            writer.add(encode(header))
+            began = time.monotonic()
+            keys_written = 0
+            for chunk in chunks:
+                batch = [chunk, *islice(chunks, URGENT_CHUNKS - 1 if urgent() else 0)]
+                await asyncio.to_thread(writer.write, *map(encode, batch))
+                keys_written += sum(len(each.items) for each in batch)
+                on_keys(keys_written)
+                if not urgent():
+                    await asyncio.sleep(min(PAUSE_FACTOR * (time.monotonic() - began), PAUSE_S_MAX))
+                began = time.monotonic()
+            await asyncio.to_thread(writer.finish, header.slot)
+        self._open(header.slot)
 
     def serve(self, request: FetchRecord) -> Record:
         """The answer to another replica."""

@@ -20,6 +20,13 @@ ITEM_BYTES = 300
 """The memory for an item, without its key and value."""
 
 
+class _ChangedKeys(set[bytes]):
+    """Is told of each change like a cursor, so that a store that tracks nothing pays nothing."""
+
+    def preserve(self, key: bytes, item: StoredItem | None) -> None:
+        self.add(key)
+
+
 class Keyspace:
     """A sorted map with a history. All changes between two calls of `commit` have one revision.
 
@@ -46,8 +53,8 @@ class Keyspace:
         self.next_revision = revision + 1
         self.digest = digest
         self.history = History(compacted=revision) if history is None else history
-        self._items: Any = SortedDict(items or {})
-        self._cursors: list[Cursor] = []
+        self._items: Any = items if isinstance(items, SortedDict) else SortedDict(items or {})
+        self._cursors: list[Cursor | _ChangedKeys] = []
         self.memory_bytes = size_bytes + ITEM_BYTES * len(self._items)
 
     def __len__(self) -> int:
@@ -107,6 +114,17 @@ class Keyspace:
         self.digest = digest & 0xFFFFFFFF
         self.revision = self.next_revision
         self.history.append((key, new, self.revision, old), old_size)
+
+    def track_changes(self) -> set[bytes]:
+        """A set to which each key is added when it changes. The caller empties it."""
+        changed = _ChangedKeys()
+        self._cursors.append(changed)
+        return changed
+
+    def release(self) -> dict[bytes, StoredItem]:
+        """Hand over the sorted items to a keyspace that replaces this one."""
+        items: dict[bytes, StoredItem] = self._items
+        return items
 
     def keys(self, start: bytes, end: bytes | None, limit: int) -> list[bytes]:
         """The first keys of a range. If `end` is None, the range is the one key `start`."""

@@ -25,6 +25,22 @@ class Lease(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unkno
     owner: str = ""
 
 
+class _TrackedLeases(dict[int, Lease]):
+    """Leases by id, which notes the ids that change. Other stores keep a plain dict."""
+
+    def __init__(self, leases: dict[int, Lease]) -> None:
+        super().__init__(leases)
+        self.changed: set[int] = set()
+
+    def __setitem__(self, id: int, lease: Lease) -> None:
+        self.changed.add(id)
+        super().__setitem__(id, lease)
+
+    def pop(self, id: int) -> Lease:  # type: ignore[override]
+        self.changed.add(id)
+        return super().pop(id)
+
+
 class Leases:
     """The live leases by id. The state machine deletes the keys of those that end.
 
@@ -56,6 +72,10 @@ class Leases:
 
     def __getitem__(self, id: int) -> Lease:
         return self._leases[id]
+
+    def get(self, id: int) -> Lease | None:
+        """The lease with this id, if it is live."""
+        return self._leases.get(id)
 
     @property
     def next_expiry_ms(self) -> int:
@@ -117,6 +137,15 @@ class Leases:
         keys = sorted(self._keys.pop(id, ()))
         self.memory_bytes -= LEASE_BYTES + LEASED_KEY_BYTES * len(keys)
         return keys
+
+    def track_changes(self) -> set[int]:
+        """A set to which each id is added when its lease changes. The caller empties it."""
+        self._leases = tracked = _TrackedLeases(self._leases)
+        return tracked.changed
+
+    def release(self) -> tuple[dict[int, Lease], dict[int, set[bytes]]]:
+        """Hand over the leases and their keys to an object that replaces this one."""
+        return dict(self._leases), self._keys
 
     def snapshot(self) -> list[Lease]:
         """All leases as they are now. Their keys follow from the items."""

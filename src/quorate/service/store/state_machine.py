@@ -62,7 +62,7 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
     """A later part of a snapshot.
 
     Attributes:
-        items: Items, in key order.
+        items: Items. A store is restored fastest if they are in key order.
         leases: Leases.
         undo: Changes, oldest first, as key, revision and old item. Their new items follow from the
             later changes and from the items, so that no value is stored twice.
@@ -366,11 +366,10 @@ class StateMachine:
 
     # Snapshots.
 
-    @contextlib.contextmanager
-    def snapshot(self) -> Iterator[tuple[Header, Iterator[SnapshotChunk]]]:
-        """The state as it is now. The chunks can be read while the store keeps changing."""
+    def header(self) -> Header:
+        """The header of a snapshot of the state as it is now. Later commands do not change it."""
         history = self.keyspace.history
-        header = Header(
+        return Header(
             slot=self.slot,
             revision=self.revision,
             now_ms=self.now_ms,
@@ -387,6 +386,12 @@ class StateMachine:
             history_bytes=history.bytes_max,
             users=self.users.copy(),
         )
+
+    @contextlib.contextmanager
+    def snapshot(self) -> Iterator[tuple[Header, Iterator[SnapshotChunk]]]:
+        """The state as it is now. The chunks can be read while the store keeps changing."""
+        header = self.header()
+        history = self.keyspace.history
         leases = _lease_chunks(self.leases.snapshot())
         undo = _undo_chunks(history.after(history.compacted))
         with self.keyspace.cursor() as items:
@@ -404,16 +409,6 @@ class StateMachine:
         """Take over a restored state, so that all who hold this object see it. Open cursors go on
         reading the former keyspace."""
         vars(self).update(vars(other))
-
-    def to_bytes(self) -> bytes:
-        """The state as one value, for protocols that store it themselves."""
-        with self.snapshot() as (header, chunks):
-            return encode((header, list(chunks)))
-
-    @staticmethod
-    def from_bytes(state: bytes) -> StateMachine:
-        """The state in the result of `to_bytes`."""
-        return StateMachine.restored(*_decode_state(state))
 
 
 _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
@@ -465,6 +460,23 @@ class Restorer:
         self._leases: dict[int, Lease] = {}
         self._leased_keys: dict[int, set[bytes]] = {}
         self._undo: list[tuple[bytes, int, StoredItem | None]] = []
+
+    def take_over(self, former: StateMachine, keys: Iterable[bytes], leases: Iterable[int]) -> None:
+        """Begin with the items and leases of another state, except for these, so that the chunks
+        need to have only what differs. That state cannot be used afterwards."""
+        self._size_bytes = former.keyspace.size_bytes
+        self._items = former.keyspace.release()
+        self._leases, self._leased_keys = former.leases.release()
+        for key in keys:
+            if (item := self._items.pop(key, None)) is None:
+                continue
+            self._size_bytes -= len(key) + len(item[0])
+            if lease := item[4]:
+                self._leased_keys[lease].remove(key)
+                if not self._leased_keys[lease]:
+                    del self._leased_keys[lease]
+        for id in leases:
+            self._leases.pop(id, None)
 
     def add(self, chunk: SnapshotChunk) -> None:
         """Take the next chunk."""
@@ -519,4 +531,3 @@ encode = msgspec.msgpack.Encoder().encode
 """Encodes the header or a chunk of a snapshot."""
 decode_header = msgspec.msgpack.Decoder(Header).decode
 decode_chunk = msgspec.msgpack.Decoder(SnapshotChunk).decode
-_decode_state = msgspec.msgpack.Decoder(tuple[Header, list[SnapshotChunk]]).decode

@@ -9,8 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from quorate.kernel import Actor, Message, NodeId, Output
-from quorate.properties.log import Installed
-from quorate.protocols.pbft.messages import Executed, Ordered, Tick
+from quorate.protocols.pbft.messages import Ordered, StateNeeded, Tick
 from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
@@ -21,15 +20,14 @@ from quorate.service.api.pbft_feeds import Received, Subscribe
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.replication.pbft.access import AccessControl
+from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.feeds import Feeds
+from quorate.service.replication.pbft.pieces import FetchPieces, Pieces
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
-from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
 CLIENTS_MAX = 1_000
-LOG_BYTES_MIN = 16 << 20
-"""The log is not compacted below this size."""
 
 _NO_SINGLE_REPLICA = (
     "no single replica can be trusted here: clients need the connection string, or cluster.toml"
@@ -39,12 +37,15 @@ _NO_SINGLE_REPLICA = (
 class PbftBackend(Backend):
     """Executes the operations on which the replicas have agreed."""
 
-    host_messages = (Subscribe, Received)
+    host_messages = (Subscribe, Received, FetchPieces, Pieces)
 
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
         self.access = AccessControl(config, self.machine)
-        self.executor = Executor(self.machine, self.access)
+        self.checkpoints = Checkpoints(
+            config, self.node, self.machine, self.events, self._on_installed
+        )
+        self.executor = Executor(self.machine, self.access, self.checkpoints.offer_backup)
         self.ticker = Ticker(
             agreed_clock(config),
             self.machine,
@@ -62,12 +63,16 @@ class PbftBackend(Backend):
         cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
         return Credentials(cluster, authenticator, Limits(guests=CLIENTS_MAX))
 
+    def load(self) -> None:
+        self.checkpoints.load()
+
     def start(self) -> None:
         self.node.transport.is_stranger = self.access.is_stranger
 
     async def stop(self) -> None:
         self.ticker.stop()
         self.feeds.stop()
+        await self.checkpoints.stop()
 
     def protocol_clock_ms(self) -> int:
         return time_of_day_ms()
@@ -82,6 +87,14 @@ class PbftBackend(Backend):
             role = Role.PRIMARY if replica.leads else Role.BACKUP
             leader = replica.group.primary(replica.view)
         return ProtocolStatus(role, leader, str(replica.view), replica.last, replica.stable_seq)
+
+    def unready_reason(self) -> str | None:
+        if self.checkpoints.is_restoring:
+            return "this replica is fetching a checkpoint to catch up"
+        return super().unready_reason()
+
+    def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
+        return self.checkpoints.progress
 
     def write(
         self,
@@ -98,12 +111,18 @@ class PbftBackend(Backend):
     def watch(self, requester: Requester, watch: messages.Watch) -> None:
         raise Unsupported(_NO_SINGLE_REPLICA)
 
+    def read_snapshot(self, requester: Requester) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
     @property
     def watches(self) -> int:
         return self.feeds.watchers.count
 
     def on_message(self, peer: NodeId, message: Message) -> None:
-        self.feeds.on_message(peer, message)
+        if isinstance(message, FetchPieces | Pieces):
+            self.checkpoints.on_message(peer, message)
+        else:
+            self.feeds.on_message(peer, message)
 
     def on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Ordered:
@@ -112,11 +131,12 @@ class PbftBackend(Backend):
             self.ticker.schedule()
             self.machine.slot = output.seq
             self.feeds.notify(operation.client for operation in output.operations)
-            checkpoint = self.machine.to_bytes() if output.due else b""
-            self.submit(Executed(output.turn, results, checkpoint))
-            if output.due and self.node.log_bytes > max(LOG_BYTES_MIN, 8 * len(checkpoint)):
-                self.node.compact()
-        elif type(output) is Installed:
-            self.feeds.reset()
-            self.machine.install(StateMachine.from_bytes(output.state))
-            self.ticker.schedule()
+            self.checkpoints.finish_batch(output, results)
+        elif type(output) is StateNeeded:
+            self.checkpoints.restore(output)
+
+    def _on_installed(self) -> None:
+        """Follow the store, which has been given the state of a checkpoint."""
+        self.feeds.reset()
+        self.ticker.schedule()
+        self.on_users_changed()

@@ -6,6 +6,8 @@ in the same way.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
@@ -20,13 +22,12 @@ from quorate.service.api.errors import (
     InvalidArgument,
     Overloaded,
     RequestFailed,
-    Unsupported,
     error_for,
 )
 from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft_credentials import Requests
 from quorate.service.replication.pbft.access import AccessControl
-from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
+from quorate.service.store.budget import CHANGES_PER_UNIT, ENTRY_WORK, Budget
 from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
@@ -38,22 +39,26 @@ PAGE_BYTES = ANSWER_BYTES_MAX // 4
 """The target size of a page. A page can exceed it by one item, and by a few bytes for each item."""
 RESULT_BYTES_MAX = 32
 """The most that the result of a command needs in an answer, unless it has items."""
-QUOTA_BYTES = 40 << 20
-HISTORY_CHANGES = 1_000
-HISTORY_BYTES = 2 << 20
-"""The limits of the store. A replica that was away gets the whole state in one message, which can
-have 64 MB, and each checkpoint encodes it."""
 
 _NO_ROOM = "the answers to earlier requests have left no room"
 _requests_decoder = msgspec.msgpack.Decoder(Requests)
 
 
 class Executor:
-    """Applies operations to a store, with the same answers on every correct replica."""
+    """Applies operations to a store, with the same answers on every correct replica.
 
-    def __init__(self, machine: StateMachine, access: AccessControl) -> None:
+    `offer_backup` lets a client fetch the store as it is now, and returns its digest.
+    """
+
+    def __init__(
+        self,
+        machine: StateMachine,
+        access: AccessControl,
+        offer_backup: Callable[[NodeId], messages.SnapshotPart],
+    ) -> None:
         self.machine = machine
         self.access = access
+        self._offer_backup = offer_backup
 
     def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
         """Execute operations at the time that was agreed for them, and return their results."""
@@ -72,9 +77,6 @@ class Executor:
         requests = _decode_requests(operation.op)
         if requests is None:
             return encode_body([Refused.of_frame(InvalidArgument("not a list of requests"))])
-        self.machine.quota_bytes = QUOTA_BYTES
-        self.machine.keyspace.history.changes_max = HISTORY_CHANGES
-        self.machine.keyspace.history.bytes_max = HISTORY_BYTES
         self.access.adopt_root(operation.client)
         answers = []
         room = ANSWER_BYTES_MAX
@@ -124,12 +126,16 @@ class Executor:
     def _answer(
         self,
         client: NodeId,
-        request: messages.Write | messages.Query | messages.Watch,
+        request: messages.Write | messages.Query | messages.Watch | messages.ReadSnapshot,
         budget: Budget,
-    ) -> messages.Written | messages.Answer | messages.Changes | Refused:
+    ) -> messages.Written | messages.Answer | messages.Changes | messages.SnapshotPart | Refused:
         try:
             if isinstance(request, messages.Watch):
                 return self._begin_watch(client, request)
+            if isinstance(request, messages.ReadSnapshot):
+                self.access.authorize(client, request, self.machine.now_ms / 1000)
+                budget.charge(ENTRY_WORK)  # hashing may take as long as all else together
+                return self._offer_backup(client)
             request.validate()
             request, caller = self.access.authorize(client, request, self.machine.now_ms / 1000)
             if isinstance(request, messages.Query):
@@ -146,7 +152,8 @@ class Executor:
             if budget.is_spent:
                 raise Overloaded(_NO_ROOM)
             if isinstance(read, messages.Range):
-                budget.charge(1 if read.revision is None else HISTORY_CHANGES // CHANGES_PER_UNIT)
+                since = machine.revision if read.revision is None else read.revision
+                budget.charge(1 + machine.keyspace.history.count_after(since) // CHANGES_PER_UNIT)
             results.append(machine.read(read, PAGE_BYTES))
             size += len(encode_body(results[-1]))
             if size > ANSWER_BYTES_MAX:
@@ -156,9 +163,6 @@ class Executor:
     def _write(
         self, client: NodeId, write: messages.Write, budget: Budget, caller: Caller | None
     ) -> messages.Written:
-        for command in write.commands:
-            if isinstance(command, messages.SetLimits):
-                raise Unsupported("the limits of a PBFT cluster are fixed")
         if self.may_be_replayed(write):
             raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")
         results = self.machine.write(write, client, budget, caller)

@@ -1,0 +1,233 @@
+"""The checkpoints of a replica on disk: a snapshot, and what each later checkpoint has changed.
+
+The changes of a checkpoint are a file `<number>.changes` in the format of a snapshot. Its first
+record is the digest of the tree that they apply to. When these files have grown by half the size of
+the store, a new snapshot is written in the background, and replaces them.
+
+Loading never fails for damage, and believes no digest: it yields whatever trees the files give. If
+the checkpoint that the protocol asks for is not among them, the replica fetches what differs.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+import time
+from collections import defaultdict
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+import msgspec
+
+from quorate._util.tasks import TaskSet
+from quorate.errors import StorageError
+from quorate.runtime.disk import Disk
+from quorate.service.api.messages import EventKind
+from quorate.service.api.pbft_credentials import CHECKPOINT_INTERVAL, WINDOW
+from quorate.service.replication import compaction
+from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.pbft import state_tree
+from quorate.service.replication.pbft.merkle import Branch, Record, digest_of
+from quorate.service.replication.pbft.state_tree import Table
+from quorate.service.replication.snapshots import (
+    SnapshotStore,
+    SnapshotWriter,
+    open_snapshot,
+    snapshot_files,
+)
+from quorate.service.store.cursor import CHUNK_BYTES
+from quorate.service.store.state_machine import SnapshotChunk, encode
+
+SUFFIX = ".changes"
+WRITING_FILE = "new changes"
+FILE_BYTES_MIN = 64 << 10
+"""The least that a file of changes counts for, which limits their number."""
+KEPT_MAX = WINDOW // CHECKPOINT_INTERVAL + 2
+"""The stable checkpoint, those in the window, and one that was fetched."""
+RETRY_S = 1.0
+
+
+class _Changes(msgspec.Struct, array_like=True):
+    """A record of a file of changes: the pieces of new records, and the keys of removed ones."""
+
+    pieces: list[bytes] = []
+    removed: list[tuple[Table, bytes]] = []
+
+
+_decode_changes = msgspec.msgpack.Decoder(_Changes).decode
+
+
+class _Kept(NamedTuple):
+    """A checkpoint, which needs the files of changes up to this number."""
+
+    tree: Branch
+    number: int
+
+
+class Archive:
+    """The latest checkpoints of one replica, which are all durable.
+
+    Attributes:
+        latest: The tree that was added or loaded last.
+    """
+
+    def __init__(self, directory: Path, events: EventLog) -> None:
+        self.latest = state_tree.EMPTY
+        self._directory = directory
+        self._events = events
+        self._disk = Disk()
+        self._snapshots = SnapshotStore(directory, self._disk)
+        self._kept: list[_Kept] = []
+        self._file_bytes: dict[int, int] = {}  # by number, in order
+        self._number = 0  # of the latest file
+        self._is_damaged = False
+        self._writing = asyncio.Lock()
+        self._saving = TaskSet()
+
+    async def stop(self) -> None:
+        """Abandon a snapshot that is being written."""
+        await self._saving.cancel()
+
+    def find(self, digest: bytes) -> Branch | None:
+        """The checkpoint with this digest."""
+        return next((kept.tree for kept in self._kept if kept.tree.digest == digest), None)
+
+    def _keep(self, tree: Branch) -> None:
+        self.latest = tree
+        self._kept = [*self._kept, _Kept(tree, self._number)][-KEPT_MAX:]
+
+    # Loading.
+
+    def load(self) -> None:
+        """Read the files, and hash their content. Raises UsageError for another version's."""
+        with self._despite_damage():
+            if (snapshot := self._snapshots.read()) is not None:
+                header, chunks = snapshot
+                self._keep(state_tree.tree_of(header, self._intact(chunks)))
+        for path in snapshot_files(self._directory, SUFFIX):
+            self._number = int(path.stem)
+            self._file_bytes[self._number] = FILE_BYTES_MIN
+            with self._despite_damage():
+                self._apply(path)
+
+    def _intact(self, chunks: Iterator[SnapshotChunk]) -> Iterator[SnapshotChunk]:
+        with self._despite_damage():
+            yield from chunks
+
+    @contextlib.contextmanager
+    def _despite_damage(self) -> Iterator[None]:
+        try:
+            yield
+        except (StorageError, OSError) as error:
+            self._is_damaged = True
+            self._events.warn(EventKind.DISK, f"{error}; the other replicas will supply it")
+
+    def _apply(self, path: Path) -> None:
+        file = open_snapshot(path)
+        self._file_bytes[self._number] += file.size_bytes
+        bodies = (body for body, _ in file.records() if body)
+        if next(bodies, None) != self.latest.digest:
+            return  # the snapshot has replaced it, or an earlier file is damaged
+        edits: dict[Table, dict[bytes, Record | None]] = defaultdict(dict)
+        for changes in map(_decode_changes, bodies):
+            for piece in changes.pieces:
+                record = state_tree.read_record(piece, digest_of(piece))
+                edits[Table(record.table)][record.key] = record
+            for table, key in changes.removed:
+                edits[table][key] = None
+        self._keep(state_tree.updated(self.latest, edits))
+
+    # Writing.
+
+    async def add(self, tree: Branch) -> tuple[int, int]:
+        """Return once a checkpoint is durable, however long the disk is full or failing.
+
+        Returns:
+            The number and the size of the records that differ from the checkpoint before.
+        """
+        async with self._writing:
+            while True:
+                try:
+                    count, size = await asyncio.to_thread(self._write, tree, self._number + 1)
+                    break
+                except OSError as error:
+                    text = f"cannot write a checkpoint, and so executes nothing: {error}"
+                    self._events.record(EventKind.DISK, text, logging.ERROR)
+                    await asyncio.sleep(RETRY_S)
+            self._number += 1
+            self._file_bytes[self._number] = FILE_BYTES_MIN + size
+            self._keep(tree)
+            return count, size
+
+    def _write(self, tree: Branch, number: int) -> tuple[int, int]:
+        count = 0
+        size = 0
+        flushed = 0
+        changes = _Changes()
+        with contextlib.closing(SnapshotWriter(self._directory, WRITING_FILE, self._disk)) as file:
+            file.add(self.latest.digest)
+            for table, key, record in state_tree.difference(self.latest, tree):
+                count += 1
+                if record is None:
+                    changes.removed.append((table, key))
+                    size += len(key)
+                else:
+                    changes.pieces.append(record.piece())
+                    size += record.size_bytes
+                if size > flushed + CHUNK_BYTES:
+                    file.write(encode(changes))
+                    changes = _Changes()
+                    flushed = size
+            file.add(encode(changes))
+            file.finish_as(self._path(number).name)
+        return count, size
+
+    def _path(self, number: int) -> Path:
+        return self._directory / f"{number:012}{SUFFIX}"
+
+    # Compaction.
+
+    def compact(self, stable: bytes) -> None:
+        """If a snapshot is due, begin to write the stable checkpoint, which has this digest."""
+        kept = next((it for it in reversed(self._kept) if it.tree.digest == stable), None)
+        if kept is None or self._saving:
+            return
+        if self._is_damaged or self._bytes_up_to(kept.number) > self._usual_bytes():
+            self._saving.spawn(self._save(kept))
+
+    def _bytes_up_to(self, last: int) -> int:
+        return sum(size for number, size in self._file_bytes.items() if number <= last)
+
+    def _usual_bytes(self) -> int:
+        return max(compaction.LOG_BYTES_MIN, self.latest.size_bytes // 2)
+
+    async def _save(self, kept: _Kept) -> None:
+        def is_urgent() -> bool:
+            later = self._bytes_up_to(self._number) - self._bytes_up_to(kept.number)
+            return later > self._usual_bytes() // 2
+
+        began = time.monotonic()
+        header = state_tree.header_of(kept.tree)
+        try:
+            await self._snapshots.write(header, state_tree.chunks_of(kept.tree), is_urgent)
+            replaced = [number for number in self._file_bytes if number <= kept.number]
+            await asyncio.to_thread(self._remove, header.slot, replaced)
+        except OSError as error:
+            self._events.record(EventKind.DISK, f"cannot write a snapshot: {error}", logging.ERROR)
+            return
+        for number in replaced:
+            del self._file_bytes[number]
+        self._is_damaged = False
+        text = f"wrote a snapshot of slot {header.slot} in {time.monotonic() - began:.2f} s"
+        self._events.record(EventKind.SNAPSHOT, text)
+
+    def _remove(self, slot: int, numbers: list[int]) -> None:
+        later = [path for path in snapshot_files(self._directory) if int(path.stem) > slot]
+        if later:  # they are of a state that the others have not confirmed
+            for path in later:
+                path.unlink()
+            self._disk.sync_directory(self._directory)
+        for number in numbers:
+            self._path(number).unlink(missing_ok=True)

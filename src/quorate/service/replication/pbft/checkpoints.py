@@ -1,0 +1,203 @@
+"""The host's side of checkpoints: it takes them, serves them, and restores the one it is told to.
+
+The protocol knows a checkpoint of the store only by its digest. A checkpoint is durable here before
+the protocol hears of it, and the protocol's log has the batches after it.
+"""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from quorate._util.progress import progress_lines
+from quorate._util.tasks import TaskSet
+from quorate.kernel import NodeId
+from quorate.protocols.pbft.messages import Executed, Ordered, Restored, StateNeeded
+from quorate.protocols.pbft.replica import Replica
+from quorate.runtime import Node
+from quorate.service.api.messages import EventKind, SnapshotPart, SnapshotTransfer
+from quorate.service.config import Config
+from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.pbft import state_tree
+from quorate.service.replication.pbft.archive import Archive
+from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
+from quorate.service.replication.pbft.merkle import Branch
+from quorate.service.replication.pbft.pieces import FetchPieces, Pieces, PieceServer
+from quorate.service.store.state_machine import StateMachine
+
+log = logging.getLogger(__name__)
+
+LOG_BYTES_MIN = 16 << 20
+"""The protocol's log is not compacted below this size."""
+BACKLOG_RECORDS_MAX = 4_096
+BACKLOG_BYTES_MAX = 4 << 20
+"""So many changes are hashed before the checkpoint is due, so that no pause is long."""
+
+
+class Checkpoints:
+    """The checkpoints of one replica's store.
+
+    Args:
+        config: The configuration of the replica.
+        node: Its node.
+        machine: Its store, which is empty.
+        events: Is told of transfers, lies and damage.
+        on_installed: Called when the store has been given another state, which happens in one step.
+
+    Attributes:
+        server: Serves the checkpoints to others.
+        progress: How far the current transfer has come, or None if there is none.
+        fetched_bytes: The size of all pieces that finished transfers have fetched.
+    """
+
+    def __init__(
+        self,
+        config: Config,
+        node: Node,
+        machine: StateMachine,
+        events: EventLog,
+        on_installed: Callable[[], None],
+    ) -> None:
+        self._me = config.node
+        self._others = sorted(config.replicas.keys() - {config.node})
+        self._node = node
+        self._machine = machine
+        self._events = events
+        self._on_installed = on_installed
+        self._state = state_tree.StateTree(machine)
+        self._archive = Archive(Path(config.directory), events)
+        self._tasks = TaskSet()
+        self._needed: StateNeeded | None = None
+        self._fetcher: Fetcher | None = None
+        self._backlog_bytes = 0
+        self._compacted_at = 0  # the stable checkpoint when the log was last compacted
+        self._log_progress = progress_lines(log.info)
+        self.server = PieceServer(self._others, self._archive, lambda *sent: node.tell(*sent))
+        self.progress: SnapshotTransfer | None = None
+        self.fetched_bytes = 0
+
+    def load(self) -> None:
+        """Read what is on disk. The store stays empty until the protocol names its checkpoint."""
+        self._archive.load()
+
+    async def stop(self) -> None:
+        """Abandon a transfer, and whatever is being written."""
+        self.server.stop()
+        await self._tasks.cancel()
+        await self._archive.stop()
+
+    def on_message(self, peer: NodeId, message: FetchPieces | Pieces) -> None:
+        """Handle a request for pieces, or an answer."""
+        if type(message) is FetchPieces:
+            self.server.on_request(peer, message)
+        elif type(message) is Pieces and self._fetcher is not None:
+            self._fetcher.on_pieces(peer, message)
+
+    @property
+    def _replica(self) -> Replica:
+        return self._node.actor  # type: ignore[return-value]
+
+    # Taking checkpoints.
+
+    def finish_batch(self, batch: Ordered, results: tuple[bytes, ...]) -> None:
+        """Give the protocol the results of a batch, with a checkpoint if one is due."""
+        self._compact_log()
+        self._backlog_bytes += sum(len(operation.op) for operation in batch.operations)
+        if batch.due:
+            return self._tasks.spawn(self._take(self._refresh(), batch.turn, results))
+        if self._backlog_bytes > BACKLOG_BYTES_MAX or self._state.backlog > BACKLOG_RECORDS_MAX:
+            self._refresh()
+        self._node.submit(self._me, Executed(batch.turn, results))
+
+    def offer_backup(self, client: NodeId) -> SnapshotPart:
+        """Let a client fetch the store as it is now. The body of the answer is its digest."""
+        tree = self._refresh()
+        self.server.offer(client, tree)
+        return SnapshotPart(tree.digest, self._machine.revision, state_tree.key_count(tree))
+
+    def _refresh(self) -> Branch:
+        self._backlog_bytes = 0
+        return self._state.refresh()
+
+    async def _take(self, tree: Branch, turn: int, results: tuple[bytes, ...]) -> None:
+        # The protocol has synced every earlier checkpoint, so it will never ask for an older one.
+        self._archive.compact(self._replica.checkpoints[self._replica.stable_seq].service)
+        self.server.note_checkpoint(*await self.make_durable(tree))
+        self._node.submit(self._me, Executed(turn, results, tree.digest))
+
+    async def make_durable(self, tree: Branch) -> tuple[int, int]:
+        """Write a checkpoint. Returns the number and the size of the records that it changed."""
+        return await self._archive.add(tree)
+
+    def _compact_log(self) -> None:
+        """Rewrite the protocol's log just after it was truncated, when that takes least."""
+        if self._node.log_bytes > LOG_BYTES_MIN and self._compacted_at < self._replica.stable_seq:
+            self._compacted_at = self._replica.stable_seq
+            self._node.compact()
+
+    # Restoring one.
+
+    @property
+    def is_restoring(self) -> bool:
+        """Whether the store still has an older state than the protocol, or none."""
+        return self._needed is not None
+
+    def restore(self, needed: StateNeeded) -> None:
+        """Give the store the state of a checkpoint, in place of any that was needed before."""
+        self._compact_log()
+        is_running = self.is_restoring
+        self._needed = needed
+        if is_running:
+            return
+        if (tree := self.find(needed.digest)) is not None:
+            self._install(tree, needed)
+        else:
+            self._tasks.spawn(self._transfer())
+
+    def find(self, digest: bytes) -> Branch | None:
+        """The checkpoint on this replica's disk whose data has this digest."""
+        return self._archive.find(digest)
+
+    async def _transfer(self) -> None:
+        """Fetch the checkpoint that is needed. If a later one is needed by then, fetch what has
+        changed meanwhile, which takes less time with each round."""
+        self._events.record(EventKind.SNAPSHOT, "fetching what the store lacks, to catch up")
+        began = time.monotonic()
+        faults = self._replica.group.strong.faults
+        fetcher = Fetcher(self._others, faults, self._node.tell, self._on_piece, self._on_lie)
+        self._fetcher = fetcher
+        tree = self._archive.latest
+        while (needed := self._needed) is not None:
+            try:
+                tree = await fetcher.fetch(needed.digest, tree, lambda: self._needed is not needed)
+            except Abandoned:
+                continue
+            if self._needed is needed:
+                await self.make_durable(tree)
+            if self._needed is needed:
+                break
+        assert needed is not None
+        self._fetcher = None
+        self.progress = None
+        self.fetched_bytes += fetcher.fetched_bytes
+        self._events.record(
+            EventKind.SNAPSHOT,
+            f"installed the checkpoint of slot {needed.seq}, after fetching "
+            f"{fetcher.fetched_bytes} bytes in {time.monotonic() - began:.2f} s",
+        )
+        self._install(tree, needed)
+
+    def _on_piece(self, progress: SnapshotTransfer) -> None:
+        self.progress = progress
+        self._log_progress("fetching a checkpoint", progress.copied_bytes, progress.total_bytes)
+
+    def _on_lie(self, source: NodeId) -> None:
+        self._events.warn(EventKind.SNAPSHOT, f"{source} has sent a false piece of a checkpoint")
+
+    def _install(self, tree: Branch, needed: StateNeeded) -> None:
+        self._needed = None
+        self._state.install(tree)
+        self._on_installed()
+        self._node.submit(self._me, Restored(needed.turn))

@@ -1,0 +1,191 @@
+"""Fetches a tree whose digest is certain from replicas of which some may lie.
+
+It descends from the root, and only into nodes that it does not have. Each piece is checked against
+the digest that its parent gives for it, so no source is trusted.
+
+Each request goes to the source that has cost the least time so far, and a bad, missing or late
+answer counts as a long time. This spreads the load, and a source that is slow on purpose gets no
+more of the time than any other.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+import time
+from collections.abc import Callable, Collection
+from typing import NamedTuple
+
+from quorate.kernel import Message, NodeId
+from quorate.service.api.messages import SnapshotTransfer
+from quorate.service.replication.pbft import merkle
+from quorate.service.replication.pbft.merkle import Branch, Node
+from quorate.service.replication.pbft.pieces import PATHS_MAX, FetchPieces, Pieces
+from quorate.service.replication.pbft.state_tree import read_record
+
+TIMEOUT_S = 1.0
+TIMEOUT_S_MAX = 30.0
+"""How long to wait for an answer. The time doubles whenever all sources have failed."""
+PENALTY_S = 5.0
+"""What a bad or missing answer counts for."""
+REQUEST_S = 0.001
+"""What a request counts for at least."""
+RETRY_S = 0.2
+
+
+class Abandoned(Exception):
+    """Too many sources have failed, and the tree is no longer wanted."""
+
+
+class _Wanted(NamedTuple):
+    """A node to fetch, and the one at its place in the tree that is here already."""
+
+    path: bytes
+    digest: bytes
+    present: Node | None
+
+
+class Fetcher:
+    """Fetches one tree after another, and no piece that it has kept from an earlier one.
+
+    Args:
+        sources: The replicas to ask.
+        faults: How many of them may be faulty.
+        tell: Sends a message to one of them.
+        on_piece: Told of the progress after each answer.
+        on_lie: Called with a source that has sent a false piece.
+
+    Attributes:
+        fetched_bytes: The size of all true pieces that have arrived.
+    """
+
+    def __init__(
+        self,
+        sources: Collection[NodeId],
+        faults: int,
+        tell: Callable[[NodeId, Message], None],
+        on_piece: Callable[[SnapshotTransfer], None],
+        on_lie: Callable[[NodeId], None],
+    ) -> None:
+        self.fetched_bytes = 0
+        self._faults = faults
+        self._tell = tell
+        self._on_piece = on_piece
+        self._on_lie = on_lie
+        self._cost_s = dict.fromkeys(sorted(sources), 0.0)
+        self._failing: set[NodeId] = set()  # their latest answer for this tree was of no use
+        self._timeout_s = TIMEOUT_S
+        self._known: dict[bytes, Node] = {}  # complete nodes, by digest
+        self._awaited: dict[tuple[NodeId, int], asyncio.Future[Pieces]] = {}
+        self._root = b""
+        self._is_obsolete: Callable[[], bool] = bool
+        self._done_bytes = 0
+        self._total_bytes = 0
+
+    def on_pieces(self, source: NodeId, answer: Pieces) -> None:
+        """Handle an answer. One that was not asked for is dropped."""
+        awaited = self._awaited.get((source, answer.id))
+        if awaited is not None and not awaited.done():
+            awaited.set_result(answer)
+
+    async def fetch(self, root: bytes, present: Branch, is_obsolete: Callable[[], bool]) -> Branch:
+        """Return the tree with the digest `root`, which shares what it can with `present`.
+
+        Raises:
+            Abandoned: If a correct source has failed to supply it, and `is_obsolete()` is true.
+        """
+        self._root = root
+        self._is_obsolete = is_obsolete
+        self._failing.clear()
+        self._done_bytes = 0
+        self._known[present.digest] = present
+        await self._complete([_Wanted(b"", root, present)])
+        tree = self._known[root]
+        assert isinstance(tree, Branch)
+        self._known = {}  # the caller has them in the tree
+        return tree
+
+    async def _complete(self, wanted: list[_Wanted]) -> None:
+        """Fetch these nodes and all below them, depth first, so that little is ever incomplete."""
+        known = self._known
+        self._done_bytes += sum(known[it.digest].size_bytes for it in wanted if it.digest in known)
+        missing = [it for it in wanted if it.digest not in known]
+        while missing:
+            pieces = await self._request(missing[:PATHS_MAX])
+            branches = {}
+            children: list[_Wanted] = []
+            for node, piece in zip(missing, pieces, strict=False):
+                if piece[0] == merkle.BRANCH_TAG:
+                    size, digests = merkle.read_branch(piece)
+                    self._total_bytes = self._total_bytes if node.path else size
+                    branches[node.digest] = digests
+                    children += self._children(node, digests)
+                else:
+                    known[node.digest] = read_record(piece, node.digest)
+            del missing[: len(pieces)]
+            await self._complete(children)
+            for digest, digests in branches.items():
+                known[digest] = Branch.of([known[child] for child in digests])
+
+    def _children(self, parent: _Wanted, digests: list[bytes]) -> list[_Wanted]:
+        present = () if parent.present is None else parent.present.children
+        # Records shift within a bucket, and move down when it splits, so they go by their digests.
+        self._known.update((node.digest, node) for node in present)
+        return [
+            _Wanted(
+                b"%b%c" % (parent.path, index),
+                digest,
+                present[index] if index < len(present) else None,
+            )
+            for index, digest in enumerate(digests)
+        ]
+
+    async def _request(self, wanted: list[_Wanted]) -> tuple[bytes, ...]:
+        """The true pieces of the first of these nodes, at least one."""
+        while True:
+            source = self.choose_source()
+            began = time.monotonic()
+            pieces = await self._ask(source, tuple(it.path for it in wanted))
+            self._cost_s[source] += REQUEST_S + time.monotonic() - began
+            if pieces and self.are_true(pieces, [it.digest for it in wanted]):
+                self._failing.discard(source)
+                size = sum(map(len, pieces))
+                self.fetched_bytes += size
+                self._done_bytes += size
+                total = max(self._total_bytes, self._done_bytes)
+                self._on_piece(SnapshotTransfer(source, self._done_bytes, total))
+                return pieces
+            if pieces:
+                self._on_lie(source)
+            await self._note_failure(source)
+
+    def choose_source(self) -> NodeId:
+        """The replica to ask next."""
+        return min(self._cost_s, key=self._cost_s.__getitem__)
+
+    def are_true(self, pieces: tuple[bytes, ...], digests: list[bytes]) -> bool:
+        """Whether these pieces have the first of these digests."""
+        if len(pieces) > len(digests):
+            return False
+        return list(map(merkle.digest_of, pieces)) == digests[: len(pieces)]
+
+    async def _ask(self, source: NodeId, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:
+        request = FetchPieces(secrets.randbits(63), self._root, paths)
+        answer: asyncio.Future[Pieces] = asyncio.get_running_loop().create_future()
+        self._awaited = {(source, request.id): answer}
+        self._tell(source, request)
+        try:
+            async with asyncio.timeout(self._timeout_s):
+                return (await answer).pieces
+        except TimeoutError:
+            return ()
+
+    async def _note_failure(self, source: NodeId) -> None:
+        self._cost_s[source] += PENALTY_S * self._timeout_s / TIMEOUT_S
+        self._failing.add(source)
+        if len(self._failing) > self._faults and self._is_obsolete():
+            raise Abandoned
+        if len(self._failing) == len(self._cost_s):
+            self._failing.clear()
+            self._timeout_s = min(2 * self._timeout_s, TIMEOUT_S_MAX)
+            await asyncio.sleep(RETRY_S)

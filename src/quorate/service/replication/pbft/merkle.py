@@ -1,0 +1,184 @@
+"""An immutable Merkle tree of records, placed by the hashes of their keys.
+
+A branch with up to BUCKET_RECORDS records is a *bucket*, whose children are these records. A larger
+one is a *fork*, which divides them among 16 branches by the next four bits of the hash. So the
+shape depends on the keys alone, and no choice of keys makes a branch large. An update copies the
+paths to the changed records and shares the rest: keeping an old tree costs what has changed since.
+
+Each node has a *piece*, the bytes that are sent for it. Its digest is the SHA-256 of that piece,
+and the piece of a branch consists of the digests of its children.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from hashlib import sha256
+from operator import attrgetter
+from typing import Any, ClassVar
+
+import msgspec
+
+BUCKET_RECORDS = 32
+FORK_BITS = 4
+DIGEST_BYTES = 32
+BRANCH_TAG = 0xFF
+"""The first byte of the piece of a branch. That of a record is the number of its table."""
+_SIZE_BYTES = 8
+
+_encode = msgspec.msgpack.Encoder().encode
+_digest_of = attrgetter("digest")
+_count_of = attrgetter("count")
+_size_of = attrgetter("size_bytes")
+
+
+def digest_of(piece: bytes) -> bytes:
+    """The digest of the node that has this piece."""
+    return sha256(piece).digest()
+
+
+class Record(msgspec.Struct, frozen=True, eq=False, gc=False):
+    """A key and its value, which nobody may change. The value is shared with the store."""
+
+    table: int
+    key: bytes
+    value: Any
+    digest: bytes
+    size_bytes: int
+    count: ClassVar[int] = 1
+    children: ClassVar[tuple[()]] = ()
+
+    @staticmethod
+    def of(table: int, key: bytes, value: Any) -> Record:
+        """A new record."""
+        piece = b"%c%b" % (table, _encode((key, value)))
+        return Record(table, key, value, digest_of(piece), len(piece))
+
+    def piece(self) -> bytes:
+        """The bytes that the digest covers."""
+        return b"%c%b" % (self.table, _encode((self.key, self.value)))
+
+
+class Branch(msgspec.Struct, frozen=True, eq=False, gc=False):
+    """An inner node. It has `count` records below it, and pieces of `size_bytes` in all."""
+
+    children: tuple[Any, ...]
+    digest: bytes
+    count: int
+    size_bytes: int
+
+    @staticmethod
+    def of(children: Sequence[Node]) -> Branch:
+        """The branch with these children."""
+        size = sum(map(_size_of, children)) + 1 + _SIZE_BYTES + DIGEST_BYTES * len(children)
+        digest = digest_of(_branch_piece(children, size))
+        return Branch(tuple(children), digest, sum(map(_count_of, children)), size)
+
+    def piece(self) -> bytes:
+        """The bytes that the digest covers."""
+        return _branch_piece(self.children, self.size_bytes)
+
+
+Node = Record | Branch
+Edits = Mapping[bytes, Record | None]
+"""The new record for each key; None removes it."""
+_Edit = tuple[int, bytes, Record | None]
+
+
+def _branch_piece(children: Sequence[Node], size_bytes: int) -> bytes:
+    digests = b"".join(map(_digest_of, children))
+    return b"%c%b%b" % (BRANCH_TAG, size_bytes.to_bytes(_SIZE_BYTES), digests)
+
+
+def read_branch(piece: bytes) -> tuple[int, list[bytes]]:
+    """The size of the branch that has this piece, and the digests of its children."""
+    starts = range(1 + _SIZE_BYTES, len(piece), DIGEST_BYTES)
+    size = int.from_bytes(piece[1 : 1 + _SIZE_BYTES])
+    return size, [piece[start : start + DIGEST_BYTES] for start in starts]
+
+
+EMPTY = Branch.of(())
+_NO_CHILDREN = (EMPTY,) * (1 << FORK_BITS)
+
+
+def updated(tree: Branch, edits: Edits) -> Branch:
+    """The tree after some edits. It takes time for the edits, and not for the other records."""
+    return _updated(tree, _placed(edits), 0) if edits else tree
+
+
+def _placed(edits: Edits) -> list[_Edit]:
+    return [(int.from_bytes(sha256(key).digest()), key, new) for key, new in edits.items()]
+
+
+def _updated(branch: Branch, edits: list[_Edit], shift: int) -> Branch:
+    if branch.count > BUCKET_RECORDS:
+        fork = _fork(branch.children, edits, shift)
+        return fork if fork.count > BUCKET_RECORDS else _bucket(_by_key(*fork.children))
+    held = {record.key: record for record in branch.children}
+    for _, key, new in edits:
+        if new is None:
+            held.pop(key, None)
+        else:
+            held[key] = new
+    if len(held) <= BUCKET_RECORDS:
+        return _bucket(held)
+    if branch.count or len(edits) > len(held):  # otherwise the edits are the records already
+        edits = _placed(held)
+    return _fork(_NO_CHILDREN, edits, shift)
+
+
+def _fork(children: Sequence[Branch], edits: list[_Edit], shift: int) -> Branch:
+    shares = defaultdict(list)
+    mask = (1 << FORK_BITS) - 1
+    for edit in edits:
+        shares[edit[0] >> shift & mask].append(edit)
+    new = list(children)
+    for index, share in shares.items():
+        new[index] = _updated(new[index], share, shift + FORK_BITS)
+    return Branch.of(new)
+
+
+def _bucket(held: dict[bytes, Record]) -> Branch:
+    return Branch.of([held[key] for key in sorted(held)]) if held else EMPTY
+
+
+def _by_key(*branches: Branch) -> dict[bytes, Record]:
+    return {record.key: record for branch in branches for record in records(branch)}
+
+
+def records(tree: Branch) -> Iterator[Record]:
+    """Yield all records of a tree."""
+    branches = [tree]
+    while branches:
+        branch = branches.pop()
+        if branch.count > BUCKET_RECORDS:
+            branches += branch.children
+        else:
+            yield from branch.children
+
+
+def difference(old: Branch, new: Branch) -> Iterator[tuple[bytes, Record | None]]:
+    """Yield the edits that turn one tree into another, without visiting what they share."""
+    if old.digest == new.digest:
+        return
+    if min(old.count, new.count) > BUCKET_RECORDS:
+        for pair in zip(old.children, new.children, strict=True):
+            yield from difference(*pair)
+        return
+    former = _by_key(old)
+    for record in records(new):
+        replaced = former.pop(record.key, None)
+        if replaced is None or replaced.digest != record.digest:
+            yield record.key, record
+    yield from dict.fromkeys(former).items()
+
+
+def node_at(tree: Branch, path: bytes) -> Node | None:
+    """The node that is reached by taking the child with each of these numbers in turn."""
+    node: Node = tree
+    try:
+        for index in path:
+            node = node.children[index]  # type: ignore[misc]
+    except IndexError:
+        return None
+    return node

@@ -1,0 +1,276 @@
+"""The whole state of a store as a Merkle tree, whose root has one child for each table.
+
+A tree holds exactly what a snapshot holds, so either can be made from the other.
+"""
+
+from __future__ import annotations
+
+import enum
+import struct
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain, groupby, takewhile
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from quorate.service.replication.pbft import merkle
+from quorate.service.replication.pbft.merkle import Branch, Edits, Record
+from quorate.service.store.cursor import CHUNK_BYTES, CHUNK_ITEMS, StoredItem
+from quorate.service.store.leases import Lease
+from quorate.service.store.sessions import Details, Session
+from quorate.service.store.state_machine import (
+    Header,
+    Restorer,
+    SnapshotChunk,
+    StateMachine,
+    encode,
+)
+
+BLOCK_REVISIONS = 32
+"""How many revisions of the history share a record, unless they are larger than a chunk."""
+
+Undo = tuple[bytes, int, StoredItem | None]
+_Values = dict[bytes, Any]
+_HISTORY_KEY = struct.Struct(">QI")  # the block, and the part of it
+
+
+class Table(enum.IntEnum):
+    """The kinds of records."""
+
+    HEADER = 0
+    """One record with the counters, the limits and the users."""
+    ITEMS = 1
+    LEASES = 2
+    HISTORY = 3
+    SESSIONS = 4
+    """Their order is state, too. Each names the one before it, so that a move changes three."""
+    DETAILS = 5
+    """The long results of sessions, linked in the same way."""
+
+
+EMPTY = Branch.of([merkle.EMPTY] * len(Table))
+"""The tree without any record."""
+
+_DECODERS: dict[int, msgspec.msgpack.Decoder[Any]] = {
+    Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, Header]),
+    Table.ITEMS: msgspec.msgpack.Decoder(tuple[bytes, StoredItem]),
+    Table.LEASES: msgspec.msgpack.Decoder(tuple[bytes, Lease]),
+    Table.HISTORY: msgspec.msgpack.Decoder(tuple[bytes, list[Undo]]),
+    Table.SESSIONS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, tuple[int, Session]]]),
+    Table.DETAILS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, Details]]),
+}
+
+
+def read_record(piece: bytes, digest: bytes) -> Record:
+    """The record in a piece that has this digest."""
+    key, value = _DECODERS[piece[0]].decode(memoryview(piece)[1:])
+    return Record(piece[0], key, value, digest, len(piece))
+
+
+def updated(tree: Branch, edits: Mapping[Table, Edits]) -> Branch:
+    """The tree after edits of some of its tables."""
+    return Branch.of([merkle.updated(tree.children[it], edits.get(it, {})) for it in Table])
+
+
+def difference(old: Branch, new: Branch) -> Iterator[tuple[Table, bytes, Record | None]]:
+    """Yield the edits that turn one tree into another."""
+    for table in Table:
+        for key, record in merkle.difference(old.children[table], new.children[table]):
+            yield table, key, record
+
+
+class StateTree:
+    """Keeps a tree in step with a store.
+
+    Attributes:
+        tree: The store as it was at the latest `refresh` or `install`.
+    """
+
+    def __init__(self, machine: StateMachine) -> None:
+        """Begin with a store that is empty."""
+        self.tree = EMPTY
+        self._machine = machine
+        self._track()
+
+    def _track(self) -> None:
+        self._keys = self._machine.keyspace.track_changes()
+        self._leases = self._machine.leases.track_changes()
+        self._revision = self._machine.revision
+
+    @property
+    def backlog(self) -> int:
+        """How many keys and leases the next `refresh` has to hash."""
+        return len(self._keys) + len(self._leases)
+
+    def refresh(self) -> Branch:
+        """Hash what has changed, and return the tree of the store as it is now."""
+        machine = self._machine
+        items = {key: machine.keyspace.get(key) for key in self._keys}
+        granted = {encode(id): machine.leases.get(id) for id in self._leases}
+        edits = {
+            Table.ITEMS: _edits(Table.ITEMS, items),
+            Table.LEASES: _edits(Table.LEASES, granted),
+            Table.HISTORY: self._history_edits(),
+        }
+        # These tables have limits of their own, so they are compared instead of tracked.
+        for table, values in _header_tables(machine.header()).items():
+            present = {} if table is Table.HEADER else _values(self.tree, table)
+            edits[table] = _edits(table, _changes(present, values))
+        self._keys.clear()
+        self._leases.clear()
+        self._revision = machine.revision
+        self.tree = updated(self.tree, edits)
+        return self.tree
+
+    def _history_edits(self) -> Edits:
+        """The history changes at its two ends, so the blocks between them stay as they are."""
+        history = self._machine.keyspace.history
+        first = history.compacted // BLOCK_REVISIONS
+        last = max(self._revision // BLOCK_REVISIONS, first + 1)
+        known = history.after(history.compacted)
+        oldest = takewhile(lambda change: change[2] // BLOCK_REVISIONS == first, known)
+        ends = chain(oldest, history.after(last * BLOCK_REVISIONS - 1))
+        values = _blocks((key, revision, old) for key, _, revision, old in ends)
+        low = _HISTORY_KEY.pack(first + 1, 0)
+        high = _HISTORY_KEY.pack(last, 0)
+        blocks = _values(self.tree, Table.HISTORY)
+        present = {key: block for key, block in blocks.items() if not low <= key < high}
+        return _edits(Table.HISTORY, _changes(present, values))
+
+    def install(self, tree: Branch) -> None:
+        """Give the store the state of a tree, in one step. Equal keys and leases are untouched."""
+        present = self.refresh()
+        items = dict(merkle.difference(present.children[Table.ITEMS], tree.children[Table.ITEMS]))
+        leases = dict(
+            merkle.difference(present.children[Table.LEASES], tree.children[Table.LEASES])
+        )
+        restorer = Restorer(header_of(tree))
+        restorer.take_over(self._machine, items, map(msgspec.msgpack.decode, leases))
+        restorer.add(
+            SnapshotChunk(
+                [(key, record.value) for key, record in items.items() if record],
+                [record.value for record in leases.values() if record],
+                list(chain.from_iterable(_history(tree))),
+            )
+        )
+        self._machine.install(restorer.finish())
+        self.tree = tree
+        self._track()
+
+
+def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> Branch:
+    """The tree of a snapshot. Every digest is computed from the data."""
+    items: _Values = {}
+    leases: _Values = {}
+    undo: list[Undo] = []
+    for chunk in chunks:
+        items.update(chunk.items)
+        leases.update((encode(lease.id), lease) for lease in chunk.leases)
+        undo += chunk.undo
+    tables = {Table.ITEMS: items, Table.LEASES: leases, Table.HISTORY: _blocks(undo)}
+    tables.update(_header_tables(header))
+    return updated(EMPTY, {table: _edits(table, values) for table, values in tables.items()})
+
+
+def header_of(tree: Branch) -> Header:
+    """The header of the snapshot of a tree. Changing its sessions does not change the tree."""
+    header: Header = _values(tree, Table.HEADER)[b""]
+    sessions = [
+        (id, replace(session, results=dict(session.results)))
+        for id, session in _unlinked(tree, Table.SESSIONS)
+    ]
+    return replace(header, sessions=sessions, details=_unlinked(tree, Table.DETAILS))
+
+
+def chunks_of(tree: Branch) -> Iterator[SnapshotChunk]:
+    """Yield the chunks of the snapshot of a tree."""
+    for group in _groups(tree, Table.ITEMS):
+        yield SnapshotChunk(items=[(record.key, record.value) for record in group])
+    for group in _groups(tree, Table.LEASES):
+        yield SnapshotChunk(leases=[record.value for record in group])
+    for block in _history(tree):
+        yield SnapshotChunk(undo=block)
+
+
+def key_count(tree: Branch) -> int:
+    """How many keys the store of a tree has."""
+    count: int = tree.children[Table.ITEMS].count
+    return count
+
+
+def _values(tree: Branch, table: Table) -> _Values:
+    return {record.key: record.value for record in merkle.records(tree.children[table])}
+
+
+def _edits(table: int, values: _Values) -> Edits:
+    return {key: None if it is None else Record.of(table, key, it) for key, it in values.items()}
+
+
+def _changes(present: _Values, wanted: _Values) -> _Values:
+    """The values that differ, with None for those that are gone."""
+    changes: _Values = {key: None for key in present if key not in wanted}
+    changes.update((key, value) for key, value in wanted.items() if present.get(key) != value)
+    return changes
+
+
+def _header_tables(header: Header) -> dict[Table, _Values]:
+    return {
+        Table.HEADER: {b"": replace(header, sessions=[], details=[])},
+        Table.SESSIONS: _linked((encode(entry[0]), entry) for entry in header.sessions),
+        Table.DETAILS: _linked((encode(entry[:2]), entry) for entry in header.details),
+    }
+
+
+def _linked(entries: Iterable[tuple[bytes, Any]]) -> _Values:
+    values = {}
+    previous = b""
+    for key, entry in entries:
+        values[key] = previous, entry
+        previous = key
+    return values
+
+
+def _unlinked(tree: Branch, table: Table) -> list[Any]:
+    after = {previous: (key, entry) for key, (previous, entry) in _values(tree, table).items()}
+    entries = []
+    key = b""
+    while key in after:
+        key, entry = after.pop(key)
+        entries.append(entry)
+    return entries
+
+
+def _blocks(undo: Iterable[Undo]) -> _Values:
+    blocks: _Values = {}
+    for block, changes in groupby(undo, lambda change: change[1] // BLOCK_REVISIONS):
+        parts: list[list[Undo]] = [[]]
+        size = 0
+        for change in changes:
+            if size > CHUNK_BYTES or len(parts[-1]) == CHUNK_ITEMS:
+                parts.append([])
+                size = 0
+            parts[-1].append(change)
+            key, _, old = change
+            size += len(key) + (len(old[0]) if old else 0)
+        blocks.update((_HISTORY_KEY.pack(block, index), part) for index, part in enumerate(parts))
+    return blocks
+
+
+def _history(tree: Branch) -> list[list[Undo]]:
+    blocks = _values(tree, Table.HISTORY)
+    return [blocks[key] for key in sorted(blocks)]
+
+
+def _groups(tree: Branch, table: Table) -> Iterator[list[Record]]:
+    group = []
+    size = 0
+    for record in merkle.records(tree.children[table]):
+        group.append(record)
+        size += record.size_bytes
+        if size > CHUNK_BYTES or len(group) == CHUNK_ITEMS:
+            yield group
+            group = []
+            size = 0
+    if group:
+        yield group
