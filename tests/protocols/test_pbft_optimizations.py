@@ -6,18 +6,33 @@ al., NSDI 2009, section 4.2; and timeouts of views, TOCS section 4.5.1.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 import msgspec
 import pytest
 
-from protocols.test_pbft import NODES, PA, A, B, cast, client, prepared, sends
+from protocols.test_pbft import NODES, PA, A, B, cast, client, prepared, sealed, sends
 from protocols.test_pbft_view_change import changed
-from quorate.kernel import Context, Emit, Event, Ignore, Map, NodeId, Send, Timeout
+from quorate.kernel import Context, Emit, Event, Ignore, Map, NodeId, Send, Timeout, World
 from quorate.properties.replication import Accepted, Committed, Performed, Tried
 from quorate.protocols import find
 from quorate.protocols.pbft import Replica
-from quorate.protocols.pbft.messages import Commit, Fetch, Prepare, Read, Reply, Request
+from quorate.protocols.pbft.forwarding import FORWARDED_MAX
+from quorate.protocols.pbft.messages import (
+    Answered,
+    Commit,
+    Decision,
+    FetchDecisions,
+    Prepare,
+    Read,
+    ReadReply,
+    Reply,
+    Request,
+)
 from quorate.protocols.pbft.state import batch_digest
+from quorate.workbench.modelcheck import check
 from quorate.workbench.mutants import swapped
+from quorate.workbench.mutants.pbft_read_worlds import isolation, stale_reads, versions
 from quorate.workbench.sim import Faults, Task, simulate
 from quorate.workbench.sim.engine import Simulation
 from quorate.workbench.sim.failure_free import failure_free_diagram
@@ -78,17 +93,39 @@ def test_a_read_takes_two_delays_and_two_messages_for_each_replica() -> None:
     table = cast(clients=1, reads=True, operations=2)
     table.run()
     reads = [m for _, _, m in table.sent if type(m) is Read]
-    answers = [m for _, to, m in table.sent if to == "c1" and type(m) is Reply and m.timestamp == 2]
+    answers = [m for _, to, m in table.sent if to == "c1" and type(m) is ReadReply]
     assert (len(reads), len(answers)) == (4, 4)
     assert [f.result for _, f in table.outputs(Accepted)] == [b"1", b"1"]
     assert {f.seq for _, f in table.outputs(Committed)} == {1}
 
 
-def test_a_read_is_ordered_if_replicas_are_busy_or_disagree() -> None:
+def test_a_read_waits_until_what_is_prepared_is_executed() -> None:
     table = prepared("r3", reads=True)
-    no = (Ignore("an operation before it is not executed yet"),)
-    assert table.say("c2", "r2", Read(1)) == no
-    assert cast().say("c2", "r2", Read(1)) == (Ignore("reads are ordered here"),)
+    assert table.say("c2", "r2", Read(1)) == ()
+    table.say("r3", "r2", Commit(0, 1, PA))
+    assert Send("c2", ReadReply(1, b"1")) in table.say("r4", "r2", Commit(0, 1, PA))
+
+
+def test_only_its_host_makes_a_replica_answer_a_read() -> None:
+    forged = Answered("c1", ReadReply(1, b"7"))
+    no = (Ignore("not the answer that the host owes"),)
+    assert cast(reads=True).say("r1", "r2", forged) == no
+    assert cast().say("c2", "r2", Read(1)) == (Send("c2", ReadReply(1, None)),)
+
+
+def test_a_read_is_ordered_as_soon_as_no_quorum_is_possible() -> None:
+    table = cast(clients=1, reads=True, operations=2)
+    table.run(lambda src, to, m: type(m) is Read)
+    assert table.say("r1", "c1", ReadReply(2, None)) == ()
+    assert table.say("r1", "c1", ReadReply(2, b"1")) == (
+        Ignore("not the first reply of a replica"),
+    )
+    assert table.say("r2", "c1", ReadReply(2, b"1")) == ()
+    (request,) = sends(table.say("r3", "c1", ReadReply(2, b"0")))
+    assert type(request.msg) is Request
+
+
+def test_a_read_is_ordered_if_replicas_do_not_answer() -> None:
     table = cast(clients=1, reads=True, operations=2)
     table.run(lambda src, to, m: type(m) is Read)
     assert client(table).done == 1
@@ -96,6 +133,27 @@ def test_a_read_is_ordered_if_replicas_are_busy_or_disagree() -> None:
     table.run()
     assert client(table).done == 2
     assert {f.seq for _, f in table.outputs(Committed)} == {1, 2}
+
+
+def test_a_replica_that_has_left_the_view_alone_keeps_up() -> None:
+    table = cast(reads=True, interval=64, window=64)
+    assert table.say("r1", "r4", Decision(1, (A,))) == (Ignore("not a decision that it waits for"),)
+    table.say("c1", "r4", Request(A))
+    table.ring("r4", "view")
+    table.ring("r4", "status")
+    count = 2 * FORWARDED_MAX + 1
+    for timestamp in range(1, count + 1):
+        table.say("c1", "r1", Request(sealed("a", timestamp)))
+        table.run()
+    left = table.actors["r4"]
+    assert (left.view, left.state.seq, table.actors["r1"].view) == (1, count, 0)
+    assert ("r4", "view") not in table.timers
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("world", [stale_reads, versions, isolation])
+def test_the_rules_for_reads_hold_in_every_schedule(world: Callable[[], World]) -> None:
+    assert {verdict.verdict for verdict in check(world()).verdicts} == {"holds"}
 
 
 @pytest.mark.slow
@@ -122,10 +180,8 @@ def test_r1_an_excluded_replica_catches_up_so_that_clients_have_a_quorum() -> No
 class LeavesOut(Replica):
     """PBFT as published: a replica that is behind in another view waits for a checkpoint."""
 
-    def on_fetch(self, ctx: Context, src: NodeId, m: Fetch) -> None:
-        if m.seq not in self.checkpoints:
-            return ctx.ignore("no such checkpoint")
-        super().on_fetch(ctx, src, m)
+    def on_fetch_decisions(self, ctx: Context, src: NodeId, m: FetchDecisions) -> None:
+        pass
 
 
 # Slow primaries.

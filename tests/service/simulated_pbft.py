@@ -4,18 +4,20 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from collections.abc import Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from msgspec.structs import replace
 
+from quorate import AsyncClient
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.service.config import Members, Replica
 from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.server.replica import Server
-from quorate.testing import World
+from quorate.testing import SimulationError, World, run_seed
 
 NAMES = ("n1", "n2", "n3", "n4")
+WAIT_S = 10.0
 
 Liar = Callable[[Server], None]
 
@@ -62,3 +64,22 @@ class SimulatedCluster:
                 raise error
         finally:
             await server.stop()
+
+
+Work = Callable[[World, SimulatedCluster, AsyncClient], Awaitable[None]]
+
+
+def beside_cluster(
+    work: Work, seed: int = 0, liars: Mapping[str, Liar] | None = None, **settings: Any
+) -> None:
+    """Run `work` with a client on the host "client", and raise what it raises."""
+
+    async def use(world: World, cluster: SimulatedCluster) -> None:
+        async with AsyncClient(cluster.members, timeout=WAIT_S) as client:
+            await work(world, cluster, client)
+
+    async def scenario(world: World) -> None:
+        await world.host("client").run(use, world, SimulatedCluster(world, liars, **settings))
+
+    if (error := run_seed(scenario, seed).error) is not None:
+        raise error.__cause__ if isinstance(error, SimulationError) and error.__cause__ else error

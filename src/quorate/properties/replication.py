@@ -51,6 +51,13 @@ class Committed(Output, frozen=True):
     faults: int
 
 
+class Learned(Output, frozen=True):
+    """This replica has executed `digest` at `seq`, because others report it as committed."""
+
+    seq: int
+    digest: bytes
+
+
 class Performed(Output, frozen=True):
     """This replica has executed an operation with this result."""
 
@@ -98,7 +105,7 @@ def equivocation(one: Proof, other: Proof) -> Equivocation | None:
 
 
 def _seq(output: Output) -> Hashable:
-    return output.seq if type(output) is Prepared or type(output) is Committed else None
+    return output.seq if isinstance(output, Prepared | Committed | Learned) else None
 
 
 def _operation(output: Output) -> Hashable:
@@ -117,7 +124,8 @@ def _place(output: Output) -> Hashable:
 
 
 def _one_digest(view: View) -> bool:
-    return len({output.digest for _, output in view.outputs(Committed)}) < 2
+    committed = {output.digest for _, output in view.outputs(Committed)}
+    return len(committed | {output.digest for _, output in view.outputs(Learned)}) < 2
 
 
 def _one_performance(view: View) -> bool:

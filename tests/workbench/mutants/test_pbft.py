@@ -16,7 +16,7 @@ SEEDS = 400
 MUTANTS = [mutant for mutant in find_mutants("pbft") if mutant.found_by == "seeds"]
 
 
-@pytest.mark.nightly("believes_guesses", "believes_few")
+@pytest.mark.nightly("believes_guesses")
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
 def test_a_seed_finds_each_mutant(mutant: Mutant) -> None:
     world = mutant.trial()

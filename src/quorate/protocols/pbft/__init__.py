@@ -9,8 +9,8 @@ Differences: quorums of ⌈(n + f + 1)/2⌉ for every n; with signatures, view c
 acknowledgement, and only requests and view changes are signed; a view change may be shown to others
 by the MAC meant for them; replicas ask for messages that they miss; state transfer sends whole
 states of the built-in service, and leaves the state of a host's service to the host; tentative
-execution and read-only operations, both off by default, work for the built-in service only; the
-agreed clock, which is also off by default, differs as `clock` says.
+execution works for the built-in service only. It is off by default, as are read-only operations and
+the agreed clock, which differ as `reading`, `forwarding` and `clock` say.
 """
 
 from __future__ import annotations
@@ -75,6 +75,7 @@ def world(
         group_of(nodes, signed, interval, window, views, resends),
         tentative=tentative,
         reads=reads,
+        forwards=reads,
         paced=paced,
     )
     replicas = [Replica(name, group) for name in group.nodes]

@@ -10,10 +10,22 @@ from __future__ import annotations
 from quorate.kernel import Actor, Context, Map, NodeId
 from quorate.properties.linearizable import Called, Returned
 from quorate.properties.replication import Accepted, Requested
-from quorate.protocols.pbft.messages import Group, Invoke, Read, Reply, Request
+from quorate.protocols.pbft.messages import (
+    Group,
+    Invoke,
+    Read,
+    ReadAccepted,
+    ReadReply,
+    Reply,
+    Request,
+)
+from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.state import READ_ONLY, Operation
 
 RETRY_MS = (300, 400)
+READ_MS = 100
+"""How long a read waits for a quorum of equal replies before it is ordered. In a group with a
+clock, that is a fifth of the longest delay."""
 
 
 class Client(Actor):
@@ -25,6 +37,8 @@ class Client(Actor):
     operation: Operation | None = None
     view: int = 0
     replies: Map[NodeId, Reply] = Map()
+    reading: Reading = Reading()
+    is_reading: bool = False  # whether the operation is being tried without ordering
 
     def on_start(self, ctx: Context, recovered: bool) -> None:
         self.request_next(ctx)
@@ -37,25 +51,29 @@ class Client(Actor):
             op = READ_ONLY if is_read else f"{self.me}.{number}".encode()
             if self.group.reads:
                 ctx.output(Called("read" if is_read else "add"))
-            self.invoke(ctx, Operation(self.me, number, op))
+            self.invoke(ctx, Invoke(number, op, is_read))
 
     def on_invoke(self, ctx: Context, src: NodeId, m: Invoke) -> None:
         if src != self.me or self.operation is not None or m.timestamp <= self.done:
             return ctx.ignore("not the next request of its host")
-        self.invoke(ctx, Operation(self.me, m.timestamp, m.op))
+        self.invoke(ctx, m)
 
-    def invoke(self, ctx: Context, operation: Operation) -> None:
-        self.operation = operation
-        if self.group.reads and operation.op == READ_ONLY:
-            ctx.broadcast(self.group.nodes, Read(operation.timestamp))
-            return ctx.set_timer("retry", RETRY_MS)
-        self.send_request(ctx, operation, (self.group.primary(self.view),))
+    def invoke(self, ctx: Context, m: Invoke) -> None:
+        self.operation = Operation(self.me, m.timestamp, m.op)
+        if self.group.reads and m.read_only:
+            self.is_reading = True
+            self.reading = self.reading.begin(m.needs_version)
+            ctx.broadcast(self.group.nodes, Read(m.timestamp, m.op))
+            wait_ms = self.group.clock.delay_ms // 5 if self.group.clock else READ_MS
+            return ctx.set_timer("retry", (wait_ms, wait_ms))
+        self.send_request(ctx, self.operation, (self.group.primary(self.view),))
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if self.operation is not None:
             self.send_request(ctx, self.operation, self.group.nodes)
 
     def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
+        self.is_reading = False
         ctx.output(Requested(operation.client, operation.timestamp, operation.op))
         ctx.broadcast(to, Request(self.group.seal(ctx, operation)))
         if self.group.resends:
@@ -69,14 +87,37 @@ class Client(Actor):
         same = {n: reply for n, reply in self.replies.items() if reply.result == m.result}
         if self.is_enough(same):
             ctx.output(Accepted(self.me, m.timestamp, m.result))
-            if self.group.reads:
-                ctx.output(Returned(int(m.result)))
             self.view = min(reply.view for reply in same.values())
-            self.done = m.timestamp
-            self.operation = None
-            self.replies = Map()
-            ctx.cancel_timer("retry")
-            self.request_next(ctx)
+            self.finish(ctx, m.timestamp, m.result)
+
+    def on_read_reply(self, ctx: Context, src: NodeId, m: ReadReply) -> None:
+        operation = self.operation
+        if not self.is_reading or operation is None or m.timestamp != operation.timestamp:
+            return ctx.ignore("not a reply to the current request")
+        if src not in self.group.nodes or src in self.reading.replies:
+            return ctx.ignore("not the first reply of a replica")
+        self.reading = self.reading.add(src, m)
+        reply = self.reading.accepted(self.group)
+        if reply is not None and reply.result is not None:
+            if self.group.served:
+                ctx.output(ReadAccepted(reply.result, reply.version))
+            else:
+                ctx.output(Accepted(self.me, m.timestamp, reply.result))
+            self.finish(ctx, m.timestamp, reply.result)
+        elif self.reading.is_hopeless(self.group):
+            self.send_request(ctx, operation, (self.group.primary(self.view),))
+
+    def finish(self, ctx: Context, timestamp: int, result: bytes) -> None:
+        """End the current operation, and go on to the next."""
+        if self.group.reads and not self.group.served:
+            ctx.output(Returned(int(result)))
+        self.done = timestamp
+        self.operation = None
+        self.is_reading = False
+        self.reading = self.reading.begin(False)
+        self.replies = Map()
+        ctx.cancel_timer("retry")
+        self.request_next(ctx)
 
     def is_enough(self, same: dict[NodeId, Reply]) -> bool:
         """Return whether these equal replies are enough: a quorum; or f + 1 final ones, unless

@@ -19,6 +19,7 @@ from quorate.kernel.signatures import C
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.state import (
     NULL,
+    READ_ONLY,
     Batch,
     Operation,
     Sealed,
@@ -42,6 +43,7 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     served: bool = False  # the host executes the requests, not the built-in counter
     tentative: bool = False  # replicas reply before a request is committed
     reads: bool = False  # read-only operations are not ordered
+    forwards: bool = False  # replicas that were left out get decisions; `reads` need that
     paced: bool = False  # a primary that is slow is replaced
     clock: Clock | None = None  # batches have an agreed time; this needs a `TimedReplica`
 
@@ -124,10 +126,29 @@ class StateNeeded(Output, frozen=True):
 
 
 class Invoke(Message, frozen=True):
-    """Host → client: an operation to request."""
+    """Host → client: an operation to request.
+
+    One that is `read_only` need not be ordered. For `needs_version`, see `reading`.
+    """
 
     timestamp: int
     op: bytes
+    read_only: bool = False
+    needs_version: bool = False
+
+
+class ReadAccepted(Output, frozen=True):
+    """The result of the host's read-only operation, if that did not have to be ordered."""
+
+    result: bytes
+    version: int
+
+
+class Queried(Output, frozen=True):
+    """A read-only operation for the host to answer from its present state."""
+
+    client: NodeId
+    read: Read
 
 
 class Executed(Message, frozen=True):
@@ -159,6 +180,22 @@ class Read(Message, frozen=True):
     """Client → replicas: a read-only operation."""
 
     timestamp: int
+    op: bytes = READ_ONLY
+
+
+class ReadReply(Message, frozen=True):
+    """Replica → client: the result of a read at this version; None if it has to be ordered."""
+
+    timestamp: int
+    result: bytes | None
+    version: int = 0
+
+
+class Answered(Message, frozen=True):
+    """Host → replica: the reply to a read that it was given."""
+
+    client: NodeId
+    reply: ReadReply
 
 
 class PrePrepare(Message, frozen=True, omit_defaults=True):
@@ -238,6 +275,20 @@ class Status(Message, frozen=True):
 class MissingBatch(Message, frozen=True, omit_defaults=True):
     """Replica → replica: a batch of requests that it misses."""
 
+    batch: Batch
+    stamp: Stamp | None = None
+
+
+class FetchDecisions(Message, frozen=True):
+    """Replica → replicas: asks for the next committed batches, now or as soon as there are any."""
+
+    executed: int
+
+
+class Decision(Message, frozen=True):
+    """Replica → replica: a batch that is committed at this sequence number."""
+
+    seq: int
     batch: Batch
     stamp: Stamp | None = None
 

@@ -3,7 +3,7 @@
 Source: Castro and Liskov, TOCS 20(4) 2002. The comments name its sections.
 
 Three optimizations are off by default. `tentative` and `reads` are those of section 5.1, with the
-corrections that make reads safe and live (Berger, Reiser and Bessani, SRDS 2021). Both require the
+corrections that make reads safe and live (see `reading` and `forwarding`). `tentative` requires the
 built-in service, whose state is a value: tentative results are computed without changing it.
 `paced` is from Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzantine Faults,
 NSDI 2009, section 4.2.
@@ -11,9 +11,12 @@ NSDI 2009, section 4.2.
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from quorate.kernel import Actor, Context, Map, NodeId, Signed, Stable, Timed
 from quorate.properties.replication import (
     Committed,
+    Learned,
     Performed,
     Prepared,
     Proof,
@@ -22,18 +25,24 @@ from quorate.properties.replication import (
 )
 from quorate.protocols.pbft import allowance
 from quorate.protocols.pbft.clock import TICK
+from quorate.protocols.pbft.forwarding import FORWARDED_MAX, Decisions
 from quorate.protocols.pbft.messages import (
+    Answered,
     Checkpoint,
     Commit,
+    Decision,
     Executed,
     Fetch,
+    FetchDecisions,
     Group,
     MissingBatch,
     NewView,
     Ordered,
     Prepare,
     PrePrepare,
+    Queried,
     Read,
+    ReadReply,
     Reply,
     Request,
     Restored,
@@ -71,6 +80,8 @@ RESTORING_PERIODS = 6
 """For how many statuses a host may go on restoring a checkpoint although there is a later one."""
 PIPELINE = 4
 """The most batches that a primary has ordered and not yet executed."""
+READERS_MAX = 1_000
+"""The most reads that wait. Further ones are ordered."""
 
 Claims = tuple[tuple[int, bytes], ...]
 """The sequence numbers and digests of the checkpoints that a replica has announced."""
@@ -118,6 +129,8 @@ class Replica(Actor):
 
     # Optimizations.
     tentative: tuple[int, Vote] | None = None  # the latest batch answered before it was committed
+    readers: Map[NodeId, tuple[int, Read]] = Map()  # each read, with the batch that it waits for
+    decisions: Decisions = Decisions()  # if the group forwards them
     count_before_period: int = 0  # operations executed before the current period
     required: int = 1  # operations that a primary has to execute in a period
     was_pending: bool = False  # whether requests were pending as the period began, in this view
@@ -425,22 +438,34 @@ class Replica(Actor):
 
     def execute(self, ctx: Context) -> None:
         """Execute the committed requests that are next."""
-        while not self.leaving and self.is_host_ready():
-            seq = self.state.seq + 1
-            vote = self.prepared.get(seq)
-            if vote is None or vote.view != self.view:
-                return
-            if vote.digest != NULL and vote.digest not in self.batches:
-                return  # its status asks for the batch
-            if not self.group.strong.won(self.voters(self.commits, seq, vote) | {self.me}):
-                return
-            self.execute_batch(ctx, vote.digest)
+        while self.is_host_ready():
+            chosen = self.committed(self.state.seq + 1)
+            if chosen is None or (chosen != NULL and chosen not in self.batches):
+                break  # its status asks for a missing batch
+            self.execute_batch(ctx, chosen)
+        if self.readers and not self.restoring:
+            self.answer_reads(ctx)
+
+    def committed(self, seq: int) -> bytes | None:
+        """The digest that is committed at `seq`, if this replica knows it."""
+        if seq in self.decisions.known:
+            return self.decisions.known[seq]
+        vote = self.prepared.get(seq)
+        if self.leaving or vote is None or vote.view != self.view:
+            return None
+        voters = self.voters(self.commits, seq, vote) | {self.me}
+        return vote.digest if self.group.strong.won(voters) else None
 
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
         """Execute the next batch, or have the host execute it."""
         seq = self.state.seq + 1
         operations = self.state.fresh(self.batches.get(chosen) or ())
-        ctx.output(Committed(self.view, seq, chosen, self.group.strong.faults))
+        if seq in self.decisions.known:
+            ctx.output(Learned(seq, chosen))
+        else:
+            ctx.output(Committed(self.view, seq, chosen, self.group.strong.faults))
+        if self.group.forwards:
+            self.pass_on(ctx, seq, chosen)
         due = seq % self.group.interval == 0
         if self.group.served and (operations or due):
             self.running = operations
@@ -493,6 +518,8 @@ class Replica(Actor):
         ]
         self.pending = self.pending.drop(answered)
         self.arrivals = self.arrivals.drop(answered)
+        if self.group.forwards and self.leaving:
+            return  # the progress of a view that it has left says nothing about the next one
         if done and not self.is_starving(ctx):
             self.attempts = 0
             self.restart_timer(ctx)
@@ -550,6 +577,8 @@ class Replica(Actor):
         self.prepares = self.prepares.drop([key for key in self.prepares if key[0] <= stable])
         self.commits = self.commits.drop([key for key in self.commits if key[0] <= stable])
         used = {vote.digest for _, votes in self.pre_prepared.items() for vote in votes}
+        self.decisions = self.decisions.above(stable)
+        used.update(self.decisions.known.values())
         self.batches = self.batches.drop([d for d in self.batches if d not in used])
         self.stamps = self.stamps.drop([d for d in self.stamps if d not in used])
 
@@ -585,8 +614,6 @@ class Replica(Actor):
             ctx.broadcast(self.others, Fetch(seq))
 
     def on_fetch(self, ctx: Context, src: NodeId, m: Fetch) -> None:
-        if self.group.reads and m.seq == self.state.seq and not self.group.served:
-            return ctx.send(src, State(self.state))  # announced by `on_status`
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
         snapshot = self.checkpoints.get(m.seq)
@@ -843,6 +870,8 @@ class Replica(Actor):
             status = Status(self.view, waits, self.stable_seq, self.reached(), self.missing())
             ctx.broadcast(self.others, status)
             self.fetch(ctx)
+        if self.group.forwards:
+            self.ask_if_stalled(ctx)
         self.remind_primary(ctx)
         ctx.set_timer("status", STATUS_MS)
 
@@ -878,10 +907,6 @@ class Replica(Actor):
         self.resend_view_change(ctx, src, m)
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
-        # With read-only operations every request needs a quorum of replies, even if f correct
-        # replicas left the view alone because the primary ignored them. These need the state.
-        if self.group.reads and m.executed < self.state.seq:
-            ctx.send(src, Checkpoint(self.state.seq, digest(self.state)))
         for seq, snapshot in self.checkpoints.sorted():
             if seq > m.stable:
                 ctx.send(src, Checkpoint(seq, digest(snapshot)))
@@ -930,6 +955,56 @@ class Replica(Actor):
         if self.prepared.get(seq) == Vote(self.view, accepted):
             ctx.send(to, Commit(self.view, seq, accepted))
 
+    # Forwarding of decisions (see `forwarding`).
+
+    def ask_if_stalled(self, ctx: Context) -> None:
+        """Ask for decisions if nothing was executed since the last call, but should have been."""
+        seq = self.state.seq
+        if seq != self.decisions.checked or not self.is_host_ready():
+            self.decisions = replace(self.decisions, checked=seq)
+        elif self.is_waiting() or any((seq + 1, node) in self.commits for node in self.others):
+            self.ask_for_decisions(ctx, seq)
+
+    def ask_for_decisions(self, ctx: Context, executed: int) -> None:
+        self.decisions = replace(self.decisions, asked=executed + FORWARDED_MAX)
+        ctx.broadcast(self.others, FetchDecisions(executed))
+
+    def on_fetch_decisions(self, ctx: Context, src: NodeId, m: FetchDecisions) -> None:
+        if src not in self.group.nodes or not self.group.forwards:
+            return ctx.ignore("not a replica")
+        self.decisions = self.decisions.asked_by(src, m.executed)
+        for seq in range(m.executed + 1, m.executed + FORWARDED_MAX + 1):
+            chosen = self.decisions.known.get(seq)
+            if chosen is not None and self.may_send(src, self.resent_bytes(chosen)):
+                ctx.send(src, self.decision(seq))
+
+    def decision(self, seq: int) -> Decision:
+        chosen = self.decisions.known[seq]
+        return Decision(seq, self.batches.get(chosen) or (), self.stamps.get(chosen))
+
+    def pass_on(self, ctx: Context, seq: int, chosen: bytes) -> None:
+        """Keep the decision that is being executed, and forward it to those that have asked."""
+        if seq not in self.decisions.known:
+            self.decisions = self.decisions.decide(seq, chosen)
+        elif seq == self.decisions.asked:  # it still depends on the others
+            self.ask_for_decisions(ctx, seq)
+        if askers := self.decisions.waiting_for(seq):
+            ctx.broadcast(askers, self.decision(seq))
+
+    def on_decision(self, ctx: Context, src: NodeId, m: Decision) -> None:
+        if src not in self.group.nodes:
+            return ctx.ignore("not a replica")
+        if not self.state.seq < m.seq <= self.decisions.asked or m.seq in self.decisions.known:
+            return ctx.ignore("not a decision that it waits for")
+        name = batch_digest(m.batch, m.stamp)
+        self.decisions = self.decisions.report(self.group.weak, src, m.seq, name)
+        if m.seq in self.decisions.known:
+            if m.batch and name not in self.batches:
+                self.keep_batch(m.batch, m.stamp)
+            self.execute(ctx)
+            if self.leads:
+                self.propose(ctx)
+
     # Tentative execution saves one message delay. A client waits for a quorum of tentative replies,
     # so that every later view includes the request.
 
@@ -951,17 +1026,41 @@ class Replica(Actor):
         """Return whether clients have received replies to the batch that is now committed."""
         return self.tentative == (seq, self.prepared.get(seq))
 
-    # Read-only operations save three message delays. They are refused until every prepared batch is
-    # executed, since a client may already have its result.
+    # Read-only operations save three message delays (see `reading`).
 
     def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
-        if not self.group.reads or self.group.served:
-            return ctx.ignore("reads are ordered here")
-        if self.state.seq + 1 in self.prepared:
-            return ctx.ignore("an operation before it is not executed yet")
+        if not self.group.reads or self.restoring:
+            return ctx.send(src, ReadReply(m.timestamp, None))
+        barrier = self.read_barrier()
+        if barrier <= self.state.seq:
+            return self.answer_read(ctx, src, m)
+        if len(self.readers) >= READERS_MAX:
+            return ctx.send(src, ReadReply(m.timestamp, None))
+        self.readers = self.readers.put(src, (barrier, m))
+
+    def read_barrier(self) -> int:
+        """The last batch whose result a client may already have, as far as this replica has had a
+        part in that. Batches that are prepared later do not delay a read."""
+        return max(self.prepared, default=0)
+
+    def answer_reads(self, ctx: Context) -> None:
+        """Answer the reads that have waited long enough."""
+        for client, (barrier, read) in tuple(self.readers.sorted()):
+            if barrier <= self.state.seq:
+                self.readers = self.readers.drop([client])
+                self.answer_read(ctx, client, read)
+
+    def answer_read(self, ctx: Context, client: NodeId, read: Read) -> None:
+        if self.group.served:
+            return ctx.output(Queried(client, read))
         result = str(self.state.count).encode()
-        ctx.output(Tried(src, m.timestamp, result))
-        ctx.send(src, Reply(self.view, m.timestamp, result))
+        ctx.output(Tried(client, read.timestamp, result))
+        ctx.send(client, ReadReply(read.timestamp, result))
+
+    def on_answered(self, ctx: Context, src: NodeId, m: Answered) -> None:
+        if src != self.me:
+            return ctx.ignore("not the answer that the host owes")
+        ctx.send(m.client, m.reply)
 
     # A primary that delays each request until just before the timeout is never suspected. So it
     # has to reach half of the best throughput of earlier periods, and more from period to period

@@ -56,6 +56,8 @@ def replica_group(members: Members) -> Group:
         0,
         True,
         served=True,
+        reads=members.fast_reads,
+        forwards=True,
         paced=True,
         clock=agreed_clock(members),
     )

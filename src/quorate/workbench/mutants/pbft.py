@@ -11,23 +11,25 @@ from itertools import product
 
 import msgspec
 
-from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, World
+from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, Threshold, World
 from quorate.protocols import pbft
 from quorate.protocols.pbft import Client
 from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.forwarding import Decisions
 from quorate.protocols.pbft.messages import (
     Commit,
+    FetchDecisions,
+    Group,
     Prepare,
     PrePrepare,
-    Read,
     Reply,
-    Status,
     Tick,
     ViewChange,
     ViewChangeBody,
     ViewStart,
 )
 from quorate.protocols.pbft.new_view import ViewChangeBodies, checkpoint
+from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.replica import Replica, Votes
 from quorate.protocols.pbft.state import (
     Operation,
@@ -40,6 +42,7 @@ from quorate.protocols.pbft.state import (
 )
 from quorate.workbench import mutants
 from quorate.workbench.mutants.pbft_clock_worlds import CLOCK, Waiter, early_expiry, neglect
+from quorate.workbench.mutants.pbft_read_worlds import Patient, isolation, stale_reads, versions
 
 GENESIS = (0, digest(Snapshot()))
 A, B, C2 = (
@@ -76,23 +79,10 @@ def with_byzantine_primary(
     return msgspec.structs.replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
 
 
-def with_byzantine_backup(
-    helps: bool = True,
-    tentative: bool = False,
-    reads: bool = False,
-    interval: int = 2,
-    window: int = 4,
-) -> World:
-    """r4 is Byzantine. If it `helps`, it votes for everything, denies its votes when the view
-    changes, and sends clients every result that another replica might send."""
-    base = pbft.world(
-        operations=2,
-        signed=True,
-        tentative=tentative,
-        reads=reads,
-        interval=interval,
-        window=window,
-    )
+def with_byzantine_backup(tentative: bool = False) -> World:
+    """r4 is Byzantine. It votes for everything, denies its votes when the view changes, and sends
+    clients every result that another replica might send."""
+    base = pbft.world(operations=2, signed=True, tentative=tentative)
     said: list[tuple[NodeId, Message]] = []
     for client, number in product(("c1", "c2"), (1, 2)):
         said += [(client, Reply(0, number, result)) for result in (b"0", b"1", b"2")]
@@ -100,7 +90,7 @@ def with_byzantine_backup(
         name = batch_digest((Signed(client, Operation(client, 1, f"{client}.1".encode())),))
         said += [(to, Prepare(0, seq, name)), (to, Commit(0, seq, name))]
         said.append((to, ViewChange(Signed("r4", ViewChangeBody(1, 0, (GENESIS,), (), ())))))
-    byzantine = {"r4": tuple(dict.fromkeys(said)) if helps else ()}
+    byzantine = {"r4": tuple(dict.fromkeys(said))}
     return msgspec.structs.replace(base, byzantine=byzantine)
 
 
@@ -244,33 +234,55 @@ class BelievesGuesses(Client):
         return self.group.weak.won(frozenset(same))
 
 
-@mutant(breaks="linearizable counter", world=with_byzantine_backup, reads=True)
-class BelievesFew(BelievesGuesses):
-    """A client accepts f + 1 replies although reads are not ordered."""
+# Reads that are not ordered, and forwarding of decisions.
 
 
-@mutant(breaks="linearizable counter", world=with_byzantine_backup, reads=True, tentative=True)
-class ReadsBehind(Replica):
-    """A replica answers reads from a state older than its tentative replies."""
+@mutants.mutant(breaks="linearizable counter", world=stale_reads)
+class BelievesFew(Reading, frozen=True):
+    """A client accepts f + 1 equal replies to a read."""
 
-    def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
-        ctx.send(src, Reply(self.view, m.timestamp, str(self.state.count).encode()))
+    def is_quorum(self, group: Group, agreeing: frozenset[NodeId]) -> bool:
+        return group.weak.won(agreeing)
 
 
-@mutant(
-    breaks="every request has its result",
-    world=with_byzantine_backup,
-    helps=False,
-    reads=True,
-    interval=8,
-    window=8,
-)
-class KeepsDecisions(Replica):
-    """Replicas do not resend executed requests, although reads need a quorum of replies."""
+@mutants.mutant(breaks="linearizable counter", world=stale_reads)
+class ReadsBehind(Patient):
+    """A replica answers a read before it has executed what it has prepared."""
 
-    def on_status(self, ctx: Context, src: NodeId, m: Status) -> None:
-        if m.executed >= self.state.seq:
-            Replica.on_status(self, ctx, src, m)
+    def read_barrier(self) -> int:
+        return 0
+
+
+@mutants.mutant(breaks="a result holds at its version", world=versions)
+class BelievesOneVersion(Reading, frozen=True):
+    """A client accepts a version that a single replica names."""
+
+    def is_true(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
+        return True
+
+
+@mutants.mutant(breaks="a version is not stale", world=versions)
+class BelievesOldVersions(Reading, frozen=True):
+    """A client accepts a version that f + 1 replicas name, although the others are beyond it."""
+
+    def is_fresh(self, group: Group, version: int, versions: dict[NodeId, int]) -> bool:
+        return True
+
+
+@mutants.mutant(breaks="every request has its result", world=isolation)
+class KeepsDecisions(Patient):
+    """Replicas do not forward decisions, although clients need a quorum of replies."""
+
+    def on_fetch_decisions(self, ctx: Context, src: NodeId, m: FetchDecisions) -> None:
+        pass
+
+
+@mutants.mutant(breaks="replica agreement", world=isolation)
+class BelievesOneReport(Decisions, frozen=True):
+    """A replica executes a batch that a single other one reports as committed."""
+
+    def is_convincing(self, weak: Threshold, reporters: frozenset[NodeId]) -> bool:
+        return True
 
 
 # The agreed clock.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
 from typing import Any
 
 import pytest
@@ -17,27 +16,15 @@ from quorate.service.client.rpc.pbft import link, watches
 from quorate.service.client.rpc.pbft.tally import Tally
 from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.client.rpc.watch import WatchSpec
-from quorate.testing import SimulationError, World, run_seed
+from quorate.testing import World
 from service.liars.watches import LIARS
-from service.simulated_pbft import NAMES, SimulatedCluster
+from service.simulated_pbft import NAMES, WAIT_S, SimulatedCluster, Work, beside_cluster
 
-WAIT_S = 10.0
 UNCONFIRMED_BYTES = 100_000
-
-Work = Callable[[World, SimulatedCluster, AsyncClient], Awaitable[None]]
 
 
 def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
-    async def use(world: World, cluster: SimulatedCluster) -> None:
-        async with AsyncClient(cluster.members, timeout=WAIT_S) as client:
-            await work(world, cluster, client)
-
-    async def scenario(world: World) -> None:
-        cluster = SimulatedCluster(world, {NAMES[seed % 4]: LIARS[liar]} if liar else {})
-        await world.host("client").run(use, world, cluster)
-
-    if (error := run_seed(scenario, seed).error) is not None:
-        raise error.__cause__ if isinstance(error, SimulationError) and error.__cause__ else error
+    beside_cluster(work, seed, {NAMES[seed % 4]: LIARS[liar]} if liar else {})
 
 
 def link_of(client: AsyncClient) -> link.QuorumLink:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from quorate.kernel import Actor, Message, NodeId, Output
-from quorate.protocols.pbft.messages import Ordered, StateNeeded, Tick
+from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick
 from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
@@ -24,6 +24,7 @@ from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.feeds import Feeds
 from quorate.service.replication.pbft.pieces import FetchPieces, Pieces
+from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.store.users import Caller
 
@@ -52,6 +53,7 @@ class PbftBackend(Backend):
             leads=lambda: self.status().role is Role.PRIMARY,
             on_due=lambda: self.submit(Tick()),
         )
+        self.reads = FastReads(self.executor, self.ticker.has_due_lease)
         self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch)
 
     @staticmethod
@@ -132,6 +134,9 @@ class PbftBackend(Backend):
             self.machine.slot = output.seq
             self.feeds.notify(operation.client for operation in output.operations)
             self.checkpoints.finish_batch(output, results)
+        elif type(output) is Queried:
+            self.feeds.report_progress(output.client)
+            self.submit(Answered(output.client, self.reads.reply(output.client, output.read)))
         elif type(output) is StateNeeded:
             self.checkpoints.restore(output)
 

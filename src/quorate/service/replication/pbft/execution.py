@@ -139,12 +139,13 @@ class Executor:
             request.validate()
             request, caller = self.access.authorize(client, request, self.machine.now_ms / 1000)
             if isinstance(request, messages.Query):
-                return self._read(request, budget)
+                return self.read(request, budget)
             return self._write(client, request, budget, caller)
         except RequestFailed as error:
             return Refused.of(request, error)
 
-    def _read(self, query: messages.Query, budget: Budget) -> messages.Answer:
+    def read(self, query: messages.Query, budget: Budget) -> messages.Answer:
+        """Answer a valid query. An answer beyond ANSWER_BYTES_MAX may be incomplete."""
         machine = self.machine
         results = []
         size = 0

@@ -77,6 +77,10 @@ class Ticker:
         that any stamp that a correct replica accepts for the tick ends the lease."""
         return 0 if self._leads() else self._clock.lag_ms + self._clock.skew_ms
 
+    def has_due_lease(self) -> bool:
+        """Whether a lease is over by this host's clock, and waits for a batch to end it."""
+        return bool(self._machine.leases) and self._late_ms() >= 0
+
     def _late_ms(self) -> int:
         """How long the next lease has been due; negative before."""
         return time_of_day_ms() - self._machine.leases.next_expiry_ms - self._clock.margin_ms

@@ -21,7 +21,7 @@ from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId, Output
 from quorate.properties.replication import Accepted
 from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Invoke
+from quorate.protocols.pbft.messages import Invoke, ReadAccepted
 from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES
@@ -29,6 +29,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import TlsError, Unavailable
 from quorate.service.api.pbft_credentials import Answers, node_credentials, replica_group
 from quorate.service.api.pbft_feeds import FeedLost, Push
+from quorate.service.api.pbft_reads import shows_revision, with_revision
 from quorate.service.api.signatures import require_cryptography
 from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.dispatcher import SILENCE_S
@@ -74,7 +75,8 @@ class QuorumLink:
         self.heard_at = math.inf  # never silent: PBFT itself deals with replicas that are
         self._identity = identity
         self._group = replica_group(members)
-        self._unsent: deque[bytes] = deque()
+        self._unsent: deque[Any] = deque()
+        self._queries: list[messages.Query] = []  # of the operation in flight, if it has no others
         self._submitted_at: float | None = None  # of the operation that is in flight
         cluster, authenticator = node_credentials(identity.name, identity.private_key, members)
         self._node = Node(
@@ -131,7 +133,7 @@ class QuorumLink:
             self._order(message)
 
     def _order(self, message: Any) -> None:
-        self._unsent.append(messages.encode_body(message))
+        self._unsent.append(message)
         if not self.is_busy:
             self._submit()
 
@@ -160,13 +162,20 @@ class QuorumLink:
 
     def _submit(self) -> None:
         requests = []
+        encoded = []
         size = 0
         while self._unsent and size < OPERATION_BYTES:
-            requests.append(msgspec.Raw(self._unsent.popleft()))
-            size += len(requests[-1])
+            requests.append(self._unsent.popleft())
+            encoded.append(msgspec.Raw(messages.encode_body(requests[-1])))
+            size += len(encoded[-1])
+        # Beside a write, reads are ordered at no further cost.
+        read_only = all(type(request) is messages.Query for request in requests)
+        self._queries = requests if read_only else []
+        needs_version = bool(self.watches) or any(map(shows_revision, self._queries))
         self._submitted_at = time.monotonic()
         self._identity.operation += 1
-        invocation = Invoke(self._identity.operation, messages.encode_body(requests))
+        op = messages.encode_body(encoded)
+        invocation = Invoke(self._identity.operation, op, read_only, needs_version)
         self._node.submit(self._identity.name, invocation)
 
     def _on_message(self, replica: NodeId, message: Message) -> None:
@@ -174,11 +183,17 @@ class QuorumLink:
 
     def _on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Accepted:
-            self._submitted_at = None
-            for answer in _answers.decode(output.result):
-                self.watches.on_answer(answer)
-            if self._unsent and not self.is_busy:  # the receiver may have submitted them
-                self._submit()
+            self._pass_on(_answers.decode(output.result))
+        elif type(output) is ReadAccepted:
+            pairs = zip(self._queries, _answers.decode(output.result), strict=True)
+            self._pass_on([with_revision(*pair, output.version) for pair in pairs])
+
+    def _pass_on(self, answers: Answers) -> None:
+        self._submitted_at = None
+        for answer in answers:
+            self.watches.on_answer(answer)
+        if self._unsent and not self.is_busy:  # the receiver may have submitted them
+            self._submit()
 
 
 class PbftConnector(Connector):

@@ -1,0 +1,129 @@
+"""Replicas of a PBFT cluster that lie about reads, or that leave another replica out."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from msgspec.structs import replace
+
+from quorate.kernel import Message, NodeId
+from quorate.protocols.pbft.messages import (
+    Commit,
+    Decision,
+    PrePrepare,
+    Read,
+    ReadReply,
+    Reply,
+)
+from quorate.service.api import messages
+from quorate.service.replication.pbft.backend import PbftBackend
+from quorate.service.server.replica import Server
+from quorate.service.store.state_machine import StateMachine
+
+FAR_AHEAD = 1_000_000
+
+
+def _forges(server: Server, forge: Callable[[NodeId, Message], Message | None]) -> None:
+    """Let `forge` decide what a peer gets in place of each message; None for nothing."""
+    transport = server.node.transport
+    send = transport.send
+
+    def send_forged(peer: NodeId, src: NodeId, to: NodeId, msg: Message) -> None:
+        if (forged := forge(peer, msg)) is not None:
+            send(peer, src, to, forged)
+
+    transport.send = send_forged  # type: ignore[method-assign]
+
+
+def _answers_from(server: Server, reading: Callable[[StateMachine], Callable[..., object]]) -> None:
+    """Answer reads that are not ordered as if `reading(machine)` were the store's `read`."""
+    backend = server.backend
+    assert isinstance(backend, PbftBackend)
+    machine = backend.machine
+    honest = backend.reads.reply
+    read = reading(machine)
+
+    def reply(client: NodeId, request: Read) -> ReadReply:
+        machine.read = read  # type: ignore[method-assign, assignment]
+        try:
+            return honest(client, request)
+        finally:
+            del machine.read
+
+    backend.reads.reply = reply  # type: ignore[method-assign, assignment]
+
+
+def reads_stale(server: Server) -> None:
+    """Answer each read with what it found the first time."""
+
+    def reading(machine: StateMachine) -> Callable[..., object]:
+        first: dict[messages.Read, object] = {}
+        return lambda read, *rest: first.setdefault(read, StateMachine.read(machine, read, *rest))
+
+    _answers_from(server, reading)
+
+
+def reads_falsely(server: Server) -> None:
+    """Claim that each key has a value that nobody has written."""
+
+    def reading(machine: StateMachine) -> Callable[..., object]:
+        def read(request: messages.Read, *rest: int) -> object:
+            if type(request) is messages.Get:
+                return b"invented", 1, 1, 1, 0
+            return StateMachine.read(machine, request, *rest)
+
+        return read
+
+    _answers_from(server, reading)
+
+
+def reads_at_false_revisions(server: Server) -> None:
+    """Give true results, with a revision of the far future."""
+
+    def forge(peer: NodeId, message: Message) -> Message:
+        if type(message) is ReadReply:
+            return replace(message, version=message.version + FAR_AHEAD)
+        return message
+
+    _forges(server, forge)
+
+
+def ignores_reads(server: Server) -> None:
+    """Answer no read that is not ordered."""
+    _forges(server, lambda peer, message: None if type(message) is ReadReply else message)
+
+
+def isolates_a_replica(server: Server) -> None:
+    """As the primary, leave the last of the other replicas out. Reply to no client."""
+    victim = max(server.node.transport.peers)
+
+    def forge(peer: NodeId, message: Message) -> Message | None:
+        is_for_victim = peer == victim and isinstance(message, PrePrepare | Commit | Decision)
+        return None if is_for_victim or isinstance(message, Reply | ReadReply) else message
+
+    _forges(server, forge)
+
+
+def forwards_false_decisions(server: Server) -> None:
+    """As the primary, leave a replica out, and tell it that each batch was empty."""
+    victim = max(server.node.transport.peers)
+
+    def forge(peer: NodeId, message: Message) -> Message | None:
+        if peer == victim and isinstance(message, PrePrepare | Commit | Decision):
+            return Decision(message.seq, ())
+        return None if isinstance(message, Reply | ReadReply) else message
+
+    _forges(server, forge)
+
+
+LIARS: dict[str, Callable[[Server], None]] = {
+    liar.__name__: liar
+    for liar in (
+        reads_stale,
+        reads_falsely,
+        reads_at_false_revisions,
+        ignores_reads,
+        isolates_a_replica,
+        forwards_false_decisions,
+    )
+}

@@ -1,0 +1,130 @@
+"""Reads on a Byzantine cluster are not ordered, and are linearizable all the same."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from quorate import AsyncClient
+from quorate.protocols.pbft.forwarding import Decisions
+from quorate.protocols.pbft.reading import Reading
+from quorate.protocols.pbft.replica import Replica
+from quorate.service.api.errors import OutcomeUnknown, Unavailable
+from quorate.service.replication.pbft.reads import FastReads
+from quorate.testing import World
+from service.liars.reads import LIARS
+from service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
+
+
+async def value_of(client: AsyncClient, key: str) -> bytes | None:
+    item = await client.get(key)
+    return item and item.value
+
+
+@pytest.mark.parametrize(("fast_reads", "batches"), [(True, 0), (False, 3)])
+def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batches: int) -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        revision = await client.put("k", "v")
+        await asyncio.sleep(0.1)
+        machine = cluster.backend("n1").machine
+        before = machine.slot
+        assert await value_of(client, "k") == b"v"
+        items = await client.range("k")
+        assert ([item.value for item in items], items.revision) == ([b"v"], revision)
+        assert (await client.info()).revision == revision
+        await asyncio.sleep(0.1)
+        assert machine.slot - before == batches
+
+    beside_cluster(work, fast_reads=fast_reads)
+
+
+def test_most_reads_stay_unordered_while_others_write() -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        async def write() -> None:
+            nonlocal known
+            async with AsyncClient(cluster.members) as writer:
+                for _ in range(writes):
+                    known = await writer.put("other", "")
+
+        writes, reads = 15, 0
+        known = await client.put("k", "v")
+        before = cluster.backend("n1").machine.slot
+        writing = asyncio.create_task(write())
+        while not writing.done():
+            at_least = known
+            assert (await client.range("k", "l")).revision >= at_least
+            reads += 1
+        ordered = cluster.backend("n1").machine.slot - before - writes
+        assert ordered < reads / 3
+
+    beside_cluster(work)
+
+
+async def read_own_writes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+    world.link("client", "n2").delay(0.02, 0.02)  # so that the liar is heard
+    for value in (b"1", b"2", b"3"):
+        revision = await client.put("k", value)
+        assert await value_of(client, "k") == value
+        assert (await client.range("k")).revision == revision
+
+
+async def read_while_n4_is_stale(
+    world: World, cluster: SimulatedCluster, client: AsyncClient
+) -> None:
+    await client.put("k", "old")
+    await asyncio.sleep(0.1)
+    assert await value_of(client, "k") == b"old"
+    world.partition(["n4"], NAMES[:3])
+    for name in ("n2", "n3"):
+        world.link("client", name).delay(0.02, 0.02)
+    await client.put("k", "new")
+    assert await value_of(client, "k") == b"new"
+
+
+def always(*_: object) -> bool:
+    return True
+
+
+def weak_quorum(self: Reading, group: Any, agreeing: frozenset[str]) -> bool:
+    return bool(group.weak.won(agreeing))
+
+
+GUARDS: dict[str, tuple[type, str, Any]] = {
+    "reads_stale": (Reading, "is_quorum", weak_quorum),
+    "reads_falsely": (Reading, "is_quorum", always),
+    "reads_at_false_revisions": (Reading, "is_true", always),
+    "isolates_a_replica": (Replica, "ask_if_stalled", always),
+    "forwards_false_decisions": (Decisions, "is_convincing", always),
+}
+
+
+@pytest.mark.parametrize("liar", LIARS)
+def test_a_lying_primary_succeeds_only_without_its_guard(
+    liar: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    work = read_while_n4_is_stale if liar == "reads_stale" else read_own_writes
+    beside_cluster(work, liars={"n1": LIARS[liar]})
+    if liar in GUARDS:
+        monkeypatch.setattr(*GUARDS[liar])
+        with pytest.raises((AssertionError, OutcomeUnknown, Unavailable)):
+            beside_cluster(work, liars={"n1": LIARS[liar]})
+
+
+def test_an_expired_key_is_not_read_while_nothing_can_be_ordered(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
+        await client.put("k", "v", ttl=1)
+        await asyncio.sleep(0.1)
+        world.partition(NAMES[:2], NAMES[2:])
+        assert await value_of(client, "k") == b"v"
+        await asyncio.sleep(2.5)
+        with pytest.raises(Unavailable):
+            await client.get("k", timeout=0.5)
+
+    beside_cluster(work)
+    monkeypatch.setattr(FastReads, "is_current", always)
+    with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):
+        beside_cluster(work)
