@@ -52,7 +52,10 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.store": {*API, *CATALOGUE},
     "service.replication": {*API, *CORE, "service.store"},
     "service.server": {*API, *CORE, "service.etcd", "service.store", "service.replication"},
-    "service.server.etcd": {*API, *CORE, "service.etcd", "service.server", "service.store"},
+    # The front end reaches the leader as a native client does.
+    "service.server.etcd": {
+        *API, *CORE, "service.client.rpc", "service.etcd", "service.replication", "service.server",
+    },
     "service.server.metrics": {
         *API, "service.server", "service.transactions.status",
     },

@@ -86,6 +86,7 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.Info(), ALL),
     (m.WhoAmI(), ALL),
     (m.ListUsers(), ADMIN),
+    (m.ListLeases(), ADMIN),
     (m.Query(1, [m.Info(), m.Get(KEY)]), READ),
     (m.Write(1, 1, 1, 0, [m.OpenSession(), m.Grant(9_000), m.Put(KEY, b"")]), WRITE),
     (m.OpenSession(), ALL),
@@ -95,6 +96,7 @@ CASES: list[tuple[Any, set[str]]] = [
     (m.KeepAlive(1), ALL),  # the leases of others: test_auth.py
     (m.Revoke(1), ALL),
     (m.TimeToLive(1), ALL),
+    (m.LeaveRevisionZero(), ALL),
     (m.Compact(0), ADMIN),
     (m.SetLimits(), ADMIN),
     (m.RaiseTokens(1), ADMIN),

@@ -62,6 +62,9 @@ class Code(enum.IntEnum):
         UNKNOWN_ROLE: The command names a role that does not exist.
         AUTHENTICATION_OFF: The command is about users, but this store does not authenticate.
         TLS_FAILED: No secure connection could be made. Nothing was sent.
+        KEY_NOT_FOUND: The put keeps the value or the lease of a key that does not exist.
+        LEASE_EXISTS: The id that was chosen for a lease is in use.
+        RESERVED_LEASE: The lease belongs to a lock or a job, and the client is one of etcd's.
     """
 
     NOT_LEADER = 1
@@ -89,6 +92,9 @@ class Code(enum.IntEnum):
     UNKNOWN_ROLE = 23
     AUTHENTICATION_OFF = 24
     TLS_FAILED = 25
+    KEY_NOT_FOUND = 26
+    LEASE_EXISTS = 27
+    RESERVED_LEASE = 28
 
 
 class ServiceError(QuorateError):
@@ -333,6 +339,9 @@ _MESSAGES = {
         "authentication is off here, so there are no users: it needs a cluster whose "
         "configuration has the table [auth], as `quorate init` writes it"
     ),
+    Code.KEY_NOT_FOUND: "there is no such key, so it has no value or lease to keep",
+    Code.LEASE_EXISTS: "there is a lease with that id already",
+    Code.RESERVED_LEASE: "the lease belongs to a lock, a group or a job",
     Code.TOO_MANY_KEYS: (
         "one command may touch, and one lease may have, at most 10,000 keys: work in parts, for "
         "example by deleting with a limit"
@@ -345,6 +354,8 @@ def error_for(code: Code, message: str = "") -> ServiceError:
     """The exception for a code. Causes that pass by themselves are all `Unavailable`."""
     message = message or _MESSAGES.get(code, "")
     if code in (Code.FUTURE_REVISION, Code.TOO_MANY_KEYS, Code.UNKNOWN_USER, Code.UNKNOWN_ROLE):
+        return InvalidArgument(message, code=code)
+    if code in (Code.KEY_NOT_FOUND, Code.LEASE_EXISTS, Code.RESERVED_LEASE):
         return InvalidArgument(message, code=code)
     if code is Code.AUTHENTICATION_OFF:
         return Unsupported(message, code=code)

@@ -34,6 +34,8 @@ while they apply a command."""
 OPERATIONS_MAX = 2 * KEYS_MAX
 """The most commands, comparisons and operations in a Write, and the most reads in a Query."""
 LEASE_MS_MAX = 3650 * 86_400_000
+LEASE_ID_MAX = (1 << 63) - 1
+LISTED_LEASES_MAX = 100_000
 EXPIRES_MAX = 1 << 36
 QUOTA_BYTES_MAX = 1 << 50
 HISTORY_CHANGES_MAX = 250_000
@@ -95,6 +97,9 @@ class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
         sequential: Append the new revision to the key; see `sequential_key`. The keys with one
             prefix then sort in the order of their creation, and the result has the `position`.
         store_id: As in Txn.
+        keep_value: Keep the key's value. Fails with Code.KEY_NOT_FOUND if there is no such key.
+        keep_lease: The same for its lease.
+        guest: As in Revoke, for `lease`.
     """
 
     key: bytes
@@ -104,6 +109,9 @@ class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
     previous: bool = False
     sequential: bool = False
     store_id: int = 0
+    keep_value: bool = False
+    keep_lease: bool = False
+    guest: bool = False
 
 
 def sequential_key(prefix: bytes, revision: int) -> bytes:
@@ -139,6 +147,7 @@ class Range(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):
         revision: Read the store as it was then; None for now.
         reverse: Begin with the last key.
         count_only: Return the number of keys, and no items.
+        counted: Return the number of keys in the whole range, as well as the items.
     """
 
     start: bytes
@@ -147,6 +156,7 @@ class Range(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):
     revision: int | None = None
     reverse: bool = False
     count_only: bool = False
+    counted: bool = False
 
 
 class Target(enum.IntEnum):
@@ -226,35 +236,55 @@ class Grant(StrictStruct, frozen=True, array_like=True, tag=7, gc=False):
     """Begin a lease of `ttl_ms`. The result has its id, which was never used before.
 
     With `ends_with_keys`, it ends when it loses its last key, so that its holder learns of that.
+
+    A guest may choose the `id`, which fails with Code.LEASE_EXISTS while it is in use. Only guests
+    can renew such a lease: otherwise, a lock's holder might take it for its own, which has ended.
     """
 
     ttl_ms: int
     ends_with_keys: bool = False
+    id: int = 0
 
 
 class KeepAlive(StrictStruct, frozen=True, array_like=True, tag=8, gc=False):
-    """Renew a lease for its full duration. Succeeds unless it has ended."""
+    """Renew a lease for its full duration. Succeeds unless it has ended. `guest` is as in Revoke;
+    the result for a guest has `granted_ms`."""
 
     lease: int
+    guest: bool = False
 
 
 class Revoke(StrictStruct, frozen=True, array_like=True, tag=9, gc=False):
-    """End a lease, and delete the keys that are bound to it. Succeeds unless it had ended."""
+    """End a lease, and delete the keys that are bound to it. Succeeds unless it had ended.
+
+    A `guest` is a client of another protocol, which knows nothing of locks and jobs. Its command
+    fails with Code.RESERVED_LEASE if the lease has a key with RESERVED_PREFIX.
+    """
 
     lease: int
+    guest: bool = False
 
 
 class TimeToLive(StrictStruct, frozen=True, array_like=True, tag=12, gc=False):
     """Ask how long a lease has left. Succeeds unless it has ended. This goes through the log
-    because the store's time is only as recent as the latest entry."""
+    because the store's time is only as recent as the latest entry. With `keys`, the result's
+    `previous` has the lease's items, without their values."""
 
     lease: int
+    keys: bool = False
 
 
 class Compact(StrictStruct, frozen=True, array_like=True, tag=13, gc=False):
-    """Forget the history before `revision`, which can still be read."""
+    """Forget the history before `revision`, which can still be read. With `keep_changes`, a watch
+    can also still get the changes that made it. Succeeds unless that was done before."""
 
     revision: int
+    keep_changes: bool = False
+
+
+class LeaveRevisionZero(StrictStruct, frozen=True, array_like=True, tag=15, gc=False):
+    """Move a store that has never changed to revision 1, where etcd's begins: to etcd's clients,
+    revision 0 means "now". Any other store stays as it is."""
 
 
 class SetLimits(StrictStruct, frozen=True, array_like=True, tag=14, gc=False):
@@ -320,7 +350,8 @@ UserCommand = SetUser | RemoveUser | SetRole | RemoveRole | AddToken | RevokeTok
 
 Command = (
     Put | Delete | Txn | OpenSession | CloseSession | NoOp
-    | Grant | KeepAlive | Revoke | TimeToLive | Compact | SetLimits | RaiseTokens | UserCommand
+    | Grant | KeepAlive | Revoke | TimeToLive | Compact | LeaveRevisionZero | SetLimits
+    | RaiseTokens | UserCommand
 )  # fmt: skip
 
 Result = WriteResult | Code
@@ -358,6 +389,8 @@ def validate(command: Command | Range, depth: int = 0) -> None:
             _validate_txn(command, depth)
         case Grant():
             _validate_ttl(command.ttl_ms)
+            if not -LEASE_ID_MAX - 1 <= command.id <= LEASE_ID_MAX:
+                raise InvalidArgument("the id of a lease is a signed number of 64 bits")
         case Compact():
             _validate_number("a revision", command.revision)
         case RaiseTokens() if not 0 <= command.above <= RAISED_TOKEN_MAX:
@@ -405,6 +438,8 @@ def _validate_put(put: Put) -> None:
         raise InvalidArgument(f"a key has 1 to {KEY_BYTES_MAX} bytes, not {length}")
     if len(put.value) > VALUE_BYTES_MAX:
         raise InvalidArgument(f"a value has at most {VALUE_BYTES_MAX} bytes, not {len(put.value)}")
+    if put.keep_lease and (put.lease or put.ttl_ms):
+        raise InvalidArgument("a key either keeps its lease or gets another one")
     if put.ttl_ms:
         _validate_ttl(put.ttl_ms)
         if put.lease:
@@ -520,7 +555,11 @@ class ListUsers(msgspec.Struct, frozen=True, array_like=True, tag=5, gc=False):
     """All users, roles and tokens, as a Directory."""
 
 
-Read = Get | Range | Info | WhoAmI | ListUsers
+class ListLeases(msgspec.Struct, frozen=True, array_like=True, tag=6, gc=False):
+    """The ids of all leases, in the order in which they end; at most LISTED_LEASES_MAX."""
+
+
+Read = Get | Range | Info | WhoAmI | ListUsers | ListLeases
 
 
 class Query(msgspec.Struct, frozen=True, array_like=True, tag="q", gc=False):
@@ -600,12 +639,22 @@ class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=Fals
     client: str = ""
 
 
+class Voucher(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """The credentials of a client for which a replica acts, and the proof that a replica says so:
+    a MAC of both under the cluster's secret."""
+
+    token_hash: str
+    common_name: str
+    proof: bytes
+
+
 class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     """The first frame each way, which all versions can read. A replica adds the reading of its
     clock, whether it leads, and if not, the leader's address for clients. A client that cannot
     reach the leader asks for a `relay`: the replica confirms that, and both begin anew. A client's
     `token` names its user. A replica with TLS answers a greeting in plain text with nothing but
-    the certificates of its CAs, `tls_cas`.
+    the certificates of its CAs, `tls_cas`. A replica that passes on the calls of etcd's clients
+    names their user with a `voucher`.
 
     In a Byzantine cluster, a replica adds its `roster`, a `challenge` and a `proof`. The client
     sends no token, but a second Hello with `token_hash` and `proof`; see `api.roster`."""
@@ -623,6 +672,7 @@ class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     challenge: bytes = b""
     token_hash: str = ""
     proof: bytes = b""
+    voucher: Voucher | None = None
 
     def __repr__(self) -> str:
         return f"Hello(version={self.version}, cluster={self.cluster!r}, node={self.node!r})"

@@ -54,6 +54,7 @@ class WriteResult(
         truncated: Whether items are missing from the result; see `ResultTruncated`.
         ttl_ms: The milliseconds that a lease has left, if that was asked.
         position: For a put that joins a queue, how many keys are ahead of it.
+        granted_ms: The full duration of a lease in milliseconds, if that was asked.
     """
 
     succeeded: bool
@@ -66,6 +67,7 @@ class WriteResult(
     truncated: bool = False
     ttl_ms: int = 0
     position: int = 0
+    granted_ms: int = 0
 
 
 class StoreInfo(msgspec.Struct, frozen=True, array_like=True, gc=False):

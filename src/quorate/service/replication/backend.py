@@ -38,6 +38,7 @@ class ProtocolStatus(msgspec.Struct, frozen=True):
         ballot: The ballot or view, to be shown.
         decided: The last slot that is decided here.
         snapshot: The slot of the last snapshot.
+        term: The round of the ballot, as a number that never falls; 0 if the protocol has none.
     """
 
     role: messages.Role
@@ -45,6 +46,7 @@ class ProtocolStatus(msgspec.Struct, frozen=True):
     ballot: str
     decided: int
     snapshot: int
+    term: int = 0
 
 
 class Credentials(msgspec.Struct, frozen=True):

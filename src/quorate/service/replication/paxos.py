@@ -172,6 +172,7 @@ class PaxosBackend(Backend):
             ballot=repr(replica.promised),
             decided=replica.decided,
             snapshot=replica.snapshot.slot,
+            term=replica.promised.round,
         )
 
     @property

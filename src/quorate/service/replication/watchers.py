@@ -249,7 +249,7 @@ class Watchers:
             if watch.revision == messages.NO_REVISION:
                 watch.revision = self._notified
                 watch.needs_snapshot = True
-            if watch.revision < self._machine.keyspace.history.compacted:
+            if watch.revision < self._machine.keyspace.history.known_since:
                 self._refuse(watch, f"the changes after revision {watch.revision} are compacted")
                 return
             if watch.needs_snapshot:

@@ -7,6 +7,7 @@ keeps nothing but a `Principal`, which it may build for each connection or for e
 from __future__ import annotations
 
 import asyncio
+import hmac
 import logging
 import secrets
 import time
@@ -47,6 +48,20 @@ class Principal(msgspec.Struct, frozen=True):
     def of(*, token: str = "", common_name: str = "", address: str = "") -> Principal:
         """The principal with these credentials. It does not keep the token."""
         return Principal(token and hash_token(token), common_name, address)
+
+    def voucher(self, secret: str) -> messages.Voucher:
+        """The voucher with which a replica, which has the cluster's secret, acts for it."""
+        claim = messages.encode_body(("voucher", self.token_hash, self.common_name))
+        proof = hmac.digest(secret.encode(), claim, "sha256")
+        return messages.Voucher(self.token_hash, self.common_name, proof)
+
+    @staticmethod
+    def vouched_for(voucher: messages.Voucher, secret: str, address: str) -> Principal:
+        """The principal that a voucher names. If no replica has made it, one without rights."""
+        principal = Principal(voucher.token_hash, voucher.common_name, address)
+        if secret and hmac.compare_digest(principal.voucher(secret).proof, voucher.proof):
+            return principal
+        return Principal(address=address)
 
 
 ANONYMOUS = Principal()

@@ -67,6 +67,10 @@ class Handler:
             return False
         return True
 
+    def vouched_for(self, voucher: messages.Voucher, address: str) -> Principal:
+        """The principal for which another replica acts, if it is a replica that says so."""
+        return Principal.vouched_for(voucher, self._backend.config.secret, address)
+
     def connected(self, principal: Principal, client: Client) -> None:
         """Note a client's credentials, so that it is disconnected when they end, even if it is
         idle. Invalid ones are refused with its requests."""

@@ -30,7 +30,8 @@ class History:
     """A bounded list of changes, which consists of whole revisions.
 
     Attributes:
-        compacted: All changes after this revision are known, so it is the oldest that can be read.
+        compacted: The oldest revision that can be read.
+        known_since: All changes after this revision are known: `compacted`, or the one before.
         changes_max: The most changes that are kept.
         bytes_max: The most memory that they take.
         size_bytes: The size of the keys and old values. New values belong to the keyspace, or to
@@ -42,6 +43,7 @@ class History:
         self.changes_max = HISTORY_MAX
         self.bytes_max = HISTORY_BYTES_MAX
         self._changes = list(changes)
+        self.known_since = min(compacted, self._changes[0][2] - 1) if self._changes else compacted
         self._recorded: list[Change] | None = None
         self.size_bytes = sum(map(change_size, self._changes))
 
@@ -93,12 +95,14 @@ class History:
                 self.compact(_revision_of(change))
                 return
 
-    def compact(self, revision: int) -> None:
-        """Forget the changes up to and including a revision."""
-        cut = bisect_right(self._changes, revision, key=_revision_of)
+    def compact(self, revision: int, *, keep_changes: bool = False) -> None:
+        """Forget the changes before a revision, and its own unless `keep_changes`."""
+        last = revision - 1 if keep_changes else revision
+        cut = bisect_right(self._changes, last, key=_revision_of)
         self.size_bytes -= sum(map(change_size, self._changes[:cut]))
         del self._changes[:cut]
         self.compacted = max(self.compacted, revision)
+        self.known_since = max(self.known_since, last)
 
 
 def change_size(change: Change) -> int:

@@ -92,6 +92,11 @@ class Keyspace:
             self.next_revision += 1
             self.history.trim()
 
+    def skip_revision(self) -> None:
+        """Go on to the next revision without a change."""
+        self.revision = self.next_revision
+        self.next_revision += 1
+
     def _replace(self, key: bytes, old: StoredItem | None, new: StoredItem | None) -> None:
         """Make a change, and keep cursors, sizes, digest and history in step with it."""
         for cursor in self._cursors:

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
 import msgspec
 from sortedcontainers import SortedList
+
+from quorate.service.api.messages import RESERVED_PREFIX
 
 LEASE_BYTES = 520
 """The memory for a lease."""
@@ -16,13 +19,15 @@ LEASED_KEY_BYTES = 100
 
 class Lease(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
     """A lease, whose keys are deleted when the store's time reaches `expires_ms`. Its `owner` is
-    the user that granted it, if clients are authenticated."""
+    the user that granted it, if clients are authenticated. It `is_chosen` if its client has chosen
+    the id."""
 
     id: int
     ttl_ms: int
     expires_ms: int
     ends_with_keys: bool
     owner: str = ""
+    is_chosen: bool = False
 
 
 class _TrackedLeases(dict[int, Lease]):
@@ -60,6 +65,9 @@ class Leases:
         self._keys = dict(keys or {})
         self._by_expiry: Any = SortedList((it.expires_ms, it.id) for it in self._leases.values())
         self._emptied: list[int] = []
+        self._reserved_keys = Counter(
+            id for id, own in self._keys.items() for key in own if key.startswith(RESERVED_PREFIX)
+        )
         self.last_id = last_id
         key_count = sum(map(len, self._keys.values()))
         self.memory_bytes = LEASE_BYTES * len(self._leases) + LEASED_KEY_BYTES * key_count
@@ -90,16 +98,40 @@ class Leases:
         """How many keys a lease has."""
         return len(self._keys.get(id, ()))
 
+    def keys(self, id: int) -> list[bytes]:
+        """The keys of a lease, in order."""
+        return sorted(self._keys.get(id, ()))
+
+    def is_reserved(self, id: int) -> bool:
+        """Whether a lease has one of the service's own keys."""
+        return id in self._reserved_keys
+
+    def ids(self) -> list[int]:
+        """The ids of all leases, in the order in which they end."""
+        return [id for _, id in self._by_expiry]
+
     def grant(
-        self, ttl_ms: int, now_ms: int, store_id: int, *, ends_with_keys: bool, owner: str = ""
+        self,
+        ttl_ms: int,
+        now_ms: int,
+        store_id: int,
+        *,
+        ends_with_keys: bool,
+        owner: str = "",
+        chosen_id: int = 0,
     ) -> int:
-        """Begin a lease, and return its id."""
-        id = (self.last_id or store_id) + 1
-        self.last_id = id
-        self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner)
+        """Begin a lease, and return its id. A `chosen_id` must not be in use."""
+        id = chosen_id or self._new_id(store_id)
+        self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner, chosen_id != 0)
         self._by_expiry.add((now_ms + ttl_ms, id))
         self.memory_bytes += LEASE_BYTES
         return id
+
+    def _new_id(self, store_id: int) -> int:
+        self.last_id = (self.last_id or store_id) + 1
+        while self.last_id in self._leases:  # a client has chosen it
+            self.last_id += 1
+        return self.last_id
 
     def keep_alive(self, id: int, now_ms: int) -> None:
         """Renew a live lease for its full duration."""
@@ -111,12 +143,18 @@ class Leases:
     def attach(self, key: bytes, id: int) -> None:
         """Bind a key that has no lease to a live one."""
         self._keys.setdefault(id, set()).add(key)
+        if key.startswith(RESERVED_PREFIX):
+            self._reserved_keys[id] += 1
         self.memory_bytes += LEASED_KEY_BYTES
 
     def detach(self, key: bytes, id: int) -> None:
         """Free a key from its lease, because it was overwritten or deleted."""
         keys = self._keys[id]
         keys.remove(key)
+        if key.startswith(RESERVED_PREFIX):
+            self._reserved_keys[id] -= 1
+            if not self._reserved_keys[id]:
+                del self._reserved_keys[id]
         self.memory_bytes -= LEASED_KEY_BYTES
         if not keys:
             del self._keys[id]
@@ -135,6 +173,7 @@ class Leases:
         """End a live lease, and return its keys in order."""
         self._by_expiry.remove((self._leases.pop(id).expires_ms, id))
         keys = sorted(self._keys.pop(id, ()))
+        self._reserved_keys.pop(id, None)
         self.memory_bytes -= LEASE_BYTES + LEASED_KEY_BYTES * len(keys)
         return keys
 

@@ -172,6 +172,7 @@ _RULES: dict[type, Callable[[Rights, Any], None]] = {
     messages.Info: Rights._anybody,
     messages.WhoAmI: Rights._anybody,
     messages.ListUsers: Rights._admins,
+    messages.ListLeases: Rights._admins,
     # Commands on keys.
     messages.Put: Rights._put,
     messages.Delete: Rights._delete,
@@ -186,6 +187,7 @@ _RULES: dict[type, Callable[[Rights, Any], None]] = {
     messages.Revoke: Rights._anybody,
     messages.TimeToLive: Rights._anybody,
     # Commands on the store as a whole.
+    messages.LeaveRevisionZero: Rights._anybody,
     messages.Compact: Rights._admins,
     messages.SetLimits: Rights._admins,
     messages.RaiseTokens: Rights._admins,

@@ -15,12 +15,13 @@ import msgspec
 
 from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, Overloaded, RequestFailed
+from quorate.service.api.items import Item
 from quorate.service.api.messages import Result
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.api.users import Directory, Identity
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor
-from quorate.service.store.budget import CHANGES_PER_UNIT, Budget
+from quorate.service.store.budget import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, Budget
 from quorate.service.store.cursor import StoredItem
 from quorate.service.store.history import Change, History, change_size
 from quorate.service.store.keyspace import Keyspace
@@ -207,11 +208,17 @@ class StateMachine:
         user = self.user
         return bool(user) and self.leases[lease].owner != user and not self.users.is_admin(user)
 
+    def check_lease(self, lease: int, *, guest: bool = False) -> Code | None:
+        """Why the user may not use a live lease, or None if it may."""
+        if self.is_foreign(lease):
+            return Code.PERMISSION_DENIED
+        return Code.RESERVED_LEASE if guest and self.leases.is_reserved(lease) else None
+
     # Reads.
 
     def read(
         self, query: messages.Read, page_bytes: int = messages.PAGE_BYTES
-    ) -> StoredItem | RangeResult | StoreInfo | Identity | Directory | Code | None:
+    ) -> StoredItem | RangeResult | StoreInfo | Identity | Directory | list[int] | Code | None:
         """The result of a valid read, or why there is none."""
         if isinstance(query, messages.Get):
             return self.keyspace.get(query.key)
@@ -233,11 +240,12 @@ class StateMachine:
         if query.count_only:
             return RangeResult((), False, self.keyspace.count(query), revision, self.store_id)
         items, more = self.keyspace.page(query, page_bytes)
-        return RangeResult(tuple(items), more, len(items), revision, self.store_id)
+        count = self.keyspace.count(query) if query.counted and more else len(items)
+        return RangeResult(tuple(items), more, count, revision, self.store_id)
 
     def _describe(
-        self, query: messages.Info | messages.WhoAmI | messages.ListUsers
-    ) -> StoreInfo | Identity | Directory:
+        self, query: messages.Info | messages.WhoAmI | messages.ListUsers | messages.ListLeases
+    ) -> StoreInfo | Identity | Directory | list[int] | Code:
         match query:
             case messages.Info():
                 return self._info()
@@ -245,6 +253,9 @@ class StateMachine:
                 return self.users.identity(query.user) if query.user else Identity("", admin=True)
             case messages.ListUsers():
                 return self.users.directory()
+            case messages.ListLeases():
+                fits = len(self.leases) <= messages.LISTED_LEASES_MAX
+                return self.leases.ids() if fits else Code.TOO_MANY_KEYS
 
     def _info(self) -> StoreInfo:
         history = self.keyspace.history
@@ -266,11 +277,11 @@ class StateMachine:
     def _execute(self, command: messages.Command) -> Result:
         return _EXECUTORS[type(command)](self, command)
 
-    def _result(self, succeeded: bool = True, *, lease: int = 0, ttl_ms: int = 0) -> Result:
-        return WriteResult(succeeded, self.keyspace.revision, self.store_id, lease, ttl_ms=ttl_ms)
+    def _result(self, succeeded: bool = True, *, lease: int = 0) -> Result:
+        return WriteResult(succeeded, self.keyspace.revision, self.store_id, lease)
 
     def _put(self, put: messages.Put) -> Result:
-        if put.previous:
+        if put.previous or put.keep_value or put.keep_lease:
             return self._transact(put)
         keyspace = self.keyspace
         has_options = put.lease or put.ttl_ms or put.sequential or put.store_id
@@ -300,35 +311,64 @@ class StateMachine:
     def _grant(self, grant: messages.Grant) -> Result:
         if not self.has_room(reserved=True):
             return Code.STORE_FULL
+        if grant.id in self.leases:
+            return Code.LEASE_EXISTS
         lease = self.leases.grant(
             grant.ttl_ms,
             self.now_ms,
             self.store_id,
             ends_with_keys=grant.ends_with_keys,
             owner=self.user,
+            chosen_id=grant.id,
         )
         return self._result(lease=lease)
 
     def _keep_alive(self, command: messages.KeepAlive) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
-        if self.is_foreign(command.lease):
-            return Code.PERMISSION_DENIED
-        self.leases.keep_alive(command.lease, self.now_ms)
-        return self._result()
+        lease = self.leases[command.lease]
+        if lease.is_chosen and not command.guest:
+            return self._result(False)
+        if (code := self.check_lease(lease.id, guest=command.guest)) is not None:
+            return code
+        self.leases.keep_alive(lease.id, self.now_ms)
+        granted_ms = lease.ttl_ms if command.guest else 0
+        return WriteResult(True, self.revision, self.store_id, granted_ms=granted_ms)
 
     def _time_to_live(self, command: messages.TimeToLive) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
-        if self.is_foreign(command.lease):
-            return Code.PERMISSION_DENIED
-        return self._result(ttl_ms=max(self.leases[command.lease].expires_ms - self.now_ms, 0))
+        if (code := self.check_lease(command.lease)) is not None:
+            return code
+        lease = self.leases[command.lease]
+        items = self._leased_items(lease.id) if command.keys else ()
+        if isinstance(items, Code):
+            return items
+        return WriteResult(
+            True,
+            self.revision,
+            self.store_id,
+            previous=items,
+            ttl_ms=max(lease.expires_ms - self.now_ms, 0),
+            granted_ms=lease.ttl_ms,
+        )
+
+    def _leased_items(self, lease: int) -> tuple[Item, ...] | Code:
+        if self._budget.is_spent:
+            return Code.OVERLOADED
+        keys = self.leases.keys(lease)
+        size = sum(map(len, keys))
+        self._budget.charge(len(keys) + size // RESULT_BYTES_PER_UNIT)
+        if size > messages.PAGE_BYTES:
+            return Code.TOO_MANY_KEYS
+        stored = ((key, self.keyspace.get(key)) for key in keys)
+        return tuple(Item(key, b"", *item[1:]) for key, item in stored if item is not None)
 
     def _revoke(self, command: messages.Revoke) -> Result:
         if command.lease not in self.leases:
             return self._result(False)
-        if self.is_foreign(command.lease):
-            return Code.PERMISSION_DENIED
+        if (code := self.check_lease(command.lease, guest=command.guest)) is not None:
+            return code
         if self._budget.is_spent and self.leases.key_count(command.lease) > 1:
             return Code.OVERLOADED
         self._end_lease(command.lease, self._budget)
@@ -343,8 +383,15 @@ class StateMachine:
             return Code.FUTURE_REVISION
         if self._budget.is_spent:
             return Code.OVERLOADED
-        self._budget.charge(len(self.keyspace.history) // CHANGES_PER_UNIT)
-        self.keyspace.history.compact(command.revision)
+        history = self.keyspace.history
+        is_new = command.revision > history.compacted or not history.compacted
+        self._budget.charge(len(history) // CHANGES_PER_UNIT)
+        history.compact(command.revision, keep_changes=command.keep_changes)
+        return self._result(is_new)
+
+    def _leave_revision_zero(self, _: messages.LeaveRevisionZero) -> Result:
+        if self.revision == 0:
+            self.keyspace.skip_revision()
         return self._result()
 
     def _set_limits(self, command: messages.SetLimits) -> Result:
@@ -393,7 +440,7 @@ class StateMachine:
         header = self.header()
         history = self.keyspace.history
         leases = _lease_chunks(self.leases.snapshot())
-        undo = _undo_chunks(history.after(history.compacted))
+        undo = _undo_chunks(history.after(history.known_since))
         with self.keyspace.cursor() as items:
             yield header, chain(map(SnapshotChunk, items), leases, undo)
 
@@ -420,6 +467,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
     messages.TimeToLive: StateMachine._time_to_live,
     messages.Revoke: StateMachine._revoke,
     messages.Compact: StateMachine._compact,
+    messages.LeaveRevisionZero: StateMachine._leave_revision_zero,
     messages.SetLimits: StateMachine._set_limits,
     messages.RaiseTokens: StateMachine._raise_tokens,
     **dict.fromkeys(get_args(messages.UserCommand), StateMachine._change_users),

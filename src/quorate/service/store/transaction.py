@@ -52,8 +52,8 @@ class Machine(Protocol):
     now_ms: int
     user: str
 
-    def is_foreign(self, lease: int) -> bool:
-        """Whether a live lease belongs to another user."""
+    def check_lease(self, lease: int, *, guest: bool) -> Code | None:
+        """Why the user may not use a live lease, or None if it may."""
 
     def has_room(self, *, reserved: bool) -> bool:
         """Whether the store may grow."""
@@ -133,12 +133,18 @@ class Transaction:
         self._spend(1)
         if not self._machine.has_room(reserved=put.key.startswith(messages.RESERVED_PREFIX)):
             raise error_for(Code.STORE_FULL)
-        if not put.lease:
-            return
+        if put.lease:
+            self._plan_attachment(put)
+        if put.keep_value:  # its size is not known yet: an earlier operation may change it
+            self._spend(messages.VALUE_BYTES_MAX // BYTES_PER_UNIT)
+        if (put.keep_value or put.keep_lease) and self._keyspace.get(put.key) is None:
+            raise error_for(Code.KEY_NOT_FOUND)
+
+    def _plan_attachment(self, put: Put) -> None:
         if put.lease not in self._leases:
             raise error_for(Code.LEASE_EXPIRED)
-        if self._machine.is_foreign(put.lease):
-            raise error_for(Code.PERMISSION_DENIED)
+        if (code := self._machine.check_lease(put.lease, guest=put.guest)) is not None:
+            raise error_for(code)
         old = None if put.sequential else self._keyspace.get(put.key)
         if old is None or old[4] != put.lease:
             gained = self._planned_keys.get(put.lease, 0) + 1
@@ -158,7 +164,8 @@ class Transaction:
                 raise error_for(code)
             # By then, the history also has the changes of this command.
             changes = self._keyspace.history.count_after(query.revision) + self.work
-            self._spend(changes // CHANGES_PER_UNIT)
+            scans = 2 if query.counted else 1
+            self._spend(scans * changes // CHANGES_PER_UNIT)
 
     def _spend(self, work: int) -> None:
         self.work += work
@@ -193,8 +200,13 @@ class Transaction:
                 owner=machine.user,
             )
             self._granted = granted
+        value = put.value
         lease = granted or put.lease
-        old = self._keyspace.put(key, put.value, lease)
+        if put.keep_value or put.keep_lease:
+            kept = self._keyspace.get(key) or _ABSENT  # an earlier operation may have deleted it
+            value = kept[0] if put.keep_value else value
+            lease = kept[4] if put.keep_lease else lease
+        old = self._keyspace.put(key, value, lease)
         if old is not None and old[4]:
             self._leases.detach(key, old[4])
         if lease:

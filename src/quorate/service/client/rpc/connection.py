@@ -66,6 +66,8 @@ Receiver = Callable[[Link, Any], None]
 class Connection(asyncio.Protocol):
     """A Link over a socket to one replica.
 
+    A replica that connects for one of its own clients names that client with a `voucher`.
+
     Attributes:
         tls_error: Why TLS has failed, if it has.
         roster: The roster that a replica of a Byzantine cluster has shown, once it is verified.
@@ -76,11 +78,13 @@ class Connection(asyncio.Protocol):
         receiver: Receiver,
         credentials: Credentials = NO_CREDENTIALS,
         address: Address = ("", 0),
+        voucher: messages.Voucher | None = None,
     ) -> None:
         self.tls_error: TlsError | None = None
         self.roster: Members | None = None
         self._credentials = credentials
         self._address = address
+        self._voucher = voucher
         self._receiver = receiver
         self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
@@ -103,7 +107,8 @@ class Connection(asyncio.Protocol):
                 self.tls_error = error
                 return self._transport.abort()
         credentials = self._credentials
-        self.write(messages.Hello(token="" if credentials.operator else credentials.token))
+        token = "" if credentials.operator else credentials.token
+        self.write(messages.Hello(token=token, voucher=self._voucher))
 
     def authenticate(self) -> None:
         """Verify the greeting of a Byzantine cluster's replica, and log in. Raises TlsError."""

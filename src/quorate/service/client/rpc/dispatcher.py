@@ -93,7 +93,7 @@ class _PendingReads:
         if answer.first + len(answer.results) < len(reads):
             self._queries[answer.id] = reads  # more will come
         for read, result in zip(reads[answer.first :], answer.results, strict=False):
-            if type(result) is int:
+            if isinstance(result, int):
                 read.fail(error_for(Code(result)))
             elif not read.future.done():
                 read.future.set_result(result)

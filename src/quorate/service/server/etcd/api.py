@@ -1,37 +1,151 @@
-"""Answers the calls of etcd's API."""
+"""etcd's v3 API: a second adapter in front of the handler, on any replica.
+
+Each call becomes native requests in a session of its caller's principal, which go to the leader's
+handler. So users and rights apply, a write counts once although it is sent again to a new leader,
+and a watch goes on where it was.
+"""
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Awaitable, Callable
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from quorate.service.api import messages
+from quorate.service.api.errors import ServiceError
 from quorate.service.etcd.grpc import GrpcError, Status
 from quorate.service.etcd.schema import Method
+from quorate.service.replication.backend import Backend
+from quorate.service.server.etcd import kv, lease, lock
+from quorate.service.server.etcd.auth import Logins
 from quorate.service.server.etcd.calls import Caller, Stream
+from quorate.service.server.etcd.cluster import VERSION, Cluster
+from quorate.service.server.etcd.refusals import Refusal, translate
+from quorate.service.server.etcd.route import LeaderRoute
+from quorate.service.server.etcd.sessions import Session, Sessions
+from quorate.service.server.etcd.watch import WatchStream
 from quorate.service.server.handler import Handler
 
 if TYPE_CHECKING:
     from quorate.service.server.tls import ReplicaTls
 
+LEADER_CHECK_S = 1.0
+LEADERLESS_CHECKS = 3
+"""A stream that requires a leader ends after so many checks in a row have found none."""
+
+_STREAMS: dict[Method, type[WatchStream | lease.KeepAliveStream]] = {
+    Method.WATCH: WatchStream,
+    Method.LEASE_KEEP_ALIVE: lease.KeepAliveStream,
+}
+
 
 class EtcdApi:
-    """An `Api` that implements no method yet."""
+    """Answers the calls of etcd's clients on one replica; see `calls.Api`.
 
-    version = "3.6.0"
+    Args:
+        handler: The replica's handler.
+        backend: Its backend, which says who leads and who the members are.
+        tls: Its certificate, for connections to the leader.
+    """
 
-    def __init__(self, handler: Handler, backend: Any, tls: ReplicaTls | None) -> None:
+    version = VERSION
+
+    def __init__(self, handler: Handler, backend: Backend, tls: ReplicaTls | None) -> None:
         self._backend = backend
+        self._sessions = Sessions(partial(LeaderRoute, handler=handler, backend=backend, tls=tls))
+        self._logins = Logins(handler, backend, self._sessions)
+        self._cluster = Cluster(backend)
+        self._calls: dict[Method, Callable[[Session, Any], Awaitable[Any]]] = {
+            Method.RANGE: kv.read_range,
+            Method.PUT: kv.put,
+            Method.DELETE_RANGE: kv.delete_range,
+            Method.TXN: kv.txn,
+            Method.COMPACT: kv.compact,
+            Method.LEASE_GRANT: lease.grant,
+            Method.LEASE_REVOKE: lease.revoke,
+            Method.LEASE_TIME_TO_LIVE: lease.time_to_live,
+            Method.LEASE_LEASES: lease.list_leases,
+            Method.LOCK: lock.lock,
+            Method.UNLOCK: lock.unlock,
+            Method.MEMBER_LIST: self._cluster.members,
+            Method.STATUS: self._cluster.status,
+            Method.ALARM: self._cluster.alarms,
+        }
 
     async def call(self, method: Method, request: Any, caller: Caller) -> Any:
-        """Refuse the call."""
-        raise GrpcError(Status.UNIMPLEMENTED, f"Quorate does not implement {method.path}")
+        """Return the response to a request, or raise `GrpcError`."""
+        self._check_leader(caller)
+        try:
+            response = await self._answer(method, request, caller)
+        except ServiceError as error:
+            raise translate(error) from None
+        self._cluster.sign(response.header)
+        return response
+
+    async def _answer(self, method: Method, request: Any, caller: Caller) -> Any:
+        if method is Method.AUTHENTICATE:
+            return await self._logins.authenticate(request)
+        if (answer := self._calls.get(method)) is None:
+            raise GrpcError(Status.UNIMPLEMENTED, f"quorate: {method.path} is not implemented")
+        with self._sessions.of(await self._logins.principal_of(caller)) as session:
+            await self._leave_revision_zero(session)
+            return await answer(session, request)
 
     async def stream(self, method: Method, stream: Stream, caller: Caller) -> None:
-        """Refuse the stream."""
-        await self.call(method, None, caller)
+        """Serve a stream until it ends, or raise `GrpcError`."""
+        self._check_leader(caller)
+        signed = _SignedStream(stream, self._cluster)
+        with self._sessions.of(await self._logins.principal_of(caller)) as session:
+            try:
+                async with asyncio.TaskGroup() as tasks:
+                    guard = tasks.create_task(self._watch_leader(caller))
+                    await self._leave_revision_zero(session)
+                    await _STREAMS[method](session, signed).run()
+                    guard.cancel()
+            except ExceptionGroup as errors:
+                error = _first_of(errors)
+                raise (translate(error) if isinstance(error, ServiceError) else error) from None
 
     async def is_healthy(self) -> bool:
-        """Return whether this replica knows a leader."""
-        return bool(self._backend.status().leader)
+        """Return whether this replica has a vote, knows a leader, and is not catching up."""
+        return self._backend.unready_reason() is None
 
     async def stop(self) -> None:
-        """Do nothing."""
+        """Close all sessions."""
+        await self._sessions.stop()
+
+    async def _leave_revision_zero(self, session: Session) -> None:
+        if self._backend.machine.revision == 0:
+            await session.write(messages.LeaveRevisionZero())
+
+    def _check_leader(self, caller: Caller) -> None:
+        if caller.requires_leader and not self._cluster.has_leader:
+            raise Refusal.NO_LEADER.error()
+
+    async def _watch_leader(self, caller: Caller) -> None:
+        misses = 0
+        while caller.requires_leader:
+            await asyncio.sleep(LEADER_CHECK_S)
+            misses = 0 if self._cluster.has_leader else misses + 1
+            if misses == LEADERLESS_CHECKS:
+                raise Refusal.NO_LEADER.error()
+
+
+class _SignedStream:
+    """A stream that completes the header of each response."""
+
+    def __init__(self, stream: Stream, cluster: Cluster) -> None:
+        self._stream = stream
+        self._cluster = cluster
+
+    async def receive(self) -> Any | None:
+        return await self._stream.receive()
+
+    async def send(self, response: Any) -> None:
+        self._cluster.sign(response.header)
+        await self._stream.send(response)
+
+
+def _first_of(error: BaseException) -> BaseException:
+    return _first_of(error.exceptions[0]) if isinstance(error, BaseExceptionGroup) else error

@@ -1,0 +1,96 @@
+"""The cluster as etcd's clients see it: members, their status, and the header of each response."""
+
+from __future__ import annotations
+
+import hashlib
+
+from quorate.service.api.messages import MemberRole
+from quorate.service.etcd import schema
+from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.replication.backend import Backend
+from quorate.service.server.etcd.refusals import Refusal
+from quorate.service.server.etcd.sessions import Session
+
+VERSION = "3.6.0"
+"""The version of etcd whose API is served. Clients choose features by it."""
+
+
+def number_of(name: str) -> int:
+    """The id of a cluster or a member; 0 for no name."""
+    return int.from_bytes(hashlib.sha256(name.encode()).digest()[:8], "big") if name else 0
+
+
+class Cluster:
+    """Answers from what this replica knows, also while there is no leader."""
+
+    def __init__(self, backend: Backend) -> None:
+        self._backend = backend
+        self._cluster_id = number_of(backend.config.cluster)
+        self._member_id = number_of(backend.config.node)
+        self._scheme = "http" if backend.config.tls is None else "https"
+
+    @property
+    def has_leader(self) -> bool:
+        """Whether this replica knows a leader."""
+        return bool(self._backend.status().leader)
+
+    @property
+    def _revision(self) -> int:
+        # The leader's store has left revision 0 by now, but this one may lag.
+        return max(self._backend.machine.revision, 1)
+
+    def sign(self, header: schema.ResponseHeader) -> None:
+        """Fill in all of a header but its revision."""
+        header.cluster_id = self._cluster_id
+        header.member_id = self._member_id
+        header.raft_term = self._backend.status().term
+
+    async def members(self, _: Session, __: schema.MemberListRequest) -> schema.MemberListResponse:
+        """Answer MemberList."""
+        roles = self._backend.members()
+        endpoints = self._backend.endpoints()
+        members = [
+            schema.Member(
+                ID=number_of(name),
+                name=name,
+                peerURLs=[f"{self._scheme}://{peer}"],
+                clientURLs=[self._backend.config.etcd_url(endpoints[name])],
+                isLearner=roles.get(name) is not MemberRole.VOTER,
+            )
+            for name, peer in self._backend.peers().items()
+        ]
+        return schema.MemberListResponse(members=sorted(members, key=lambda member: member.ID))
+
+    async def status(self, _: Session, __: schema.StatusRequest) -> schema.StatusResponse:
+        """Answer Status."""
+        machine = self._backend.machine
+        status = self._backend.status()
+        size_bytes = max(machine.used_bytes + machine.keyspace.history.size_bytes, 1)
+        response = schema.StatusResponse(
+            version=VERSION,
+            storageVersion=VERSION,
+            dbSize=size_bytes,
+            dbSizeInUse=size_bytes,
+            dbSizeQuota=machine.quota_bytes,
+            leader=number_of(status.leader),
+            raftIndex=status.decided,
+            raftAppliedIndex=machine.slot,
+            raftTerm=status.term,
+            errors=[] if status.leader else [Refusal.NO_LEADER.text],
+            isLearner=self._backend.members().get(self._backend.config.node) is MemberRole.LEARNER,
+            downgradeInfo=schema.DowngradeInfo(),
+        )
+        response.header.revision = self._revision
+        return response
+
+    async def alarms(self, _: Session, request: schema.AlarmRequest) -> schema.AlarmResponse:
+        """Answer Alarm. The only alarm is that of a full store, which ends when there is room."""
+        if request.action != schema.AlarmAction.GET:
+            raise GrpcError(Status.UNIMPLEMENTED, "quorate: alarms can only be listed")
+        machine = self._backend.machine
+        no_space = schema.AlarmMember(memberID=self._member_id, alarm=schema.AlarmType.NOSPACE)
+        response = schema.AlarmResponse(
+            alarms=[] if machine.has_room(reserved=False) else [no_space]
+        )
+        response.header.revision = self._revision
+        return response

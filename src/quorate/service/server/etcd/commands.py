@@ -1,0 +1,201 @@
+"""Checks etcd's requests about keys, and turns them into commands and reads of the store.
+
+The checks are those of etcd, in the same order, so that a request with two faults gets the same
+error. In addition, no command that is made here can change one of the service's own keys.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from quorate.service.api import messages
+from quorate.service.api.messages import Relation, Target
+from quorate.service.api.values import prefix_end
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
+from quorate.service.server.etcd.refusals import Refusal
+
+OPERATIONS_MAX = 128
+"""The most comparisons, or operations in a branch, of a transaction; etcd's default."""
+NO_END = b"\0"
+"""The `range_end` of a range that goes on to the last key."""
+
+_RESERVED_START = messages.RESERVED_PREFIX
+_RESERVED_END = prefix_end(messages.RESERVED_PREFIX)
+_TARGETS: dict[int, tuple[Target, str]] = {
+    CompareTarget.VERSION: (Target.VERSION, "version"),
+    CompareTarget.CREATE: (Target.CREATE_REVISION, "create_revision"),
+    CompareTarget.MOD: (Target.MOD_REVISION, "mod_revision"),
+    CompareTarget.VALUE: (Target.VALUE, "value"),
+    CompareTarget.LEASE: (Target.LEASE, "lease"),
+}
+"""The field of an item that is compared, and the field of the request that has the operand."""
+_RELATIONS: dict[int, Relation] = {
+    CompareResult.EQUAL: Relation.EQUAL,
+    CompareResult.GREATER: Relation.GREATER,
+    CompareResult.LESS: Relation.LESS,
+    CompareResult.NOT_EQUAL: Relation.NOT_EQUAL,
+}
+
+
+def span(key: bytes, range_end: bytes) -> tuple[bytes, bytes]:
+    """The start and the end of a range, as the store writes them."""
+    if not range_end:
+        return key, key + b"\0"
+    return key, b"" if range_end == NO_END else range_end
+
+
+def _end(range_end: bytes) -> bytes | None:
+    return b"" if range_end == NO_END else range_end or None
+
+
+def _required(key: bytes) -> bytes:
+    if not key:
+        raise Refusal.EMPTY_KEY.error()
+    return key
+
+
+def has_filters(request: schema.RangeRequest) -> bool:
+    """Whether a read leaves out keys by their revisions."""
+    return bool(
+        request.min_mod_revision
+        or request.max_mod_revision
+        or request.min_create_revision
+        or request.max_create_revision
+    )
+
+
+def range_of(request: schema.RangeRequest) -> messages.Range:
+    """The read that finds all candidates for an answer. They are filtered and sorted later."""
+    start, end = span(_required(request.key), request.range_end)
+    order = request.sort_order
+    if not (0 <= order < len(SortOrder) and 0 <= request.sort_target < len(SortTarget)):
+        raise Refusal.INVALID_SORT.error()
+    is_by_key = request.sort_target == SortTarget.KEY
+    # Without an order, etcd sorts only the first keys, even if there is a target.
+    is_cut = (is_by_key or order == SortOrder.NONE) and not has_filters(request)
+    limit = request.limit + 1 if is_cut and request.limit > 0 else 0
+    return messages.Range(
+        start,
+        end,
+        limit=min(limit, messages.COMMAND_NUMBER_MAX),
+        revision=min(max(request.revision, 0), messages.COMMAND_NUMBER_MAX) or None,
+        reverse=is_by_key and order == SortOrder.DESCEND,
+        count_only=request.count_only,
+        counted=True,
+    )
+
+
+def put_of(request: schema.PutRequest) -> messages.Put:
+    """The command for a put."""
+    key = _required(request.key)
+    if request.ignore_value and request.value:
+        raise Refusal.VALUE_PROVIDED.error()
+    if request.ignore_lease and request.lease:
+        raise Refusal.LEASE_PROVIDED.error()
+    if key.startswith(_RESERVED_START):
+        raise Refusal.RESERVED_KEY.error()
+    return messages.Put(
+        key,
+        request.value,
+        request.lease,
+        previous=request.prev_kv,
+        keep_value=request.ignore_value,
+        keep_lease=request.ignore_lease,
+        guest=request.lease != 0,
+    )
+
+
+def deletes_of(request: schema.DeleteRangeRequest) -> list[messages.Delete]:
+    """The one or two deletes for a request. A range that encloses the service's own keys spares
+    them, and one that begins or ends among them is refused."""
+    key = _required(request.key)
+    end = _end(request.range_end)
+    previous = request.prev_kv
+    if key.startswith(_RESERVED_START) or (end and _RESERVED_START < end <= _RESERVED_END):
+        raise Refusal.RESERVED_KEY.error()
+    if end is not None and key < _RESERVED_START and (not end or end > _RESERVED_END):
+        before = messages.Delete(key, _RESERVED_START, previous)
+        return [before, messages.Delete(_RESERVED_END, end, previous)]
+    return [messages.Delete(key, end, previous)]
+
+
+def delete_of(request: schema.DeleteRangeRequest) -> messages.Delete | messages.Txn:
+    """The command for a delete: a transaction if it has two parts."""
+    deletes = deletes_of(request)
+    return deletes[0] if len(deletes) == 1 else messages.Txn([], [*deletes])
+
+
+def txn_of(request: schema.TxnRequest) -> messages.Txn:
+    """The command for a transaction."""
+    txn = _txn_of(request, OPERATIONS_MAX, 1)
+    _WriteSet(request.success)
+    _WriteSet(request.failure)
+    return txn
+
+
+def _txn_of(request: schema.TxnRequest, size_max: int, depth: int) -> messages.Txn:
+    size = max(len(request.compare), len(request.success), len(request.failure))
+    if size > size_max:
+        raise Refusal.TOO_MANY_OPERATIONS.error()
+    if depth >= messages.TRANSACTION_DEPTH_MAX:  # a delete may need the last level
+        raise Refusal.TOO_DEEP.error()
+    return messages.Txn(
+        [_compare_of(compare) for compare in request.compare],
+        [_operation_of(each, size_max - size, depth) for each in request.success],
+        [_operation_of(each, size_max - size, depth) for each in request.failure],
+    )
+
+
+def _compare_of(compare: schema.Compare) -> messages.Compare:
+    key = _required(compare.key)
+    if compare.target not in _TARGETS or compare.result not in _RELATIONS:
+        raise Refusal.INVALID_COMPARISON.error()
+    target, operand = _TARGETS[compare.target]
+    relation = _RELATIONS[compare.result]
+    return messages.Compare(
+        key, target, relation, getattr(compare, operand), _end(compare.range_end)
+    )
+
+
+def _operation_of(operation: schema.RequestOp, size_max: int, depth: int) -> messages.Operation:
+    match operation.WhichOneof("request"):
+        case "request_range":
+            return range_of(operation.request_range)
+        case "request_put":
+            return put_of(operation.request_put)
+        case "request_delete_range":
+            return delete_of(operation.request_delete_range)
+        case "request_txn":
+            return _txn_of(operation.request_txn, size_max, depth + 1)
+    raise Refusal.KEY_NOT_FOUND.error()
+
+
+class _WriteSet:
+    """The keys that a branch may put and delete. Raises GrpcError if it may put a key twice, or put
+    one that it deletes.
+
+    It overlooks what etcd overlooks: a delete without an end, and one in a later nested
+    transaction than the put.
+    """
+
+    def __init__(self, branch: list[schema.RequestOp]) -> None:
+        self.puts: set[bytes] = set()
+        self.deletes: list[tuple[bytes, bytes]] = []
+        for operation in branch:
+            if operation.HasField("request_delete_range"):
+                delete = operation.request_delete_range
+                self.deletes.append((delete.key, delete.range_end or delete.key + b"\0"))
+        for operation in branch:
+            if operation.HasField("request_txn"):
+                success = _WriteSet(operation.request_txn.success)
+                failure = _WriteSet(operation.request_txn.failure)
+                self._add_puts(success.puts | failure.puts)
+                self.deletes += success.deletes + failure.deletes
+        self._add_puts(each.request_put.key for each in branch if each.HasField("request_put"))
+
+    def _add_puts(self, keys: Iterable[bytes]) -> None:
+        for key in keys:
+            if key in self.puts or any(start <= key < end for start, end in self.deletes):
+                raise Refusal.DUPLICATE_KEY.error()
+            self.puts.add(key)

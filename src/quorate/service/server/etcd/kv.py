@@ -1,0 +1,209 @@
+"""etcd's KV service: reads, puts, deletes, transactions and compaction."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Compacted, ServiceError
+from quorate.service.api.items import Item
+from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.etcd import schema
+from quorate.service.server.etcd import commands, ranges
+from quorate.service.server.etcd.refusals import Refusal
+from quorate.service.server.etcd.sessions import Session
+
+READ_ATTEMPTS = 3
+"""How often a read of the present begins, if its revision is compacted before its last page."""
+
+
+async def read_range(session: Session, request: schema.RangeRequest) -> schema.RangeResponse:
+    """Answer Range. A serializable read is linearizable, too."""
+    query = commands.range_of(request)
+    if query.revision is not None:
+        response = await _read(session, request, query)
+        response.header.revision = (await session.info()).revision
+        return response
+    for _ in range(READ_ATTEMPTS - 1):
+        with contextlib.suppress(Compacted):
+            return await _read(session, request, query)
+    return await _read(session, request, query)
+
+
+async def _read(
+    session: Session, request: schema.RangeRequest, query: messages.Range
+) -> schema.RangeResponse:
+    page = await session.page(query)
+    response = schema.RangeResponse()
+    response.header.revision = page.revision
+    await ranges.RangeReader(session).answer(request, query, page, response)
+    return response
+
+
+async def put(session: Session, request: schema.PutRequest) -> schema.PutResponse:
+    """Answer Put."""
+    result = await session.write(commands.put_of(request))
+    response = schema.PutResponse()
+    response.header.revision = result.revision
+    if request.prev_kv:
+        with _already_applied():
+            await _Outcome(session, result, 1).tell_put(request, result, response)
+    return response
+
+
+async def delete_range(
+    session: Session, request: schema.DeleteRangeRequest
+) -> schema.DeleteRangeResponse:
+    """Answer DeleteRange."""
+    command = commands.delete_of(request)
+    result = await session.write(command)
+    response = schema.DeleteRangeResponse()
+    with _already_applied():
+        outcome = _Outcome(session, result, _count_writes(command, result))
+        await outcome.tell_delete(command, result, response)
+    return response
+
+
+async def txn(session: Session, request: schema.TxnRequest) -> schema.TxnResponse:
+    """Answer Txn."""
+    command = commands.txn_of(request)
+    result = await session.write(command)
+    response = schema.TxnResponse()
+    with _already_applied():
+        outcome = _Outcome(session, result, _count_writes(command, result))
+        await outcome.tell_txn(request, command, result, response)
+    response.header.revision = result.revision
+    return response
+
+
+async def compact(session: Session, request: schema.CompactionRequest) -> schema.CompactionResponse:
+    """Answer Compact."""
+    if request.revision < 0:
+        raise Refusal.COMPACTED.error()
+    revision = min(request.revision, messages.COMMAND_NUMBER_MAX)
+    result = await session.write(messages.Compact(revision, keep_changes=True))
+    if not result.succeeded:
+        raise Refusal.COMPACTED.error()
+    response = schema.CompactionResponse()
+    response.header.revision = result.revision
+    return response
+
+
+@contextlib.contextmanager
+def _already_applied() -> Iterator[None]:
+    """Keep the error of a later read from suggesting that the command had no effect."""
+    try:
+        yield
+    except ServiceError as error:
+        raise Refusal.INCOMPLETE.error() from error
+
+
+def _steps(
+    command: messages.Txn, result: WriteResult
+) -> list[tuple[messages.Operation, WriteResult | RangeResult]]:
+    """The operations of the branch that was taken, with their results."""
+    branch = command.success if result.succeeded else command.failure
+    if len(branch) != len(result.results):  # it was sent again, and the store had dropped them
+        raise Refusal.INCOMPLETE.error()
+    return list(zip(branch, result.results, strict=True))
+
+
+def _count_writes(operation: messages.Operation, result: WriteResult | RangeResult) -> int:
+    """How many puts and deletes have changed something."""
+    if isinstance(result, RangeResult):
+        return 0
+    if isinstance(operation, messages.Txn):
+        return sum(_count_writes(*step) for step in _steps(operation, result))
+    return int(result.succeeded)
+
+
+class _Outcome:
+    """Turns the result of a command into a response, one operation after the other.
+
+    A result holds about 1 MiB of items. The others are read afterwards, at the revision before the
+    command or after it. This fails only for a range that was read between two writes.
+    """
+
+    def __init__(self, session: Session, result: WriteResult, writes: int) -> None:
+        self._reader = ranges.RangeReader(session)
+        self._before = result.revision - 1 if writes else result.revision
+        self._revision = self._before  # after the operations so far
+        self._writes_left = writes
+
+    async def tell_txn(
+        self,
+        request: schema.TxnRequest,
+        command: messages.Txn,
+        result: WriteResult,
+        response: schema.TxnResponse,
+    ) -> None:
+        response.header.SetInParent()  # that of a nested transaction stays empty
+        response.succeeded = result.succeeded
+        branch = request.success if result.succeeded else request.failure
+        for asked, (operation, found) in zip(branch, _steps(command, result), strict=True):
+            told = response.responses.add()  # type: ignore[attr-defined]
+            if isinstance(found, RangeResult):
+                assert isinstance(operation, messages.Range)
+                await self._tell_range(asked.request_range, operation, found, told.response_range)
+            elif isinstance(operation, messages.Put):
+                await self.tell_put(asked.request_put, found, told.response_put)
+            elif asked.HasField("request_delete_range"):
+                await self.tell_delete(operation, found, told.response_delete_range)
+            else:
+                assert isinstance(operation, messages.Txn)
+                await self.tell_txn(asked.request_txn, operation, found, told.response_txn)
+
+    async def tell_put(
+        self, request: schema.PutRequest, result: WriteResult, response: schema.PutResponse
+    ) -> None:
+        self._note_write(result)
+        response.header.revision = result.revision
+        previous = list(result.previous)
+        if request.prev_kv and result.truncated and not previous:
+            previous = await self._read_before(request.key, None)
+        for item in previous:
+            ranges.fill(response.prev_kv, item)
+
+    async def tell_delete(
+        self,
+        command: messages.Operation,
+        result: WriteResult | RangeResult,
+        response: schema.DeleteRangeResponse,
+    ) -> None:
+        assert isinstance(result, WriteResult)
+        if isinstance(command, messages.Txn):  # it spares the service's own keys
+            for part, found in _steps(command, result):
+                await self.tell_delete(part, found, response)
+            return
+        assert isinstance(command, messages.Delete)
+        self._note_write(result)
+        response.header.revision = result.revision
+        response.deleted += result.deleted
+        previous = list(result.previous)
+        if command.previous and len(previous) < result.deleted:
+            previous = await self._read_before(command.key, command.end)
+            if len(previous) != result.deleted:  # an earlier operation has changed the range
+                raise Refusal.INCOMPLETE.error()
+        await ranges.extend(response.prev_kvs, previous)
+
+    async def _tell_range(
+        self,
+        request: schema.RangeRequest,
+        query: messages.Range,
+        page: RangeResult,
+        response: schema.RangeResponse,
+    ) -> None:
+        is_between_writes = page.revision > self._before and self._writes_left > 0
+        if is_between_writes and not ranges.is_complete(query, page):
+            raise Refusal.INCOMPLETE.error()
+        response.header.revision = self._revision
+        await self._reader.answer(request, query, page, response)
+
+    def _note_write(self, result: WriteResult) -> None:
+        self._revision = result.revision
+        self._writes_left -= result.succeeded
+
+    async def _read_before(self, key: bytes, end: bytes | None) -> list[Item]:
+        end = key + b"\0" if end is None else end
+        return await self._reader.read(messages.Range(key, end, revision=self._before))

@@ -1,0 +1,105 @@
+"""etcd's Lease service. Its leases are the store's, and outlive their keys."""
+
+from __future__ import annotations
+
+import asyncio
+
+from quorate.service.api import messages
+from quorate.service.api.results import WriteResult
+from quorate.service.etcd import schema
+from quorate.service.server.etcd.calls import Stream
+from quorate.service.server.etcd.refusals import Refusal
+from quorate.service.server.etcd.sessions import Session
+
+TTL_MIN_S = 2
+"""A shorter lease is given this long, as in etcd."""
+RENEWALS_MAX = 256
+"""How many renewals of one stream may wait for their results."""
+
+
+async def grant(session: Session, request: schema.LeaseGrantRequest) -> schema.LeaseGrantResponse:
+    """Answer LeaseGrant."""
+    ttl_s = max(request.TTL, TTL_MIN_S)
+    if 1000 * ttl_s > messages.LEASE_MS_MAX:
+        raise Refusal.TTL_TOO_LARGE.error()
+    result = await session.write(messages.Grant(1000 * ttl_s, id=request.ID))
+    response = schema.LeaseGrantResponse(ID=result.lease, TTL=ttl_s)
+    response.header.revision = result.revision
+    return response
+
+
+async def revoke(
+    session: Session, request: schema.LeaseRevokeRequest
+) -> schema.LeaseRevokeResponse:
+    """Answer LeaseRevoke."""
+    result = await session.write(messages.Revoke(request.ID, guest=True))
+    if not result.succeeded:
+        raise Refusal.LEASE_NOT_FOUND.error()
+    response = schema.LeaseRevokeResponse()
+    response.header.revision = result.revision
+    return response
+
+
+async def time_to_live(
+    session: Session, request: schema.LeaseTimeToLiveRequest
+) -> schema.LeaseTimeToLiveResponse:
+    """Answer LeaseTimeToLive."""
+    result = await session.write(messages.TimeToLive(request.ID, request.keys))
+    response = schema.LeaseTimeToLiveResponse(
+        ID=request.ID,
+        # Clients expect less than was granted, even within the same millisecond.
+        TTL=max(result.ttl_ms - 1, 0) // 1000 if result.succeeded else -1,
+        grantedTTL=result.granted_ms // 1000,
+        keys=[item.key for item in result.previous],
+    )
+    if result.truncated:
+        raise Refusal.INCOMPLETE.error()
+    response.header.revision = result.revision
+    return response
+
+
+async def list_leases(session: Session, _: schema.LeaseLeasesRequest) -> schema.LeaseLeasesResponse:
+    """Answer LeaseLeases."""
+    ids = await session.read(messages.ListLeases())
+    response = schema.LeaseLeasesResponse(leases=[schema.LeaseStatus(ID=id) for id in ids])
+    response.header.revision = (await session.info()).revision
+    return response
+
+
+class KeepAliveStream:
+    """Renews leases, and answers in order. A client renews all its leases on one stream, so a
+    renewal does not wait for the result of the one before."""
+
+    def __init__(self, session: Session, stream: Stream) -> None:
+        self._session = session
+        self._stream = stream
+        self._renewals = asyncio.Queue[tuple[int, asyncio.Future[WriteResult]] | None]()
+        self._room = asyncio.Semaphore(RENEWALS_MAX)
+
+    async def run(self) -> None:
+        """Serve the stream until the client has ended its side, and all is answered."""
+        try:
+            async with asyncio.TaskGroup() as tasks:
+                tasks.create_task(self._renew())
+                tasks.create_task(self._answer())
+        finally:
+            while not self._renewals.empty():
+                renewal = self._renewals.get_nowait()
+                if renewal is not None and not renewal[1].cancel():
+                    renewal[1].exception()  # otherwise asyncio logs it
+
+    async def _renew(self) -> None:
+        while (request := await self._stream.receive()) is not None:
+            await self._room.acquire()
+            result = self._session.write(messages.KeepAlive(request.ID, guest=True))
+            self._renewals.put_nowait((request.ID, result))
+        self._renewals.put_nowait(None)
+
+    async def _answer(self) -> None:
+        while (renewal := await self._renewals.get()) is not None:
+            id, pending = renewal
+            result = await pending
+            response = schema.LeaseKeepAliveResponse(ID=id, TTL=result.granted_ms // 1000)
+            response.header.revision = result.revision
+            await self._stream.send(response)
+            self._room.release()

@@ -1,0 +1,120 @@
+"""The native sessions through which etcd's clients reach the store: one for each principal."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import msgspec
+
+from quorate._util.tasks import TaskSet
+from quorate.service.api import messages
+from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
+from quorate.service.client.rpc.dispatcher import Dispatcher
+from quorate.service.client.rpc.leader import Connector
+from quorate.service.server.auth import Principal
+from quorate.service.server.etcd.refusals import Refusal
+
+TIMEOUT_S = 7.0
+"""How long a request may take, as in etcd. It outlasts a change of the leader."""
+SESSIONS_MAX = 1024
+IDLE_S = 60.0
+"""A session that is not used is closed after this time at the earliest, and twice it at the
+latest."""
+
+
+class Session:
+    """Sends the requests of one principal to the leader, and repeats them until they are answered.
+
+    Attributes:
+        dispatcher: Carries the requests and watches.
+        calls: How many calls and streams use the session now.
+        was_used: Whether any has since the last search for idle sessions.
+    """
+
+    def __init__(self, connector: Connector) -> None:
+        self.dispatcher = Dispatcher(connector)
+        self.calls = 0
+        self.was_used = True
+
+    def write(self, command: messages.Command) -> asyncio.Future[WriteResult]:
+        """Apply a command, at most once. Raises InvalidArgument if it exceeds a limit."""
+        messages.validate(command)  # otherwise it would hold up the others in its batch
+        return self.dispatcher.write(command, TIMEOUT_S)
+
+    def read(self, request: messages.Read) -> asyncio.Future[Any]:
+        """Read linearizably. The result may be a struct, or its fields."""
+        if type(request) is messages.Range:
+            messages.validate(request)
+        return self.dispatcher.read(request, TIMEOUT_S)
+
+    async def page(self, query: messages.Range) -> RangeResult:
+        """Read a page of a range."""
+        return msgspec.convert(await self.read(query), RangeResult)
+
+    async def info(self) -> StoreInfo:
+        """Read the state of the store. All earlier changes have reached the watches by then."""
+        return msgspec.convert(await self.read(messages.Info()), StoreInfo)
+
+
+class Sessions:
+    """Opens sessions when they are needed, and closes those that are idle."""
+
+    def __init__(self, route: Callable[[Principal], Connector]) -> None:
+        self._route = route
+        self._sessions: dict[Principal, Session] = {}
+        self._closing = TaskSet()
+        self._sweep: asyncio.TimerHandle | None = None
+
+    def __len__(self) -> int:
+        return len(self._sessions)
+
+    @contextlib.contextmanager
+    def of(self, principal: Principal) -> Iterator[Session]:
+        """The session of a principal. Raises GrpcError if there are too many in use."""
+        session = self._sessions.get(principal) or self._open(principal)
+        session.calls += 1
+        try:
+            yield session
+        finally:
+            session.calls -= 1
+            session.was_used = True
+
+    async def stop(self) -> None:
+        """Close all sessions."""
+        if self._sweep is not None:
+            self._sweep.cancel()
+        while self._sessions:
+            _, session = self._sessions.popitem()
+            await session.dispatcher.close()
+        await self._closing.cancel()
+
+    def _open(self, principal: Principal) -> Session:
+        if len(self._sessions) >= SESSIONS_MAX:
+            unused = next((key for key, it in self._sessions.items() if not it.calls), None)
+            if unused is None:
+                raise Refusal.TOO_MANY_REQUESTS.error()
+            self._close(unused)
+        session = Session(self._route(principal))
+        self._sessions[principal] = session
+        self._schedule_sweep()
+        return session
+
+    def _close(self, principal: Principal) -> None:
+        dispatcher = self._sessions.pop(principal).dispatcher
+        dispatcher.stop("the session was idle")
+        self._closing.spawn(dispatcher.keeper.wait_stopped())
+
+    def _schedule_sweep(self) -> None:
+        if self._sessions and self._sweep is None:
+            self._sweep = asyncio.get_running_loop().call_later(IDLE_S, self._close_idle)
+
+    def _close_idle(self) -> None:
+        self._sweep = None
+        for principal, session in list(self._sessions.items()):
+            if not (session.calls or session.was_used):
+                self._close(principal)
+            session.was_used = False
+        self._schedule_sweep()

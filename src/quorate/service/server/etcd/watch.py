@@ -1,0 +1,325 @@
+"""etcd's Watch service. Each watch of a stream is a native watch, which outlasts the leader."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import deque
+from collections.abc import Iterator
+from itertools import count
+
+from quorate.service.api import messages
+from quorate.service.api.errors import ACCESS_ERRORS, Compacted, InvalidArgument, ServiceError
+from quorate.service.api.items import Change, Event
+from quorate.service.api.results import StoreInfo
+from quorate.service.client.rpc.watch import Watch, WatchSpec
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import EventType, FilterType
+from quorate.service.server.etcd.calls import Stream
+from quorate.service.server.etcd.commands import span
+from quorate.service.server.etcd.ranges import fill
+from quorate.service.server.etcd.refusals import Refusal, translate
+from quorate.service.server.etcd.sessions import Session
+
+NO_WATCH = -1
+"""The `watch_id` of a response that is about all watches, or about one that was not created."""
+WATCHES_MAX = 10_000
+"""The most watches of one stream."""
+UNSENT_BYTES_MAX = 2 << 20
+"""With more than this waiting for the client of a stream, its watches are suspended."""
+RESUME_PAUSE_S = 0.005
+RESPONSE_BYTES = 1 << 20
+"""The size at which a response takes no further revision, and a fragment no further event."""
+MESSAGE_BYTES = 200
+"""About the memory that a response or an event takes without keys and values."""
+PROGRESS_NOTIFY_S = 60.0
+PROGRESS_ATTEMPTS = 5
+PROGRESS_RETRY_S = 0.02
+"""As in etcd, a request for progress gets no answer if a watch lags. It is tried a few times."""
+
+
+class _Outbox:
+    """The responses that wait for the client, in order."""
+
+    def __init__(self, stream: Stream) -> None:
+        self._stream = stream
+        self._responses = asyncio.Queue[tuple[schema.WatchResponse, int]]()
+        self._size_bytes = 0
+        self._waiters: deque[asyncio.Future[None]] = deque()
+
+    @property
+    def is_full(self) -> bool:
+        return self._size_bytes > UNSENT_BYTES_MAX
+
+    def add(self, response: schema.WatchResponse, size_bytes: int = 0) -> None:
+        self._responses.put_nowait((response, MESSAGE_BYTES + size_bytes))
+        self._size_bytes += MESSAGE_BYTES + size_bytes
+
+    async def wait_for_room(self) -> None:
+        """Wait in line. Callers go on one by one, with each response that is sent or after a pause,
+        so that thousands of watches do not fetch their backlogs only to drop them again."""
+        if self.is_full:
+            self._waiters.append(asyncio.get_running_loop().create_future())
+            await self._waiters[-1]
+
+    async def send_forever(self) -> None:
+        while True:
+            while self._waiters and self._responses.empty():
+                self._admit()
+                await asyncio.sleep(RESUME_PAUSE_S)
+            response, size_bytes = await self._responses.get()
+            await self._stream.send(response)
+            self._size_bytes -= size_bytes
+            if self._waiters and not self.is_full:
+                self._admit()
+
+    def _admit(self) -> None:
+        while self._waiters:
+            waiter = self._waiters.popleft()
+            if not waiter.cancelled():
+                return waiter.set_result(None)
+
+
+class _Watcher:
+    """One watch of a stream.
+
+    If the client does not read, the native watch is ended, and later begins again where it was. The
+    store's history holds the changes meanwhile.
+
+    Attributes:
+        position: All changes up to this revision have gone to the outbox.
+        is_quiet: Whether there was no event since the last notification of progress.
+        has_ended: Whether the client was told that the watch is cancelled.
+    """
+
+    def __init__(
+        self,
+        id: int,
+        request: schema.WatchCreateRequest,
+        store: StoreInfo,
+        session: Session,
+        outbox: _Outbox,
+    ) -> None:
+        self.id = id
+        self.request = request
+        self.position = store.revision
+        if request.start_revision:
+            self.position = min(request.start_revision - 1, store.revision)
+        self.is_quiet = True
+        self.has_ended = False
+        self._store = store  # when the watch was created
+        self._session = session
+        self._outbox = outbox
+        self._native: Watch | None = None
+
+    def is_at(self, revision: int) -> bool:
+        """Whether the client may be told that the watch has reached a revision, which a read has
+        just returned."""
+        native = self._native
+        if native is None or native.is_catching_up:
+            return False
+        if native.changes and native.changes[0].revision <= revision:
+            return False
+        return max(self.position, self.request.start_revision) <= revision
+
+    async def run(self) -> None:
+        """Pass on changes until that is no longer possible."""
+        if 0 < self.request.start_revision < self._store.compacted:
+            return self._end(compact_revision=self._store.compacted)
+        try:
+            while True:
+                await self._follow()
+                await self._outbox.wait_for_room()
+        except Compacted:
+            compacted = (await self._session.info()).compacted
+            self._end(compact_revision=max(compacted, self.position + 2))
+        except ACCESS_ERRORS as error:
+            self._end(cancel_reason=_reason(error))
+
+    def _end(self, *, compact_revision: int = 0, cancel_reason: str = "") -> None:
+        self.has_ended = True
+        self._outbox.add(
+            schema.WatchResponse(
+                watch_id=self.id,
+                canceled=True,
+                compact_revision=compact_revision,
+                cancel_reason=cancel_reason,
+            )
+        )
+
+    async def _follow(self) -> None:
+        """Pass on changes until the outbox is full."""
+        request = self.request
+        start, end = span(request.key or b"\0", request.range_end)
+        store_id = self._store.store_id
+        spec = WatchSpec(start, end, self.position, store_id, request.prev_kv, resync=False)
+        native = self._session.dispatcher.begin_watch(spec)
+        self._native = native
+        try:
+            while True:
+                changes = [await native.next()]
+                if self._outbox.is_full:
+                    self.position = changes[0].revision - 1
+                    return
+                size_bytes = _size_bytes(changes[0])
+                while native.changes and size_bytes < RESPONSE_BYTES // 2:
+                    changes.append(await native.next())
+                    size_bytes += _size_bytes(changes[-1])
+                self._pass_on(changes)
+        finally:
+            self._native = None
+            self._session.dispatcher.end_watch(native)
+
+    def _pass_on(self, changes: list[Change]) -> None:
+        self.position = changes[-1].revision
+        response = self._new_response()
+        size_bytes = 0
+        for revision, event in self._wanted(changes):
+            event_bytes = _event_bytes(event)
+            if self.request.fragment and size_bytes and size_bytes + event_bytes > RESPONSE_BYTES:
+                response.fragment = True
+                self._outbox.add(response, size_bytes)
+                response = self._new_response()
+                size_bytes = 0
+            self._fill(response.events.add(), event, revision)  # type: ignore[attr-defined]
+            size_bytes += event_bytes
+        if size_bytes:
+            self.is_quiet = False
+            self._outbox.add(response, size_bytes)
+
+    def _new_response(self) -> schema.WatchResponse:
+        response = schema.WatchResponse(watch_id=self.id)
+        response.header.revision = max(self.position, self._store.revision)
+        return response
+
+    def _wanted(self, changes: list[Change]) -> Iterator[tuple[int, Event]]:
+        filters = self.request.filters
+        for change in changes:
+            if change.revision >= self.request.start_revision:
+                for event in change.events:
+                    hidden_by = FilterType.NODELETE if event.item is None else FilterType.NOPUT
+                    if hidden_by not in filters:
+                        yield change.revision, event
+
+    def _fill(self, told: schema.Event, event: Event, revision: int) -> None:
+        if event.item is None:
+            told.type = EventType.DELETE
+            told.kv.key = event.key
+            told.kv.mod_revision = revision
+        else:
+            fill(told.kv, event.item)
+        # etcd no longer has what the compacted revision replaced, and Kubernetes relies on that.
+        if event.previous is not None and revision > self._store.compacted:
+            fill(told.prev_kv, event.previous)
+
+
+class WatchStream:
+    """The watches of one stream. Requests are handled in order."""
+
+    def __init__(self, session: Session, stream: Stream) -> None:
+        self._session = session
+        self._stream = stream
+        self._outbox = _Outbox(stream)
+        self._watchers: dict[int, tuple[_Watcher, asyncio.Task[None]]] = {}
+        self._ids = count()
+        self._tasks = asyncio.TaskGroup()
+
+    async def run(self) -> None:
+        """Serve the stream until it is cancelled. Watches go on after the client's last request."""
+        async with self._tasks:
+            self._tasks.create_task(self._outbox.send_forever())
+            self._tasks.create_task(self._notify_progress())
+            while (request := await self._stream.receive()) is not None:
+                match request.WhichOneof("request_union"):
+                    case "create_request":
+                        await self._create(request.create_request)
+                    case "cancel_request":
+                        await self._cancel(request.cancel_request.watch_id)
+                    case "progress_request":
+                        await self._report_progress()
+                await self._outbox.wait_for_room()
+
+    def _respond(self, revision: int, response: schema.WatchResponse) -> None:
+        response.header.revision = revision
+        self._outbox.add(response)
+
+    async def _create(self, request: schema.WatchCreateRequest) -> None:
+        start, end = span(request.key or b"\0", request.range_end)
+        objection = await self._objection(request, start, end)
+        store = await self._session.info()
+        if objection:
+            refusal = schema.WatchResponse(
+                watch_id=NO_WATCH, created=True, canceled=True, cancel_reason=objection
+            )
+            return self._respond(store.revision, refusal)
+        id = request.watch_id or next(id for id in self._ids if id not in self._watchers)
+        self._respond(store.revision, schema.WatchResponse(watch_id=id, created=True))
+        watcher = _Watcher(id, request, store, self._session, self._outbox)
+        self._watchers[id] = watcher, self._tasks.create_task(watcher.run())
+
+    async def _objection(self, request: schema.WatchCreateRequest, start: bytes, end: bytes) -> str:
+        """Why a watch cannot be created; "" if it can."""
+        if request.start_revision < 0:
+            return Refusal.COMPACTED.text
+        try:  # this needs the same right as the watch, whose refusal would come too late
+            await self._session.read(messages.Range(start, end, count_only=True))
+        except (*ACCESS_ERRORS, InvalidArgument) as error:
+            return _reason(error)
+        if end and end <= start:
+            return "mvcc: watcher range is empty"
+        if request.watch_id and request.watch_id in self._watchers:
+            return "mvcc: duplicate watch ID provided on the WatchStream"
+        if len(self._watchers) >= WATCHES_MAX:
+            return f"quorate: a stream has at most {WATCHES_MAX:,} watches"
+        return ""
+
+    async def _cancel(self, id: int) -> None:
+        if id in self._watchers:
+            # Read first, so that the changes that were made before the request are still sent.
+            revision = (await self._session.info()).revision
+            _, task = self._watchers.pop(id)
+            task.cancel()
+            self._respond(revision, schema.WatchResponse(watch_id=id, canceled=True))
+
+    def _live(self) -> list[_Watcher]:
+        return [watcher for watcher, _ in self._watchers.values() if not watcher.has_ended]
+
+    async def _report_progress(self) -> None:
+        for _ in range(PROGRESS_ATTEMPTS):
+            revision = (await self._session.info()).revision
+            watchers = self._live()
+            if not watchers or any(it.request.start_revision > revision for it in watchers):
+                return
+            if all(watcher.is_at(revision) for watcher in watchers):
+                return self._respond(revision, schema.WatchResponse(watch_id=NO_WATCH))
+            await asyncio.sleep(PROGRESS_RETRY_S)
+
+    async def _notify_progress(self) -> None:
+        while True:
+            await asyncio.sleep(PROGRESS_NOTIFY_S)
+            await self._outbox.wait_for_room()
+            if not any(watcher.request.progress_notify for watcher in self._live()):
+                continue
+            try:
+                revision = (await self._session.info()).revision
+            except ServiceError:  # the watches wait for a new leader
+                continue
+            for watcher in self._live():
+                if watcher.request.progress_notify and watcher.is_quiet and watcher.is_at(revision):
+                    self._respond(revision, schema.WatchResponse(watch_id=watcher.id))
+                watcher.is_quiet = True
+
+
+def _reason(error: ServiceError) -> str:
+    """An error as Go prints it. etcd's client looks for these texts in `cancel_reason`."""
+    refusal = translate(error)
+    code = refusal.status.name.title().replace("_", "")
+    return f"rpc error: code = {code} desc = {refusal.message}"
+
+
+def _event_bytes(event: Event) -> int:
+    items = (item for item in (event.item, event.previous) if item is not None)
+    return MESSAGE_BYTES + len(event.key) + sum(len(item.value) for item in items)
+
+
+def _size_bytes(change: Change) -> int:
+    return sum(map(_event_bytes, change.events))
