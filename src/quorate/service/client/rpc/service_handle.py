@@ -92,7 +92,7 @@ class ServiceHandle:
         if credentials.operator or (cluster is not None and cluster.protocol == "pbft"):
             from quorate.service.client.rpc.pbft import link  # slow to import: it runs the protocol
 
-            self._liars_max = (len(self._endpoints) - 1) // 3
+            self._liars_max = max((len(self._endpoints) - 1) // 3, 1)  # some may not be named
             link.check_usable(cluster)
             self.new_connector = partial(link.PbftConnector, cluster, self._endpoints, self._pin)
         else:
