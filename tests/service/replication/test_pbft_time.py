@@ -24,10 +24,10 @@ from quorate.service.config import Clocks
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.ticker import Ticker
 from quorate.service.store import sessions
-from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, run_seed
 from service.cluster import replicas
 from service.liars.time import LIARS
+from service.replication.test_pbft import backend_in
 from service.simulated_pbft import NAMES, SimulatedCluster
 
 T = TypeVar("T")
@@ -137,9 +137,9 @@ def test_the_store_id_is_agreed_and_has_the_true_time(liar: str) -> None:
     simulated(work, liar)
 
 
-def test_an_old_request_is_not_executed_again_after_its_session_was_dropped() -> None:
+def test_an_old_request_is_not_executed_again_after_its_session_was_dropped(tmp_path: Path) -> None:
     def revision() -> int:
-        executor = Executor(StateMachine())
+        executor = backend_in(tmp_path).executor
         for session, minute in ((1, 1), (2, 20), (1, 21)):
             commands: list[Command] = [OpenSession(), Put(b"key", b"")]
             expires_ms = 60_000 * (1 if session == 1 else minute) + 30_000

@@ -41,6 +41,7 @@ def steps_to(mutant: Mutant) -> str:
     "lease",
     "quorum_register",
     "interactive_consistency",
+    "pbft",
 )
 @pytest.mark.parametrize("name", sorted({m.protocol for m in EVERY if m.found_by == "check"}))
 def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
