@@ -34,7 +34,7 @@ from quorate.properties.replication import (
 from quorate.protocols import Protocol
 from quorate.protocols.pbft.client import Client
 from quorate.protocols.pbft.messages import Commit, Prepare, PrePrepare, group_of
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.protocols.pbft.state import Operation, batch_digest
 
 __all__ = ["Client", "Replica", "group_of"]
@@ -128,7 +128,7 @@ PROTOCOL = Protocol(
         "crash and recover; fair-loss authenticated links; n ≥ 3f + 1 replicas"
     ),
     quorum="⌈(n + f + 1)/2⌉ replicas, which is 2f + 1 of 3f + 1; f + 1 equal replies for a client",
-    roles=(Replica, Client),
+    roles=(Replica, TimedReplica, Client),
     properties=PROPERTIES,
     worlds={"main": world, "small": small},
     cost=cost,
