@@ -31,6 +31,7 @@ BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PORT = re.compile(r"\b73\d\d\b")
 VARIES = (
     (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
+    (re.compile(r"(?<=operator=1:)([0-9a-f]{64}|…)"), "#"),
     (re.compile(r"/folder-\w+\?"), "/#?"),
     (re.compile(r"\(folder-\w+, .* UTC\)"), "(#)"),  # the origin of a backup
     (re.compile(r"\d+\.\d s\b"), "# s"),  # durations

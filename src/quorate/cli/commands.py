@@ -173,7 +173,10 @@ SECTIONS: dict[str, dict[str, Command]] = {
         "init": Command(
             f"{SERVICE}.init:init_command",
             "Write the files of a new, secure cluster.",
-            ["quorate init host1 host2 host3"],
+            [
+                "quorate init host1 host2 host3",
+                "quorate init host1 host2 host3 host4 --protocol pbft",
+            ],
         ),
         "cert renew": Command(
             f"{SERVICE}.certs:renew_command",
@@ -184,6 +187,16 @@ SECTIONS: dict[str, dict[str, Command]] = {
             f"{SERVICE}.certs:issue_command",
             "Issue a client certificate for a user.",
             ["quorate cert issue billing billing.pem"],
+        ),
+        "cert sign": Command(
+            f"{SERVICE}.recover:sign_command",
+            "Sign the edited settings of a Byzantine cluster.",
+            ["quorate cert sign"],
+        ),
+        "recover": Command(
+            f"{SERVICE}.recover:recover_command",
+            "Give a replica of a Byzantine cluster new keys.",
+            ["quorate recover n2", "quorate recover n2 --dir quorate-data"],
         ),
         "grow": Command(
             f"{SERVICE}.grow:grow_command",

@@ -228,6 +228,11 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
         """The address of each replica for clients."""
         return {node: replica.client for node, replica in sorted(self.replicas.items())}
 
+    @property
+    def liars_max(self) -> int:
+        """How many replicas may lie: f of 3f + 1 with PBFT, and otherwise none."""
+        return (len(self.replicas) - 1) // 3 if self.protocol == "pbft" else 0
+
     def public(self) -> Members:
         """These fields alone, even if this is the configuration of a replica."""
         return Members(**{name: getattr(self, name) for name in Members.__struct_fields__})

@@ -142,8 +142,6 @@ def _credentials(token: str, query: str) -> Credentials:
     credentials = Credentials(
         token=token, ca=tuple(pins), insecure=insecure, operator=operator, epoch=epoch, **files
     )
-    if operator and credentials.cert:
-        raise UsageError(NO_CLIENT_CERTIFICATES)
     if bool(pins) + bool(credentials.ca_file) + insecure > 1:
         raise UsageError("a connection string takes only one of ca, ca_file and insecure")
     if (credentials.cert or credentials.key) and not (credentials.cert and credentials.uses_tls):

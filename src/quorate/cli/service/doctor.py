@@ -37,6 +37,9 @@ def doctor_command(
     on open files that is too low. It also makes each replica read its files again, and repair
     damaged ones.
 
+    In a Byzantine cluster, it names each replica whose answers or checkpoints differ from the
+    others'.
+
     It names each job that keeps failing, hangs, or has no worker.
 
     With the URL of a database, it checks only whether that can take part in atomic commit, and
@@ -59,7 +62,7 @@ def doctor_command(
         _print_findings(findings)
     else:
         reports = {report.node: report for report in answers}
-        leader = next(node for node, report in reports.items() if report.leads)
+        leader = next((node for node, report in reports.items() if report.leads), "none")
         who = (
             f"{len(reports)} replicas answer, {leader} leads" if len(reports) > 1 else "it answers"
         )

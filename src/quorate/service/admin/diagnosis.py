@@ -87,9 +87,14 @@ def diagnose(
     yield from _differences(reports)
     yield from _clocks([answer for answer in answers if answer.report])
     for report in reports:
-        yield from _damage(report)
-        yield from _resources(report)
-        yield from _certificate(report)
+        yield from diagnose_replica(report)
+
+
+def diagnose_replica(report: Report) -> Iterator[Finding]:
+    """The problems that a replica has by itself."""
+    yield from _damage(report)
+    yield from _resources(report)
+    yield from _certificate(report)
 
 
 def _certificate(report: Report) -> Iterator[Finding]:
@@ -257,6 +262,11 @@ def _differences(reports: Sequence[Report]) -> Iterator[Finding]:
         )
     for warning in sorted({report.warning for report in reports if report.warning}):
         yield Finding(warning, DIVERGENCE_ADVICE)
+    yield from diagnose_versions(reports)
+
+
+def diagnose_versions(reports: Sequence[Report]) -> Iterator[Finding]:
+    """A problem if the replicas have different versions of Quorate."""
     versions = _nodes_by_value([(report.version, report.node) for report in reports])
     if len(versions) > 1:
         yield Finding(

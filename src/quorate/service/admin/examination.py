@@ -6,16 +6,29 @@ import asyncio
 import contextlib
 import time
 
+from quorate.service.admin.byzantine_diagnosis import diagnose_byzantine
 from quorate.service.admin.diagnosis import BrokenLinks, Finding, diagnose
 from quorate.service.admin.job_diagnosis import diagnose_jobs
 from quorate.service.api.errors import RequestFailed
-from quorate.service.api.messages import Report, Status
+from quorate.service.api.messages import Info, Query, Range, Report, Status
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import STATUS_TIMEOUT_S, send_request, status, survey_cluster
-from quorate.service.connection_string import NO_CREDENTIALS, Credentials
+from quorate.service.client.rpc.admin import (
+    STATUS_TIMEOUT_S,
+    ReplicaStatus,
+    send_request,
+    status,
+    survey_cluster,
+    survey_roster,
+)
+from quorate.service.client.rpc.identity import ClusterPin
+from quorate.service.client.rpc.roster import fetch_roster
+from quorate.service.connection_string import NO_CREDENTIALS, ConnectionString, Credentials
 
 SCRUB_WAIT_S = 10.0
 """How long to wait for replicas that check their files. Later findings show in the next run."""
+REQUEST_S = 5.0
+"""How long the replicas of a Byzantine cluster may take to answer a request."""
+SAMPLE_KEYS = 100
 POLL_INTERVAL_S = 0.1
 RECONNECT_S = 1.5
 """How long replicas that have just started may take to reach each other."""
@@ -25,6 +38,8 @@ async def examine(
     endpoints: list[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
 ) -> tuple[list[Finding], list[Report]]:
     """Return the problems of a cluster, and the status of each replica that answers."""
+    if credentials.operator:
+        return await _examine_byzantine(endpoints, credentials)
     earlier = await survey_cluster(endpoints, cluster, credentials=credentials)
     await asyncio.gather(
         *(_scrub(it.endpoint, credentials) for it in earlier if it.report and not it.via)
@@ -33,6 +48,34 @@ async def examine(
         await asyncio.sleep(RECONNECT_S)
     answers = await survey_cluster(endpoints, cluster, credentials=credentials)
     return list(diagnose(answers, earlier)), [it.report for it in answers if it.report]
+
+
+async def _examine_byzantine(
+    endpoints: list[str], credentials: Credentials
+) -> tuple[list[Finding], list[Report]]:
+    """Also have one request ordered, and compare what the replicas answer to it."""
+    from quorate.service.client.rpc.pbft.passport import Passport  # these load the protocol
+    from quorate.service.client.rpc.pbft.probe import Probe
+
+    try:
+        roster = await fetch_roster(endpoints, credentials, ask_all=True)
+    except RequestFailed as error:
+        return list(diagnose([ReplicaStatus(endpoints[0], error=error)])), []
+    earlier = await survey_roster(roster, credentials)
+    running = {answer.report.node for answer in earlier if answer.report}
+    pin = ClusterPin(ConnectionString(tuple(endpoints), credentials=credentials))
+    passport = Passport(roster, endpoints, pin)
+    await passport.renew()
+    async with Probe(passport) as probe:
+        await probe.wait_for_links(running, STATUS_TIMEOUT_S)
+        results = await probe.ask(
+            [Query(1, [Info()]), Query(2, [Range(b"", b"", limit=SAMPLE_KEYS)])],
+            lambda answered: answered >= running and len(answered) > roster.liars_max,
+            REQUEST_S,
+        )
+    answers = await survey_roster(roster, credentials)
+    findings = list(diagnose_byzantine(roster, answers, earlier, results))
+    return findings, [answer.report for answer in answers if answer.report]
 
 
 async def examine_jobs(store: str) -> list[Finding]:

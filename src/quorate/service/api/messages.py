@@ -928,6 +928,9 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
         read_latency: The times to confirm its leadership for reads.
         events: Its recent events, oldest first. Only administrators see refused logins.
         catching_up: The snapshot that it is copying, if any.
+        checkpoints: With PBFT, the digests of its checkpoints and of those that other replicas have
+            announced to it, by replica and sequence number.
+        epoch: With PBFT, the epoch of its roster.
     """
 
     node: str
@@ -961,6 +964,8 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     read_latency: Latency = Latency()
     events: list[Event] = []
     catching_up: SnapshotTransfer | None = None
+    checkpoints: dict[str, dict[int, str]] = {}
+    epoch: int = 0
 
     @property
     def leads(self) -> bool:

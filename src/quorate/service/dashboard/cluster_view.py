@@ -11,6 +11,7 @@ from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenti
 from quorate.service.api.messages import Latency, MemberRole, Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import ReplicaStatus, survey_cluster
+from quorate.service.client.rpc.hearsay import reached_by_a_correct_one
 from quorate.service.config import is_path
 from quorate.service.location import Where, named_cluster, resolve_credentials, resolve_endpoints
 
@@ -39,7 +40,8 @@ class ClusterView:
         reports = [answer.report for answer in answers if answer.report]
         for report in reports:
             self._names |= {endpoint: node for node, endpoint in report.endpoints.items()}
-        newest = max((report.applied for report in reports), default=0)
+        liars_max = max((answer.liars_max for answer in answers), default=0)
+        newest = reached_by_a_correct_one([report.applied for report in reports], liars_max)
         replicas = [_replica(answer, self._names, newest) for answer in answers]
         refusals = (str(each.error) for each in answers if isinstance(each.error, REFUSALS))
         return {
@@ -69,7 +71,7 @@ def _replica(answer: ReplicaStatus, names: Mapping[str, str], newest: int) -> di
         "node": report.node,
         "endpoint": answer.endpoint,
         "role": MemberRole.LEARNER if is_learner else report.role,
-        "lag": newest - report.applied,
+        "lag": max(newest - report.applied, 0),
         "revision": report.revision,
         "clients": report.clients,
         "disk_free": report.disk_free,

@@ -235,6 +235,10 @@ class Backend(abc.ABC):
         """The snapshot that this replica is copying from another, if any."""
         return None
 
+    def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
+        """The digests of the checkpoints that each replica has announced, if there are such."""
+        return {}
+
     def leader_address(self) -> str:
         """Where clients should go instead of here; "" if this replica leads or knows no leader."""
         leader = self.status().leader

@@ -49,6 +49,8 @@ class ReplicaCollector(Collector):
     def collect(self) -> Iterator[Metric]:
         report = self._server.report()
         yield from self._membership(report)
+        if self._backend.config.protocol == "pbft":
+            yield from self._pbft(report)
         yield from self._requests(report)
         yield from self._store(report)
         yield from self._disk(report)
@@ -86,6 +88,11 @@ class ReplicaCollector(Collector):
             "kind",
             {kind.value: self._events.count(kind) for kind in EventKind},
         )
+
+    def _pbft(self, report: Report) -> Iterator[Metric]:
+        yield _gauge("pbft_view", "Its view, which rises with each change.", int(report.ballot))
+        yield _gauge("pbft_stable_checkpoint", "Its latest stable checkpoint.", report.snapshot)
+        yield _gauge("pbft_key_epoch", "The epoch of the keys that it accepts.", report.epoch)
 
     def _requests(self, report: Report) -> Iterator[Metric]:
         statistics = self._statistics

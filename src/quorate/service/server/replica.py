@@ -222,6 +222,8 @@ class Server:
             linked=sorted(transport.peers & transport.linked),
             digest=machine.digest,
             catching_up=self.backend.snapshot_transfer(),
+            checkpoints=self.backend.checkpoint_digests(),
+            epoch=0 if self.keys is None else self.keys.epoch,
             scrub=self.backend.scrub_status(),
             certificate_expires=0.0 if self.tls is None else self.tls.expires,
             writes=statistics.writes,

@@ -13,10 +13,12 @@ from msgspec.structs import replace
 
 from quorate.errors import QuorateError, UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import RequestFailed, Unavailable
+from quorate.service.api.errors import RequestFailed, ServiceError, Unavailable
+from quorate.service.client.rpc import hearsay
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
-from quorate.service.config import Address, client_address
+from quorate.service.client.rpc.roster import fetch_roster
+from quorate.service.config import Address, Members, client_address
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 
 STATUS_TIMEOUT_S = 2.0
@@ -32,6 +34,7 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
         via: The replica that relayed the request, if this one was not reached directly.
         ahead_s: How far its clock is ahead of the one here.
         uncertainty_s: The uncertainty of `ahead_s`.
+        liars_max: How many replicas of its cluster may lie.
     """
 
     endpoint: str
@@ -40,6 +43,7 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
     via: str = ""
     ahead_s: float = 0.0
     uncertainty_s: float = 0.0
+    liars_max: int = 0
 
 
 async def status(
@@ -49,7 +53,8 @@ async def status(
     report = await send_request(endpoint, messages.Status(), timeout_s, credentials=credentials)
     if isinstance(report, messages.Refused):
         raise report.error()
-    assert isinstance(report, messages.Report)
+    if not isinstance(report, messages.Report):
+        raise Unavailable(f"{endpoint} has answered with something other than its status")
     return report
 
 
@@ -70,6 +75,13 @@ async def survey_cluster(
     If `cluster` is given, replicas of other clusters count as not answering. Raises UsageError if
     an endpoint is not an address.
     """
+    if credentials.operator:
+        endpoints = list(endpoints)
+        try:
+            roster = await fetch_roster(endpoints, credentials, ask_all=True)
+        except RequestFailed as error:
+            return [ReplicaStatus(endpoint, error=error) for endpoint in endpoints]
+        return await survey_roster(roster, credentials)
     found: dict[Address, ReplicaStatus] = {}
     reports: list[messages.Report] = []
     unasked = list(endpoints)
@@ -98,11 +110,51 @@ async def survey_cluster(
     return list(found.values())
 
 
-async def _probe(endpoint: str, cluster: str, credentials: Credentials) -> ReplicaStatus:
+async def survey_roster(
+    roster: Members, credentials: Credentials, timeout_s: float = STATUS_TIMEOUT_S
+) -> list[ReplicaStatus]:
+    """The status of each replica of a Byzantine cluster, in a form that is safe to show."""
+    credentials = replace(credentials, epoch=roster.epoch)  # nobody with a replaced key is heard
+    asked = (_probe_member(node, roster, credentials, timeout_s) for node in roster.clients())
+    answers = await asyncio.gather(*asked)
+    reports = [answer.report for answer in answers if answer.report]
+    return [
+        replace(
+            answer,
+            report=answer.report
+            and hearsay.with_confirmed_role(answer.report, reports, roster.liars_max),
+            liars_max=roster.liars_max,
+        )
+        for answer in answers
+    ]
+
+
+async def _probe_member(
+    node: str, roster: Members, credentials: Credentials, timeout_s: float
+) -> ReplicaStatus:
+    endpoint = roster.replicas[node].client
+    try:
+        answer = await _probe(endpoint, "", credentials, timeout_s)
+    except ServiceError as error:  # a liar may refuse with any code
+        answer = ReplicaStatus(endpoint, error=error)
+    if answer.report is None:
+        if answer.error is not None:
+            answer.error.args = (hearsay.printable(str(answer.error)),)
+        return answer
+    if answer.report.node != node:
+        return ReplicaStatus(endpoint, error=Unavailable(f"{endpoint} does not answer as {node}"))
+    report = hearsay.sanitized(answer.report, roster)
+    ahead_s = answer.ahead_s if report.clock == answer.report.clock else report.clock - time.time()
+    return replace(answer, report=report, ahead_s=ahead_s)
+
+
+async def _probe(
+    endpoint: str, cluster: str, credentials: Credentials, timeout_s: float = STATUS_TIMEOUT_S
+) -> ReplicaStatus:
     wall_time = time.time()
     began = time.monotonic()
     try:
-        report = await status(endpoint, credentials=credentials)
+        report = await status(endpoint, timeout_s, credentials=credentials)
     except (RequestFailed, UsageError) as error:
         return ReplicaStatus(endpoint, error=error)
     if cluster not in ("", report.cluster):

@@ -10,6 +10,7 @@ import asyncio
 import contextlib
 import math
 import sys
+import time
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Self
@@ -20,18 +21,20 @@ from quorate._util.fork import cached_pid, current_pid
 from quorate._util.tasks import require_asyncio
 from quorate.errors import UsageError
 from quorate.service.api import messages
-from quorate.service.api.errors import Unavailable, WrongStore
+from quorate.service.api.errors import RequestFailed, Unavailable, Unsupported, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.users import Identity
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.rpc.admin import collect_reports
+from quorate.service.client.rpc.admin import collect_reports, survey_roster
 from quorate.service.client.rpc.backend import Backend
 from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
+from quorate.service.client.rpc.roster import fetch_roster
 from quorate.service.client.rpc.watch import Watch, WatchSpec
 from quorate.service.config import Members, client_address
+from quorate.service.connection_string import NO_CLIENT_CERTIFICATES
 from quorate.service.etcd import require_extra
 from quorate.service.etcd_url import EtcdUrl
 from quorate.service.location import (
@@ -88,11 +91,12 @@ class ServiceHandle:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
         credentials = resolve_credentials(where)  # raises now if their file cannot be read
         self._pin = ClusterPin(where, cluster.cluster if cluster else "")
-        self._liars_max = 0
+        self._liars_max = 0 if cluster is None else cluster.liars_max
+        if credentials.operator and credentials.cert:
+            raise Unsupported(NO_CLIENT_CERTIFICATES)
         if credentials.operator or (cluster is not None and cluster.protocol == "pbft"):
             from quorate.service.client.rpc.pbft import link  # slow to import: it runs the protocol
 
-            self._liars_max = max((len(self._endpoints) - 1) // 3, 1)  # some may not be named
             link.check_usable(cluster)
             self.new_connector = partial(link.PbftConnector, cluster, self._endpoints, self._pin)
         else:
@@ -321,9 +325,16 @@ class ServiceHandle:
         lie, each reading is within the range of the correct ones, or there is none."""
         if self._etcd is not None:
             return []  # its members do not tell
-        reports = await collect_reports(
-            self._endpoints, timeout, credentials=self._pin.credentials()
-        )
+        credentials = self._pin.credentials()
+        if credentials.operator:  # the endpoints may be only some of the replicas
+            try:
+                roster = await fetch_roster(self._endpoints, credentials)
+            except RequestFailed:
+                return []
+            answers = await survey_roster(roster, credentials, timeout)
+            readings = [time.time() + it.ahead_s for it in answers if it.report]
+            return _without_extremes(readings, roster.liars_max)
+        reports = await collect_reports(self._endpoints, timeout, credentials=credentials)
         clocks = [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
         return _without_extremes(clocks, self._liars_max)
 

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick
 from quorate.protocols.pbft.replica import Replica, TimedReplica
+from quorate.protocols.pbft.state import digest
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
@@ -29,6 +30,7 @@ from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.store.users import Caller
 
 CLIENTS_MAX = 1_000
+DIGEST_BYTES_SHOWN = 16
 
 _NO_SINGLE_REPLICA = (
     "no single replica can be trusted here: clients need the connection string, or cluster.toml"
@@ -42,11 +44,14 @@ class PbftBackend(Backend):
 
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
+        self._users_version = 0  # of which the handler knows
         self.access = AccessControl(config, self.machine)
         self.checkpoints = Checkpoints(
             config, self.node, self.machine, self.events, self._on_installed
         )
-        self.executor = Executor(self.machine, self.access, self.checkpoints.offer_backup)
+        self.executor = Executor(
+            self.machine, self.access, self.checkpoints.offer_backup, self.statistics
+        )
         self.ticker = Ticker(
             agreed_clock(config),
             self.machine,
@@ -93,7 +98,20 @@ class PbftBackend(Backend):
     def unready_reason(self) -> str | None:
         if self.checkpoints.is_restoring:
             return "this replica is fetching a checkpoint to catch up"
+        transport = self.node.transport
+        if len(transport.peers - transport.linked) > self.config.liars_max:
+            return "this replica reaches too few others for a quorum"
         return super().unready_reason()
+
+    def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
+        replica = self.node.actor
+        assert isinstance(replica, Replica)
+        claims = dict(replica.claims.items())
+        claims[replica.me] = tuple((seq, digest(it)) for seq, it in replica.checkpoints.items())
+        return {
+            node: {seq: each[:DIGEST_BYTES_SHOWN].hex() for seq, each in its}
+            for node, its in claims.items()
+        }
 
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
         return self.checkpoints.progress
@@ -130,6 +148,9 @@ class PbftBackend(Backend):
         if type(output) is Ordered:
             self.note_leader(self.status().leader)
             results = self.executor.execute_batch(output)
+            if self.machine.users.version != self._users_version:
+                self._users_version = self.machine.users.version
+                self.on_users_changed()
             self.ticker.schedule()
             self.machine.slot = output.seq
             self.feeds.notify(operation.client for operation in output.operations)

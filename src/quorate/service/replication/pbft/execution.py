@@ -27,6 +27,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft_credentials import Requests
 from quorate.service.replication.pbft.access import AccessControl
+from quorate.service.replication.statistics import Statistics
 from quorate.service.store.budget import CHANGES_PER_UNIT, ENTRY_WORK, Budget
 from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
@@ -55,10 +56,12 @@ class Executor:
         machine: StateMachine,
         access: AccessControl,
         offer_backup: Callable[[NodeId], messages.SnapshotPart],
+        statistics: Statistics,
     ) -> None:
         self.machine = machine
         self.access = access
         self._offer_backup = offer_backup
+        self.statistics = statistics
 
     def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
         """Execute operations at the time that was agreed for them, and return their results."""
@@ -159,6 +162,7 @@ class Executor:
             size += len(encode_body(results[-1]))
             if size > ANSWER_BYTES_MAX:
                 break  # it will be refused
+        self.statistics.reads += len(results)
         return messages.Answer(query.id, 0, machine.revision, results, machine.store_id)
 
     def _write(
@@ -167,6 +171,7 @@ class Executor:
         if self.may_be_replayed(write):
             raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")
         results = self.machine.write(write, client, budget, caller)
+        self.statistics.writes += len(results)
         return messages.Written(write.session, write.first, results)
 
 

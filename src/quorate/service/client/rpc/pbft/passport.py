@@ -5,6 +5,8 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Sequence
 
+from msgspec.structs import replace
+
 from quorate._util import tls
 from quorate.kernel import NodeId
 from quorate.runtime.transport import Transport
@@ -55,7 +57,7 @@ class Passport:
         is_current = known is not None and known.epoch >= credentials.epoch
         if is_current and credentials.operator in ("", self.members.operator):
             if trust.lacks_authority(credentials):
-                await fetch_roster(self._endpoints, credentials)
+                await fetch_roster(self._endpoints, replace(credentials, epoch=0))
             return
         roster = await fetch_roster(self._endpoints, credentials)
         self._pin.check(self._endpoints[0], roster.cluster)

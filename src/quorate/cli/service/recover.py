@@ -1,0 +1,78 @@
+"""Commands that need the operator's key of a Byzantine cluster: `recover` and `cert sign`."""
+
+from __future__ import annotations
+
+import asyncio
+import shlex
+import time
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate._util import terminal
+from quorate.cli.service.certs import Directory
+from quorate.cli.service.init import DEFAULT_DIRECTORY
+
+
+def recover_command(
+    node: Annotated[str, typer.Argument(metavar="NODE", help="The name of the replica.")],
+    directory: Directory = DEFAULT_DIRECTORY,
+    timeout: Annotated[
+        float, typer.Option(min=1, help="How many seconds to wait for the replica.")
+    ] = 600.0,
+    json: terminal.Json = False,
+) -> int:
+    """Give a replica of a Byzantine cluster new keys, and have its state checked.
+
+    Its old keys are refused at once. The command then waits until you have copied the new files to
+    the replica's host and restarted it, and until it has the same checkpoint as the others. Recover
+    one replica at a time. The exit code is 1 if another replica has not learned the new keys.
+    """
+    from quorate.service.admin import recovery  # it loads the protocol
+
+    files = recovery.OperatorFiles(directory)
+    files.config_of(node)  # raises UsageError if there is none
+    asyncio.run(recovery.check_is_latest(files.roster, files.credentials))
+    files.replace_keys(node)
+    steps = recovery.Recovery(node, files.roster, files.credentials)
+    unaware = sorted(asyncio.run(steps.announce()))
+    if unaware:
+        terminal.warn(f"{', '.join(unaware)} did not answer, and may still accept the old key.")
+    else:
+        terminal.warn(f"All other replicas refuse the old key of {node}.")
+    terminal.warn(f"Copy {_files_of(directory, node)} to its host, and restart it there.")
+    deadline = time.monotonic() + timeout
+    asyncio.run(steps.wait_until_back(timeout))
+    terminal.warn(f"{node} runs with its new key. Checking its state.")
+    checkpoint = asyncio.run(steps.pass_recovery_point(deadline - time.monotonic()))
+    if unaware:
+        unaware = sorted(asyncio.run(steps.announce()))
+    epoch = files.roster.epoch
+    if json:
+        terminal.print_json({"epoch": epoch, "checkpoint": checkpoint, "unaware": unaware})
+    else:
+        terminal.say(f"✓ {node} has the keys of epoch {epoch}, and the checkpoint {checkpoint}.")
+    return 1 if unaware else 0
+
+
+def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:
+    """Sign the cluster.toml of a Byzantine cluster after you have edited its settings.
+
+    This also writes the settings into each replica's file. Copy each to its host, and restart all
+    replicas.
+    """
+    from quorate.service.admin import recovery
+
+    files = recovery.OperatorFiles(directory)
+    asyncio.run(recovery.check_is_latest(files.roster, files.credentials))
+    files.sign()
+    if json:
+        terminal.print_json({"epoch": files.roster.epoch})
+    else:
+        print(f"Signed epoch {files.roster.epoch}: copy each replica's file, and restart them all.")
+
+
+def _files_of(directory: Path, node: str) -> str:
+    files = (directory / f"{node}{suffix}" for suffix in (".toml", ".pem"))
+    return " and ".join(shlex.quote(str(file)) for file in files if file.exists())
