@@ -6,13 +6,18 @@ import asyncio
 import shlex
 import time
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from quorate._util import terminal
 from quorate.cli.service.certs import Directory
+from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
+from quorate.service.api.errors import RequestFailed
+
+if TYPE_CHECKING:
+    from quorate.service.admin.recovery import Recovery
 
 
 def recover_command(
@@ -36,24 +41,35 @@ def recover_command(
     asyncio.run(recovery.check_is_latest(files.roster, files.credentials))
     files.replace_keys(node)
     steps = recovery.Recovery(node, files.roster, files.credentials)
-    unaware = sorted(asyncio.run(steps.announce()))
-    if unaware:
-        terminal.warn(f"{', '.join(unaware)} did not answer, and may still accept the old key.")
-    else:
-        terminal.warn(f"All other replicas refuse the old key of {node}.")
-    terminal.warn(f"Copy {_files_of(directory, node)} to its host, and restart it there.")
-    deadline = time.monotonic() + timeout
-    asyncio.run(steps.wait_until_back(timeout))
-    terminal.warn(f"{node} runs with its new key. Checking its state.")
-    checkpoint = asyncio.run(steps.pass_recovery_point(deadline - time.monotonic()))
-    if unaware:
-        unaware = sorted(asyncio.run(steps.announce()))
+    try:
+        checkpoint, unaware = asyncio.run(_recover(steps, node, directory, timeout))
+    except RequestFailed as error:
+        return fail(f"{error}. The recovery is not complete: run it again", UNAVAILABLE)
     epoch = files.roster.epoch
     if json:
         terminal.print_json({"epoch": epoch, "checkpoint": checkpoint, "unaware": unaware})
     else:
         terminal.say(f"✓ {node} has the keys of epoch {epoch}, and the checkpoint {checkpoint}.")
     return 1 if unaware else 0
+
+
+async def _recover(
+    steps: Recovery, node: str, directory: Path, timeout_s: float
+) -> tuple[int, list[str]]:
+    """Return the checkpoint that was checked, and the replicas that may lack the new keys."""
+    unaware = sorted(await steps.announce())
+    if unaware:
+        terminal.warn(f"{', '.join(unaware)} did not answer, and may still accept the old key.")
+    else:
+        terminal.warn(f"All other replicas refuse the old key of {node}.")
+    terminal.warn(f"Copy {_files_of(directory, node)} to its host, and restart it there.")
+    deadline = time.monotonic() + timeout_s
+    await steps.wait_until_back(timeout_s)
+    terminal.warn(f"{node} runs with its new key. Checking its state.")
+    checkpoint = await steps.pass_recovery_point(deadline - time.monotonic())
+    if unaware:
+        unaware = sorted(await steps.announce())
+    return checkpoint, unaware
 
 
 def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json = False) -> None:

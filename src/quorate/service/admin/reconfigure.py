@@ -13,6 +13,7 @@ from quorate.service.api.errors import (
     TlsError,
     Unauthenticated,
     Unavailable,
+    Unsupported,
 )
 from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, send_request, survey_cluster
@@ -67,9 +68,12 @@ async def reconfigure(endpoints: str, request: Reconfigure) -> None:
 
     Raises:
         UsageError: If the change is impossible, or the cluster is the wrong one. Nothing changes.
+        Unsupported: If the cluster is a Byzantine one.
         Unavailable: If there is no leader, or too few members answer. Nothing changes.
         OutcomeUnknown: If the change may have been made, or may yet be.
     """
+    if resolve_credentials(endpoints).operator:  # a faulty replica might claim to have done it
+        raise Unsupported("the members of a Byzantine cluster are fixed: see `quorate recover`")
     change = _Change(
         resolve_endpoints(endpoints),
         named_cluster(endpoints),
