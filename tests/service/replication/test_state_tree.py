@@ -37,7 +37,7 @@ def command(draw: random.Random, store: StateMachine) -> messages.Command:
         messages.Grant(2_000),
         messages.KeepAlive(lease),
         messages.Revoke(lease),
-        messages.Compact(max(store.revision - draw.randrange(100), 0)),
+        messages.Compact(max(store.revision - draw.randrange(100), 0), draw.random() < 0.5),
         messages.SetLimits(history_changes=draw.choice((50, 1_000))),
     ]
     return draw.choices(choices, (40, 10, 5, 10, 1, 3, 3, 1, 1, 1))[0]

@@ -65,8 +65,9 @@ def large() -> Writer:
         Txn([], [Put(b"a", b""), Delete(b"", b"006000"), Delete(b"", b"006000")]),
         Txn([], [Range(b"", b"", revision=1, count_only=True)] * 100),
         Txn([Compare(b"", Target.VALUE, Relation.LESS, BIG, end=b"001000")], []),
+        Txn([], [Put(b"000001", b"", keep_value=True)] * 400),
     ],
-    ids=["delete", "compare", "two deletes", "reads of the past", "long values"],
+    ids=["delete", "compare", "two deletes", "reads of the past", "long values", "kept values"],
 )
 def test_a_command_that_would_take_long_is_refused_without_effect(
     large: Writer, command: messages.Command

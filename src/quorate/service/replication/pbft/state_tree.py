@@ -128,7 +128,7 @@ class StateTree:
         history = self._machine.keyspace.history
         first = history.compacted // BLOCK_REVISIONS
         last = max(self._revision // BLOCK_REVISIONS, first + 1)
-        known = history.after(history.compacted)
+        known = history.after(history.known_since)
         oldest = takewhile(lambda change: change[2] // BLOCK_REVISIONS == first, known)
         ends = chain(oldest, history.after(last * BLOCK_REVISIONS - 1))
         values = _blocks((key, revision, old) for key, _, revision, old in ends)

@@ -8,7 +8,13 @@ from collections.abc import Iterator
 from itertools import count
 
 from quorate.service.api import messages
-from quorate.service.api.errors import ACCESS_ERRORS, Compacted, InvalidArgument, ServiceError
+from quorate.service.api.errors import (
+    ACCESS_ERRORS,
+    Compacted,
+    InvalidArgument,
+    ServiceError,
+    Unavailable,
+)
 from quorate.service.api.items import Change, Event
 from quorate.service.api.results import StoreInfo
 from quorate.service.client.rpc.watch import Watch, WatchSpec
@@ -165,6 +171,8 @@ class _Watcher:
                     changes.append(await native.next())
                     size_bytes += _size_bytes(changes[-1])
                 self._pass_on(changes)
+                if native.changes:
+                    await asyncio.sleep(0)  # a client that reads must not seem to have stopped
         finally:
             self._native = None
             self._session.dispatcher.end_watch(native)
@@ -275,19 +283,29 @@ class WatchStream:
     async def _cancel(self, id: int) -> None:
         if id in self._watchers:
             # Read first, so that the changes that were made before the request are still sent.
-            revision = (await self._session.info()).revision
-            _, task = self._watchers.pop(id)
+            revision = await self._revision()
+            watcher, task = self._watchers.pop(id)
             task.cancel()
-            self._respond(revision, schema.WatchResponse(watch_id=id, canceled=True))
+            response = schema.WatchResponse(watch_id=id, canceled=True)
+            self._respond(revision or watcher.position, response)
+
+    async def _revision(self) -> int | None:
+        """The store's revision; None without a leader, for which the watches go on waiting."""
+        try:
+            return (await self._session.info()).revision
+        except Unavailable:
+            return None
 
     def _live(self) -> list[_Watcher]:
         return [watcher for watcher, _ in self._watchers.values() if not watcher.has_ended]
 
     async def _report_progress(self) -> None:
         for _ in range(PROGRESS_ATTEMPTS):
-            revision = (await self._session.info()).revision
+            revision = await self._revision()
             watchers = self._live()
-            if not watchers or any(it.request.start_revision > revision for it in watchers):
+            if revision is None or not watchers:
+                return
+            if any(watcher.request.start_revision > revision for watcher in watchers):
                 return
             if all(watcher.is_at(revision) for watcher in watchers):
                 return self._respond(revision, schema.WatchResponse(watch_id=NO_WATCH))
@@ -299,9 +317,7 @@ class WatchStream:
             await self._outbox.wait_for_room()
             if not any(watcher.request.progress_notify for watcher in self._live()):
                 continue
-            try:
-                revision = (await self._session.info()).revision
-            except ServiceError:  # the watches wait for a new leader
+            if (revision := await self._revision()) is None:
                 continue
             for watcher in self._live():
                 if watcher.request.progress_notify and watcher.is_quiet and watcher.is_at(revision):

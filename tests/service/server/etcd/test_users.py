@@ -1,0 +1,129 @@
+"""Users and rights behind etcd's API, and the sessions that act for them."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Code
+from quorate.service.client.rpc.connection import Connection
+from quorate.service.etcd.schema import Method
+from quorate.service.server.auth import Principal
+from quorate.service.server.etcd import sessions
+from quorate.service.server.etcd.cluster import number_of
+from quorate.service.server.etcd.refusals import Refusal
+from service.etcd_api import Etcd, refused, run, simulated
+from service.simulated import NAMES
+
+APP: dict[str, Any] = {"key": b"app/", "range_end": b"app0"}
+
+
+async def add_user(etcd: Etcd) -> str:
+    """Create the user app with rights below app/, and return its token."""
+    async with etcd.native() as client:
+        await client.users.set_role("app", read=["app/"], write=["app/"])
+        await client.users.set("app", roles=["app"])
+        return (await client.users.create_token("app")).secret
+
+
+@pytest.mark.parametrize("leads", [True, False])
+def test_tokens_and_certificates_have_the_rights_of_their_user(leads: bool) -> None:
+    async def body(root: Etcd) -> None:
+        foreign = await root.grant()
+        password = await add_user(root)
+        nobody = root.as_caller()
+        token = (await nobody.call(Method.AUTHENTICATE, name="app", password=password)).token
+        for app in (root.as_caller(token=token), root.as_caller(common_name="app")):
+            await app.put(b"app/a")
+            assert await app.keys(**APP) == [b"app/a"]
+            for method, fields in (
+                (Method.PUT, {"key": b"b"}),
+                (Method.RANGE, {"key": b"b"}),
+                (Method.COMPACT, {"revision": 1}),
+                (Method.LEASE_LEASES, {}),
+                (Method.LEASE_REVOKE, {"ID": foreign}),
+                (Method.LEASE_TIME_TO_LIVE, {"ID": foreign, "keys": True}),
+            ):
+                with refused(Refusal.PERMISSION_DENIED):
+                    await app.call(method, **fields)
+        for name, wrong in (("root", password), ("app", "guessed")):
+            with refused(Refusal.LOGIN_FAILED):
+                await nobody.call(Method.AUTHENTICATE, name=name, password=wrong)
+        for refusal, caller in (
+            (Refusal.NO_USER, nobody),
+            (Refusal.INVALID_TOKEN, root.as_caller(token="guessed")),
+            (Refusal.PERMISSION_DENIED, root.as_caller(common_name="stranger")),
+        ):
+            with refused(refusal):
+                await caller.call(Method.STATUS)
+
+    run(body, leads=leads, has_users=True)
+
+
+@pytest.mark.parametrize("leads", [True, False])
+def test_a_watch_ends_with_its_right(leads: bool) -> None:
+    async def body(root: Etcd) -> None:
+        denied = "rpc error: code = PermissionDenied desc = etcdserver: permission denied"
+        async with root.as_caller(token=await add_user(root)).stream() as stream:
+            assert (await stream.create(key=b"b")).cancel_reason == denied
+            assert not (await stream.create(**APP)).canceled
+            await root.put(b"app/a")
+            await stream.events(1)
+            async with root.native() as client:
+                await client.users.set("app")
+            await root.put(b"app/a")
+            ended = await stream.next()
+            assert (ended.canceled, ended.cancel_reason, len(ended.events)) == (True, denied, 0)
+
+    run(body, leads=leads, has_users=True)
+
+
+@simulated(has_users=True)
+async def test_only_a_replica_can_vouch_for_a_user(etcd: Etcd) -> None:
+    async def answer_to(voucher: messages.Voucher) -> Any:
+        answers = asyncio.Queue[Any]()
+        link = Connection(lambda _, answer: answers.put_nowait(answer), voucher=voucher)
+        await asyncio.get_running_loop().create_connection(lambda: link, etcd.leader, 7001)
+        link.write(messages.Query(1, [messages.Get(b"a")]))
+        return await answers.get()
+
+    await etcd.put(b"a")
+    secret = etcd.servers[etcd.node].config.secret
+    root = Principal(common_name="root")
+    assert type(await answer_to(root.voucher(secret))) is messages.Answer
+    borrowed = messages.Voucher("", "root", Principal(common_name="app").voucher(secret).proof)
+    for forged in (root.voucher("a guess"), borrowed):
+        assert (await answer_to(forged)).code is Code.UNAUTHENTICATED
+
+
+@simulated(has_users=True)
+async def test_sessions_are_few_and_are_closed_when_idle(root: Etcd) -> None:
+    app = root.as_caller(token=await add_user(root))
+    connections = root.servers[root.leader].connections
+    with mock.patch.multiple(sessions, SESSIONS_MAX=1, IDLE_S=1):
+        await app.put(b"app/a")
+        async with root.stream() as stream:
+            await stream.create(key=b"a")
+            await asyncio.sleep(2.5)
+            assert len(connections) == 1
+            with refused(Refusal.TOO_MANY_REQUESTS):
+                await app.put(b"app/a")
+        await asyncio.sleep(2.5)
+        assert len(connections) == 0
+
+
+@simulated()
+async def test_a_cluster_without_users_describes_itself_to_anybody(etcd: Etcd) -> None:
+    with refused(Refusal.AUTHENTICATION_OFF):
+        await etcd.call(Method.AUTHENTICATE, name="root", password="any")
+    members = (await etcd.call(Method.MEMBER_LIST)).members
+    assert {it.name: (it.ID, *it.clientURLs) for it in members} == {
+        name: (number_of(name), f"http://{name}:7301") for name in NAMES
+    }
+    status = await etcd.call(Method.STATUS)
+    assert (status.leader, status.header.member_id) == (*map(number_of, (etcd.leader, etcd.node)),)
+    assert not (await etcd.call(Method.ALARM)).alarms
