@@ -1,8 +1,8 @@
 """What does it cost to tolerate Byzantine replicas, and do clients notice one?
 
-PBFT runs on four local replicas, beside Multi-Paxos on three. Then the first primary follows one
-adversary after another, while another replica is killed and restarted. Every operation of the
-clients is recorded and checked for linearizability.
+PBFT runs on four local replicas, with and without fast reads, beside Multi-Paxos on three. Then
+the first primary follows one adversary after another, while another replica is killed and
+restarted. Every operation of the clients is recorded and checked for linearizability.
 
 Source: Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999.
 Command: `python -m benchmarks.speed byzantine`.
@@ -15,15 +15,17 @@ import contextlib
 import operator
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, NamedTuple
 
 import msgspec
 import typer
+from msgspec.structs import replace
 
 from benchmarks.machine import describe_machine
-from benchmarks.speed.load import load
+from benchmarks.speed.load import Load, load, used_s
 from benchmarks.speed.recorded_user import User
 from quorate._util import terminal
 from quorate.runtime.event_loop import run
@@ -32,7 +34,7 @@ from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.service.config import Protocol
+from quorate.service.config import Members, Protocol, load_members
 from quorate.workbench.adversary import STRATEGIES, strategy_of
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history
 
@@ -41,13 +43,35 @@ TRAITOR = "n1"  # the first primary
 VICTIM = "n2"  # the next one
 CONNECTIONS = 2
 TIMEOUT_S = 60.0
+OPERATIONS = ("put", "get", "mixed")
+CALLERS_PER_WRITER = 8
 ORDERING = ("PrePrepare", "Prepare", "Commit", "Reply")
+
+
+class System(NamedTuple):
+    """A kind of cluster."""
+
+    name: str
+    nodes: int = 4
+    protocol: Protocol = "pbft"
+    signed: bool = False
+    fast_reads: bool = True
+
+
+SYSTEMS = (
+    System("Multi-Paxos", 3, "multi_paxos"),
+    System("PBFT"),
+    System("PBFT, ordered", fast_reads=False),
+    System("PBFT, signed", signed=True),
+)
 
 
 class Served(msgspec.Struct, frozen=True, kw_only=True):
     """Throughput and latency of one kind of cluster without failures.
 
-    `messages` is the number of messages for each ordered request, which may be a batch.
+    `messages` is the number of messages for each ordered request, which may be a batch. `cpu_us`
+    is the processor time of replicas and clients for each operation. The latencies of a mixed load
+    are those of its slower kind of operation.
     """
 
     system: str
@@ -58,6 +82,7 @@ class Served(msgspec.Struct, frozen=True, kw_only=True):
     p50_ms: float
     p99_ms: float
     messages: float | None = None
+    cpu_us: float | None = None
 
 
 class Attacked(msgspec.Struct, frozen=True, kw_only=True):
@@ -85,11 +110,12 @@ class ByzantineFigures(msgspec.Struct, frozen=True):
 
 def byzantine_command(
     clients: Annotated[int, typer.Option(min=1, help="Each has one request at a time.")] = 64,
-    seconds: Annotated[float, typer.Option(min=1, help="How long each row lasts.")] = 12.0,
+    seconds: Annotated[float, typer.Option(min=1, help="How long each row lasts.")] = 5.0,
     adversary: Annotated[
         list[str] | None,
         typer.Option(metavar="NAME", help="Only these adversaries. Default: all."),
     ] = None,
+    attacks: Annotated[bool, typer.Option(help="Whether to attack the cluster, too.")] = True,
     json: terminal.Json = False,
 ) -> int:
     """Compare PBFT on four local replicas with Multi-Paxos on three, then attack it.
@@ -102,7 +128,7 @@ def byzantine_command(
         strategy_of(name)
     with tempfile.TemporaryDirectory(dir=Path.cwd(), prefix=".bench-") as scratch:
         served = list(_served(Path(scratch), clients, seconds))
-        attacked = list(_attacked(Path(scratch), names, clients, seconds))
+        attacked = list(_attacked(Path(scratch), names, clients, seconds)) if attacks else []
     figures = ByzantineFigures(describe_machine(), clients, seconds, served, attacked)
     if json:
         terminal.print_json(figures)
@@ -112,32 +138,46 @@ def byzantine_command(
 
 
 def _served(scratch: Path, clients: int, seconds: float) -> Iterator[Served]:
-    kinds: list[tuple[str, int, Protocol, bool]] = [
-        ("Multi-Paxos", 3, "multi_paxos", False),
-        ("PBFT, MACs", 4, "pbft", False),
-        ("PBFT, signatures", 4, "pbft", True),
-    ]
     base: dict[str, float] = {}
-    for system, nodes, protocol, signed in kinds:
-        directory = scratch / system
-        with LocalCluster(directory, nodes, PORT, protocol=protocol, signed=signed) as cluster:
-            for operation in ("put", "get"):
+    for system in SYSTEMS:
+        with LocalCluster(
+            scratch / system.name, system.nodes, 0, protocol=system.protocol, signed=system.signed
+        ) as cluster:
+            # Only clients act on this setting: replicas answer whatever reads they get.
+            members = replace(load_members(cluster.cluster_file), fast_reads=system.fast_reads)
+            for operation in OPERATIONS:
                 before = run(_ordered(cluster))
-                work = load(
-                    str(cluster.cluster_file), clients=clients, seconds=seconds, operation=operation
-                )
-                found = run(work)
+                cpu = partial(used_s, cluster.processes.values())
+                loads = run(_load(members, operation, clients, seconds, cpu))
                 sent, requests = map(operator.sub, run(_ordered(cluster)), before)
+                per_second = sum(each.per_second for each in loads)
+                is_ordered = system.protocol == "pbft" and operation == "put"
                 yield Served(
-                    system=system,
-                    nodes=nodes,
+                    system=system.name,
+                    nodes=system.nodes,
                     operation=operation,
-                    per_second=found.per_second,
-                    ratio=found.per_second / base.setdefault(operation, found.per_second),
-                    p50_ms=found.p50_ms,
-                    p99_ms=found.p99_ms,
-                    messages=1 + sent / requests if protocol == "pbft" else None,
+                    per_second=per_second,
+                    ratio=per_second / base.setdefault(operation, per_second),
+                    p50_ms=max(each.p50_ms for each in loads),
+                    p99_ms=max(each.p99_ms for each in loads),
+                    messages=1 + sent / requests if is_ordered else None,
+                    cpu_us=loads[0].cpu_us * loads[0].per_second / per_second,
                 )
+
+
+async def _load(
+    members: Members, operation: str, clients: int, seconds: float, cpu: Callable[[], float]
+) -> list[Load]:
+    """Run the callers. In a mixed load, the readers and the writers each have a connection."""
+    writers = max(1, clients // CALLERS_PER_WRITER)
+    mixed = {"get": max(1, clients - writers), "put": writers}
+    callers = mixed if operation == "mixed" else {operation: clients}
+    return await asyncio.gather(
+        *(
+            load(members, clients=count, seconds=seconds, operation=kind, used_s=cpu)
+            for kind, count in callers.items()
+        )
+    )
 
 
 async def _status(endpoint: str) -> Report:
@@ -208,7 +248,7 @@ async def _use(
 def show(figures: ByzantineFigures) -> None:
     """Print the two tables."""
     terminal.table(
-        ("system", "nodes", "operation", "/s", "ratio", "p50 ms", "p99 ms", "messages"),
+        ("system", "nodes", "operation", "/s", "ratio", "p50 ms", "p99 ms", "CPU µs", "messages"),
         [
             (
                 row.system,
@@ -218,11 +258,13 @@ def show(figures: ByzantineFigures) -> None:
                 f"{row.ratio:.2f}",
                 f"{row.p50_ms:.1f}",
                 f"{row.p99_ms:.1f}",
+                "" if row.cpu_us is None else f"{row.cpu_us:.0f}",
                 "" if row.messages is None else f"{row.messages:.1f}",
             )
             for row in figures.served
         ],
     )
+    print("ordered: with fast_reads = false; signed: signatures in place of MACs")
     print("messages: for each ordered request, which may be a batch\n")
     terminal.table(
         ("adversary", "Byzantine", "killed", "per second", "ratio", "history", "operations"),

@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+import os
+import subprocess
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from pathlib import Path
+from typing import Any
 
 import msgspec
 
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.config import Members
 
 KEYS = 1000
 WARM_S = 1.0
@@ -59,8 +64,16 @@ class _Callers:
                 self.latencies.append(now() - before)
 
 
+def used_s(processes: Iterable[subprocess.Popen[Any]]) -> float:
+    """The processor time of these processes, and of this one."""
+    paths = (Path(f"/proc/{process.pid}/stat") for process in processes)
+    stats = [path.read_text().rpartition(")")[2].split() for path in paths if path.exists()]
+    ticks = sum(int(stat[11]) + int(stat[12]) for stat in stats)
+    return ticks / os.sysconf("SC_CLK_TCK") + time.process_time()
+
+
 async def load(
-    endpoints: str | Sequence[str],
+    endpoints: str | Sequence[str] | Members,
     *,
     clients: int,
     seconds: float,

@@ -9,14 +9,13 @@ from __future__ import annotations
 
 import contextlib
 import json as jsons
-import os
 import re
 import ssl
 import subprocess
 import tempfile
 import time
 import urllib.request
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from functools import partial
 from itertools import product
 from operator import itemgetter
@@ -27,7 +26,7 @@ import msgspec
 import typer
 
 from benchmarks.machine import describe_machine
-from benchmarks.speed.load import load
+from benchmarks.speed.load import load, used_s
 from quorate._util import terminal
 from quorate.errors import UsageError
 from quorate.runtime.event_loop import run
@@ -84,14 +83,6 @@ def service_command(
 
 def _median(rows: list[dict[str, Any]]) -> dict[str, Any]:
     return sorted(rows, key=itemgetter("per_second"))[len(rows) // 2]
-
-
-def _used_s(processes: Iterable[subprocess.Popen[Any]]) -> float:
-    """The processor time of these processes, and of this one."""
-    paths = (Path(f"/proc/{process.pid}/stat") for process in processes)
-    stats = [path.read_text().rpartition(")")[2].split() for path in paths if path.exists()]
-    ticks = sum(int(stat[11]) + int(stat[12]) for stat in stats)
-    return ticks / os.sysconf("SC_CLK_TCK") + time.process_time()
 
 
 @contextlib.contextmanager
@@ -158,8 +149,8 @@ def load_quorate(
     cluster: LocalCluster, connection: str, operation: str, **settings: Any
 ) -> dict[str, Any]:
     """Measure one load on Quorate, by the user of a connection string."""
-    used_s = partial(_used_s, cluster.processes.values())
-    measured = run(load(connection, operation=operation, used_s=used_s, **settings))
+    cpu_s = partial(used_s, cluster.processes.values())
+    measured = run(load(connection, operation=operation, used_s=cpu_s, **settings))
     return {"system": "quorate", **msgspec.structs.asdict(measured)}
 
 
@@ -172,9 +163,9 @@ def load_etcd(
     with subprocess.Popen([*etcd.load, *words], stdout=subprocess.PIPE, text=True) as callers:
         assert callers.stdout is not None
         callers.stdout.readline()  # they have connected
-        before_s = _used_s((*etcd.replicas, callers))
+        before_s = used_s((*etcd.replicas, callers))
         figures = dict(re.findall(r"(\S+?)=([\d.]+)", callers.stdout.readline()))
-        cpu_s = _used_s((*etcd.replicas, callers)) - before_s
+        cpu_s = used_s((*etcd.replicas, callers)) - before_s
     if callers.returncode:
         raise UsageError(f"{etcd.load[0]} has failed: scripts/peers builds it anew")
     return {
