@@ -151,6 +151,7 @@ def test_a_replica_that_has_left_the_view_alone_keeps_up() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.nightly("stale_reads")
 @pytest.mark.parametrize("world", [stale_reads, versions, isolation])
 def test_the_rules_for_reads_hold_in_every_schedule(world: Callable[[], World]) -> None:
     assert {verdict.verdict for verdict in check(world()).verdicts} == {"holds"}

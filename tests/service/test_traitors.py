@@ -174,3 +174,21 @@ def test_a_traitor_is_refused_without_consent(
     for options, why in wrong:
         assert quorate([*up, *options]) == 254
         assert why in " ".join(capsys.readouterr().err.split())
+
+
+@pytest.mark.slow
+@pytest.mark.nightly
+def test_watches_and_reads_go_on_while_replicas_are_killed_in_turn(tmp_path: Path) -> None:
+    with (
+        LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
+        Client(cluster.cluster_file, timeout=PATIENT_S) as client,
+    ):
+        changes = client.watch("key")
+        assert next(changes).events == ()
+        for node in ("n4", "n1"):
+            cluster.crash(node)
+            revision = client.put("key", node)
+            item = client.get("key")
+            change = next(changes)
+            assert (change.revision, [event.item for event in change.events]) == (revision, [item])
+            cluster.start()

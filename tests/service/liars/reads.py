@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import Any
 
+import msgspec
 from msgspec.structs import replace
 
 from quorate.kernel import Message, NodeId
@@ -18,7 +20,6 @@ from quorate.protocols.pbft.messages import (
 from quorate.service.api import messages
 from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.server.replica import Server
-from quorate.service.store.state_machine import StateMachine
 
 FAR_AHEAD = 1_000_000
 
@@ -35,46 +36,39 @@ def _forges(server: Server, forge: Callable[[NodeId, Message], Message | None]) 
     transport.send = send_forged  # type: ignore[method-assign]
 
 
-def _answers_from(server: Server, reading: Callable[[StateMachine], Callable[..., object]]) -> None:
-    """Answer reads that are not ordered as if `reading(machine)` were the store's `read`."""
+def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
+    """Let `forge` replace the item of each key in the replies to reads that are not ordered."""
     backend = server.backend
     assert isinstance(backend, PbftBackend)
-    machine = backend.machine
     honest = backend.reads.reply
-    read = reading(machine)
 
-    def reply(client: NodeId, request: Read) -> ReadReply:
-        machine.read = read  # type: ignore[method-assign, assignment]
-        try:
-            return honest(client, request)
-        finally:
-            del machine.read
+    def forged(query: messages.Query, answer: messages.Answer) -> messages.Answer:
+        results = [
+            forge(read.key, result) if type(read) is messages.Get else result
+            for read, result in zip(query.reads, answer.results, strict=True)
+        ]
+        return replace(answer, results=results)
 
-    backend.reads.reply = reply  # type: ignore[method-assign, assignment]
+    def reply(client: NodeId, read: Read) -> ReadReply:
+        true = honest(client, read)
+        if true.result is None:
+            return true
+        queries = msgspec.msgpack.decode(read.op, type=list[messages.Query])
+        answers = msgspec.msgpack.decode(true.result, type=list[messages.Answer])
+        return replace(true, result=messages.encode_body(list(map(forged, queries, answers))))
+
+    backend.reads.reply = reply  # type: ignore[method-assign]
 
 
 def reads_stale(server: Server) -> None:
-    """Answer each read with what it found the first time."""
-
-    def reading(machine: StateMachine) -> Callable[..., object]:
-        first: dict[messages.Read, object] = {}
-        return lambda read, *rest: first.setdefault(read, StateMachine.read(machine, read, *rest))
-
-    _answers_from(server, reading)
+    """Answer each read of a key with what it found the first time."""
+    first: dict[bytes, Any] = {}
+    _forges_items(server, first.setdefault)
 
 
 def reads_falsely(server: Server) -> None:
     """Claim that each key has a value that nobody has written."""
-
-    def reading(machine: StateMachine) -> Callable[..., object]:
-        def read(request: messages.Read, *rest: int) -> object:
-            if type(request) is messages.Get:
-                return b"invented", 1, 1, 1, 0
-            return StateMachine.read(machine, request, *rest)
-
-        return read
-
-    _answers_from(server, reading)
+    _forges_items(server, lambda key, item: (b"invented", 1, 1, 1, 0))
 
 
 def reads_at_false_revisions(server: Server) -> None:

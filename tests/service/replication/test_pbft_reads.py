@@ -6,14 +6,18 @@ import asyncio
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
 from quorate import AsyncClient
+from quorate.kernel import Receive, Send
 from quorate.protocols.pbft.forwarding import Decisions
+from quorate.protocols.pbft.messages import Read, ReadReply
 from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.replica import Replica
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.testing import World
+from quorate.workbench.mutants.pbft_read_worlds import GROUP
 from service.liars.reads import LIARS
 from service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 
@@ -128,3 +132,9 @@ def test_an_expired_key_is_not_read_while_nothing_can_be_ordered(
     monkeypatch.setattr(FastReads, "is_current", always)
     with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):
         beside_cluster(work)
+
+
+def test_a_replica_whose_host_is_restoring_a_state_declines_reads() -> None:
+    replica = Replica("r2", replace(GROUP, served=True), restoring=True)
+    _, effects = replica.step(Receive("c1", Read(1, b"query")))
+    assert effects == (Send("c1", ReadReply(1, None)),)

@@ -150,6 +150,12 @@ class Executor:
     def read(self, query: messages.Query, budget: Budget) -> messages.Answer:
         """Answer a valid query. An answer beyond ANSWER_BYTES_MAX may be incomplete."""
         machine = self.machine
+        # The most frequent query costs no budget, and needs no measuring item by item.
+        get = machine.keyspace.get
+        items = [get(read.key) for read in query.reads if type(read) is messages.Get]
+        value_bytes = sum([len(item[0]) for item in items if item is not None])
+        if len(items) == len(query.reads) and value_bytes <= ANSWER_BYTES_MAX:
+            return messages.Answer(query.id, 0, machine.revision, items, machine.store_id)
         results = []
         size = 0
         for read in query.reads:

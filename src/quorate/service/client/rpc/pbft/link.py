@@ -46,6 +46,7 @@ IDLE_S = 30.0
 """How long an unused client stays connected: replicas have room for a thousand clients."""
 
 _answers = msgspec.msgpack.Decoder(Answers)
+_read_answers = msgspec.msgpack.Decoder(list[messages.Answer])
 
 
 class _Identity:
@@ -185,8 +186,8 @@ class QuorumLink:
         if type(output) is Accepted:
             self._pass_on(_answers.decode(output.result))
         elif type(output) is ReadAccepted:
-            pairs = zip(self._queries, _answers.decode(output.result), strict=True)
-            self._pass_on([with_revision(*pair, output.version) for pair in pairs])
+            pairs = zip(self._queries, _read_answers.decode(output.result), strict=True)
+            self._pass_on([with_revision(query, it, output.version) for query, it in pairs])
 
     def _pass_on(self, answers: Answers) -> None:
         self._submitted_at = None
