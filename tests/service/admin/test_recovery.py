@@ -64,16 +64,16 @@ async def announce_new_key(cluster: SimulatedCluster, node: str) -> recovery.Rec
 
 
 @pytest.mark.usefixtures("small_window")
-@pytest.mark.nightly(True)
-@pytest.mark.parametrize("signed", [False, True])
-def test_each_replica_is_recovered_in_turn_while_a_client_writes(signed: bool) -> None:
+@pytest.mark.nightly("4-False", "4-True")
+@pytest.mark.parametrize(("count", "signed"), [(1, False), (4, False), (4, True)])
+def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed: bool) -> None:
     async def scenario(world: World) -> None:
         cluster = SimulatedCluster(world, root_token=new_token(), signed=signed)
         where = cluster.connection()
         async with AsyncClient(where, timeout=60) as client:
             events = client.watch("n")
             await anext(events)
-            for node in NAMES:
+            for node in NAMES[:count]:
                 await client.put(node, "before")
                 steps = await announce_new_key(cluster, node)
                 assert not world.host(node).running  # it has heard that its key is replaced
@@ -91,7 +91,7 @@ def test_each_replica_is_recovered_in_turn_while_a_client_writes(signed: bool) -
         await asyncio.sleep(2)
         findings, reports = await examine(list(where.endpoints), credentials=where.credentials)
         assert findings == []
-        assert {(report.epoch, report.keys) for report in reports} == {(5, 4)}
+        assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}
 
     result_of(scenario)
 

@@ -109,7 +109,7 @@ class LocalCluster:
 
     @property
     def cluster_file(self) -> Path:
-        """The `cluster.toml` that describes the cluster. Clients of a PBFT cluster need it."""
+        """The `cluster.toml` that describes the cluster."""
         return self.directory / CLUSTER_FILE
 
     @property
