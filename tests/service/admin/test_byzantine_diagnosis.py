@@ -17,6 +17,7 @@ from quorate.service.api import pbft_credentials
 from quorate.service.api.tokens import new_token
 from quorate.service.client.rpc import hearsay
 from quorate.service.dashboard.cluster_view import ClusterView
+from quorate.service.server.metrics import ReplicaCollector
 from quorate.testing import World, run_seed
 from service.liars.operations import LIARS
 from service.simulated_pbft import SimulatedCluster
@@ -92,6 +93,25 @@ def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
 def test_a_clock_beyond_the_bound_is_named() -> None:
     (found,), _ = observed(fault=lambda world: world.host("n3").clocks.jump(2.0))
     assert re.fullmatch(r"the clock of n3 is 2.0\d s ahead of the others, .* is 0.25 s", found)
+
+
+def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
+    async def scenario(world: World) -> None:
+        cluster = SimulatedCluster(world, root_token=new_token())
+        async with AsyncClient(cluster.connection()) as client:
+            await client.put("key", "value")
+        families = ReplicaCollector(cluster.servers["n1"]).collect()
+        samples = [sample for family in families for sample in family.samples]
+        values = {(sample.name, *sample.labels.values()): sample.value for sample in samples}
+        assert values["quorate_pbft_key_epoch",] == 1
+        assert values["quorate_server_requests_total", "write"] >= 1
+        assert cluster.backend("n1").unready_reason() is None
+        for name in ("n2", "n3"):
+            world.host(name).crash()
+        await asyncio.sleep(1)
+        assert "too few" in str(cluster.backend("n1").unready_reason())
+
+    assert run_seed(scenario, 0).error is None
 
 
 def test_a_view_change_is_reported() -> None:

@@ -86,7 +86,7 @@ def test_a_replica_that_answers_at_another_address_is_not_missing(
     """Containers often have one address among themselves, and another outside."""
     there = {f"localhost:{port}": node for port, node in enumerate(ENDPOINTS, 7001)}
 
-    async def status(endpoint: str, **_options: object) -> Report:
+    async def status(endpoint: str, *args: object, **_options: object) -> Report:
         if endpoint not in there:
             raise Unavailable("no such host")
         role = "leader" if there[endpoint] == "n2" else "follower"

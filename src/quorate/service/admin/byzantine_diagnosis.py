@@ -148,6 +148,11 @@ def _views(
     for report in reports:
         if report.role is Role.CHANGING_VIEW:
             yield Finding(f"{report.node} waits for view {report.ballot} to begin", advice)
+        elif _view_of(report) < view:
+            yield Finding(
+                f"{report.node} is still in view {report.ballot}, and has no vote in view {view}",
+                "if this persists, restart the primary: all replicas join the next view",
+            )
         elif report.role is Role.CANDIDATE and len(reports) > 2 * liars_max:
             problem = f"{report.node} claims to be the primary, but the others do not follow it"
             yield Finding(problem, f"if this persists, {_recover(report.node)}")

@@ -49,8 +49,7 @@ class ReplicaCollector(Collector):
     def collect(self) -> Iterator[Metric]:
         report = self._server.report()
         yield from self._membership(report)
-        if self._backend.config.protocol == "pbft":
-            yield from self._pbft(report)
+        yield from self._pbft(report)
         yield from self._requests(report)
         yield from self._store(report)
         yield from self._disk(report)
@@ -90,9 +89,15 @@ class ReplicaCollector(Collector):
         )
 
     def _pbft(self, report: Report) -> Iterator[Metric]:
-        yield _gauge("pbft_view", "Its view, which rises with each change.", int(report.ballot))
-        yield _gauge("pbft_stable_checkpoint", "Its latest stable checkpoint.", report.snapshot)
-        yield _gauge("pbft_key_epoch", "The epoch of the keys that it accepts.", report.epoch)
+        """These have no samples under another protocol."""
+        view = GaugeMetricFamily(PREFIX + "pbft_view", "Its view, which rises with each change.")
+        stable = GaugeMetricFamily(PREFIX + "pbft_stable_checkpoint", "Its stable checkpoint.")
+        epoch = GaugeMetricFamily(PREFIX + "pbft_key_epoch", "The epoch of the keys it accepts.")
+        if self._backend.config.protocol == "pbft":
+            view.add_metric([], int(report.ballot))
+            stable.add_metric([], report.snapshot)
+            epoch.add_metric([], report.epoch)
+        yield from (view, stable, epoch)
 
     def _requests(self, report: Report) -> Iterator[Metric]:
         statistics = self._statistics

@@ -140,9 +140,11 @@ class Executor:
                 budget.charge(ENTRY_WORK)  # hashing may take as long as all else together
                 return self._offer_backup(client)
             request.validate()
-            request, caller = self.access.authorize(client, request, self.machine.now_ms / 1000)
+            now_s = self.machine.now_ms / 1000
             if isinstance(request, messages.Query):
-                return self.read(request, budget)
+                query, _ = self.access.authorize(client, request, now_s)
+                return self.read(query, budget)
+            _, caller = self.access.authorize(client, request, now_s)
             return self._write(client, request, budget, caller)
         except RequestFailed as error:
             return Refused.of(request, error)
