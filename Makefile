@@ -63,6 +63,7 @@ bench: $(READY)
 	.venv/bin/quorate bench cost --json > benchmarks/results/cost.json
 	$(PY) -m benchmarks.viewer
 	$(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json
+	$(PY) -m benchmarks.speed catch-up --json > benchmarks/results/catch-up.json
 	$(MAKE) bench-service
 
 # Takes a quarter of an hour on two cores after scripts/peers has built etcd. Run nothing else meanwhile.

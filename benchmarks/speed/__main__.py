@@ -6,6 +6,7 @@ import typer
 
 from benchmarks.speed import (
     byzantine_replicas,
+    catch_up,
     checker,
     failover,
     security,
@@ -24,6 +25,7 @@ app = typer.Typer(
     rich_markup_mode=None,
 )
 app.command("byzantine")(byzantine_replicas.byzantine_command)
+app.command("catch-up")(catch_up.catch_up_command)
 app.command("check")(checker.check_command)
 app.command("failover")(failover.failover_command)
 app.command("security")(security.security_command)

@@ -19,6 +19,7 @@ from quorate.kernel import (
     Receive,
     Send,
     Timeout,
+    World,
 )
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world
@@ -46,6 +47,8 @@ from quorate.protocols.pbft.state import (
     Snapshot,
     digest,
 )
+from quorate.workbench.modelcheck import check
+from quorate.workbench.mutants.pbft_state_worlds import greed, misled, overtaken
 
 NODES = ("r1", "r2", "r3", "r4")
 NO = (Ignore("not the answer that the host owes"),)
@@ -365,3 +368,12 @@ def test_a_request_with_a_long_result_is_executed_once_too() -> None:
     table.run()
     assert [output.seq for _, output in table.asked] == [1] * 4
     assert not any(replica.pending for replica in table.actors.values())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "world", [misled(), overtaken(), greed()], ids=["misled", "overtaken", "greed"]
+)
+def test_the_rules_for_the_state_of_a_host_hold_in_all_states(world: World) -> None:
+    result = check(world)
+    assert (result.exit_code, result.stop_reason) == (0, None)

@@ -254,6 +254,7 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     secret: str
     directory: str
     bootstrap: bool = True
+    first_state: str = ""
     listen: Listen = Listen()
     tls: Tls | None = None
     auth: Auth | None = None
@@ -383,6 +384,8 @@ def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
     source = path or "the environment"
     if config.node not in config.replicas:
         raise UsageError(f"{source}: node {config.node!r} is not among the replicas")
+    if not re.fullmatch("([0-9a-f]{64})?", config.first_state):
+        raise UsageError(f"{source}: first_state is not the digest that `quorate restore` wrote")
     if config.protocol == "pbft" and config.auth is not None and not config.operator:
         raise UsageError(f"{source}: [auth] needs `operator`: make the cluster with `quorate init`")
     if config.protocol == "pbft" and config.timing != Timing():

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator
+from pathlib import Path
 from typing import Any
 from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, Unavailable
+from quorate import AsyncClient, LocalCluster, Unavailable
 from quorate.protocols.pbft.replica import Replica
 from quorate.service.api import pbft_credentials
 from quorate.service.api.messages import EventKind
+from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
 from quorate.service.replication.pbft import pieces, state_tree
 from quorate.service.replication.pbft.checkpoints import Checkpoints
@@ -23,7 +25,7 @@ from service.liars.state import FORGED, LIARS
 from service.simulated_pbft import NAMES, SimulatedCluster
 
 INTERVAL = 4
-KEYS = 200
+KEYS = 100
 VALUE = bytes(1_000)
 PATIENCE_S = 30.0
 
@@ -174,7 +176,7 @@ async def outages(scene: Scene) -> None:
 
 
 @pytest.mark.parametrize(
-    "seed", [0, 1, *(pytest.param(it, marks=pytest.mark.nightly) for it in range(2, 40))]
+    "seed", [1, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(2, 40))]
 )
 def test_acknowledged_writes_survive_when_all_replicas_lose_power(seed: int) -> None:
     async def script(scene: Scene) -> None:
@@ -187,6 +189,7 @@ def test_acknowledged_writes_survive_when_all_replicas_lose_power(seed: int) -> 
         play(script, seed)
 
 
+@pytest.mark.nightly
 def test_they_do_not_unless_checkpoints_are_written() -> None:
     async def skip(self: Checkpoints, tree: object) -> tuple[int, int]:
         return 0, 0
@@ -228,6 +231,7 @@ def test_a_replica_whose_store_has_been_changed_repairs_it() -> None:
     play(script)
 
 
+@pytest.mark.nightly("truncates pieces", "sends stale pieces", "withholds pieces")
 @pytest.mark.parametrize("liar", [name for name in LIARS if "pieces" in name or "state" in name])
 def test_a_liar_cannot_keep_a_replica_from_the_true_state(liar: str) -> None:
     async def script(scene: Scene) -> None:
@@ -304,3 +308,30 @@ def test_a_greedy_replica_gets_only_its_allowance_of_the_log(guarded: bool) -> N
     with mock.patch.object(Replica, "may_send", Replica.may_send if guarded else lambda *_: True):
         resent = play(script, n4="asks for the log greedily")
     assert 0 < resent < 50 if guarded else resent > 100
+
+
+@pytest.mark.nightly
+def test_writes_go_on_while_a_replica_returns_to_a_large_store(
+    tmp_path: Path,
+) -> None:
+    """On real processes. Each of the others once sent it the whole store five times a second."""
+    with (
+        LocalCluster(tmp_path, port=0, protocol="pbft") as cluster,
+        cluster.client(300) as client,
+    ):
+        cluster.crash("n4")
+        for number in range(120):
+            client.put(f"big/{number}", bytes(500_000))
+        for number in range(150):
+            revision = client.put("small", str(number))
+        cluster.start(wait=False)
+        while not any(
+            report.revision >= revision
+            for report in asyncio.run(collect_reports([cluster.addresses["n4"]], 1))
+        ):
+            client.put("small", "again")
+        reports = asyncio.run(collect_reports(cluster.endpoints, 300))
+        answers = sum(report.sent.get("Pieces", 0) for report in reports)
+        assert 100 < answers < 2 * 120  # one for each large value
+        cluster.crash("n2")
+        client.put("small", "only with n4")

@@ -43,7 +43,9 @@ def command(draw: random.Random, store: StateMachine) -> messages.Command:
     return draw.choices(choices, (40, 10, 5, 10, 1, 3, 3, 1, 1, 1))[0]
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 30))]
+)
 def test_a_tree_follows_its_store_and_gives_another_store_the_same_state(seed: int) -> None:
     draw = random.Random(seed)
     store = StateMachine()

@@ -14,17 +14,17 @@ from quorate._util import terminal
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.grow import grow_command
-from quorate.cli.service.init import Insecure
+from quorate.cli.service.init import Insecure, print_next_steps
 from quorate.cli.service.options import Endpoints, TimeoutS, require_store
 from quorate.errors import UsageError
 from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
 from quorate.service.admin.provisioning import replicas_on
-from quorate.service.admin.restore import restore
+from quorate.service.admin.restore import restore, restore_pbft
 from quorate.service.admin.salvage import salvage
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.rpc.service_handle import ServiceHandle
-from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.config import DEFAULT_FOLDER, Protocol
 from quorate.service.location import split_endpoints
 
 BackupFile = Annotated[Path, typer.Argument(metavar="FILE", help="The backup.")]
@@ -87,6 +87,9 @@ def restore_command(
             show_default=False,
         ),
     ] = None,
+    protocol: Annotated[
+        Protocol, typer.Option(help="That of the new cluster. pbft needs four hosts or more.")
+    ] = "multi_paxos",
     insecure: Insecure = False,
 ) -> None:
     """Make a new folder from a backup; with hosts, a new cluster, as `quorate grow` does.
@@ -94,12 +97,26 @@ def restore_command(
     Locks and members of groups are not restored. Stop the former cluster first: the new one does
     not know who holds its locks.
     """
-    replicas_on(split_endpoints(" ".join(hosts)) if hosts else [])  # fails before anything is made
+    endpoints = split_endpoints(" ".join(hosts)) if hosts else []
+    if protocol == "pbft":
+        return _restore_pbft(file, folder, endpoints, insecure)
+    replicas_on(endpoints)  # fails before anything is made
     with progress_on_stderr() as on_progress:
         info = asyncio.run(restore(file, folder, on_progress=on_progress))
     _print(f"{folder} has", info)
     if hosts:
         grow_command(folder, hosts, insecure)
+
+
+def _restore_pbft(file: Path, folder: Path, hosts: list[str], insecure: bool) -> None:
+    with progress_on_stderr() as on_progress:
+        restoring = restore_pbft(file, folder, hosts, insecure=insecure, on_progress=on_progress)
+        info, connection = asyncio.run(restoring)
+    _print(f"{folder} has", info)
+    first = next(iter(replicas_on(hosts)))
+    print(f"{first} has the data: copy the directory {folder / first} along with its files.")
+    print("Copy each replica's files to its host, and start it there:")
+    print_next_steps(folder, connection)
 
 
 def raise_tokens_command(

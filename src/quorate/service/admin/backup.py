@@ -13,15 +13,22 @@ from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.service.admin.backup_file import BackupInfo, BackupWriter
 from quorate.service.api import messages
-from quorate.service.api.errors import Code, Unavailable, Unsupported
+from quorate.service.api.errors import Code, Unavailable
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
-from quorate.service.config import client_address
-from quorate.service.location import Where, find_cluster, locate, resolve_endpoints
+from quorate.service.config import Members, client_address
+from quorate.service.location import (
+    Location,
+    Where,
+    find_cluster,
+    locate,
+    resolve_credentials,
+    resolve_endpoints,
+)
 from quorate.service.replication.snapshot_streams import snapshot_parts
 from quorate.service.server.folder_daemon import folder_config
-from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.state_machine import StateMachine, encode
 
 SILENCE_S = 10.0
 """How long a replica may take for one answer before the backup begins again at another."""
@@ -43,8 +50,9 @@ async def back_up(
         UsageError: If the folder has lost its data, or the file cannot be written.
     """
     location = locate(endpoints)
-    if (members := find_cluster(location)) is not None and members.protocol == "pbft":
-        raise Unsupported("pbft has no backups: no single replica can be trusted")
+    members = find_cluster(location)
+    if resolve_credentials(location).operator or (members and members.protocol == "pbft"):
+        return await _back_up_pbft(location, members, file, timeout_s, on_progress)
     if isinstance(location, str) and members is None:
         folder_config(Path(location))  # raises UsageError at once if it has lost its data
     addresses = [client_address(endpoint) for endpoint in resolve_endpoints(location)]
@@ -61,6 +69,30 @@ async def back_up(
                 link.abort()
         await asyncio.sleep(RETRY_S)
     raise Unavailable(": ".join(filter(None, ("no answer in time", search.problem))))
+
+
+async def _back_up_pbft(
+    location: Location,
+    members: Members | None,
+    file: Path,
+    timeout_s: float,
+    on_progress: OnProgress,
+) -> BackupInfo:
+    # These are slow to import, because they run the protocol.
+    from quorate.service.admin.pbft_backup import copy_store
+    from quorate.service.client.rpc.pbft.link import PbftConnector, check_usable
+    from quorate.service.replication.pbft import state_tree
+
+    check_usable(members)
+    connector = PbftConnector(members, resolve_endpoints(location), ClusterPin(location))
+    cluster, tree = await copy_store(connector, timeout_s, on_progress)
+    header = state_tree.header_of(tree)
+    info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())
+    with _writing(file, info) as writer:
+        writer.add(encode(header))
+        for chunk in state_tree.chunks_of(tree):
+            writer.add(encode(chunk))
+    return info
 
 
 def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:

@@ -81,8 +81,11 @@ def init_cluster(
     insecure: bool = False,
     etcd: bool = False,
     protocol: Protocol = "multi_paxos",
+    first_state: str = "",
 ) -> ConnectionString:
-    """Write the files of a new, empty cluster, and return root's connection string.
+    """Write the files of a new cluster, and return root's connection string.
+
+    The cluster is empty, unless it runs PBFT and is given the digest of its `first_state`.
 
     Raises:
         UsageError: If a host or the name is invalid, or the directory is in use or not writable.
@@ -94,7 +97,7 @@ def init_cluster(
         replicas=replicas_on(hosts),
     )
     members, configs, operator_key = with_keys(members)
-    configs = list(map(with_http, configs))
+    configs = [replace(with_http(config), first_state=first_state) for config in configs]
     if etcd:
         configs = list(map(with_etcd, configs))
     try:

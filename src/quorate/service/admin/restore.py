@@ -5,6 +5,8 @@ from __future__ import annotations
 import contextlib
 import secrets
 import shutil
+import time
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -17,8 +19,12 @@ from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, val
 from quorate.runtime.disk import Disk
 from quorate.runtime.wal import Wal
 from quorate.service.admin.backup_file import BackupInfo, read_backup
+from quorate.service.admin.provisioning import init_cluster, replicas_on
 from quorate.service.api.folder_layout import LOCK_FILE
-from quorate.service.config import Config
+from quorate.service.api.messages import RevokeToken
+from quorate.service.api.tokens import token_id
+from quorate.service.config import Config, load_config
+from quorate.service.connection_string import ConnectionString
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import initial_state
@@ -32,21 +38,75 @@ async def restore(file: Path, folder: Path, *, on_progress: OnProgress = no_prog
     Raises:
         UsageError: If the backup is unusable, or the folder exists or cannot be written.
     """
-    if folder.exists():
-        raise UsageError(
-            f"{folder} exists already: name a new folder, or stop the programs that use this one "
-            "and move it away"
-        )
+    _check_is_new(folder)
     info, store = read_backup(file, on_progress=on_progress)
-    staging = folder.with_name(f".{folder.name}.{secrets.token_hex(4)}.unfinished")
-    try:
-        check_links(folder)
-        staging.mkdir(mode=0o700)
+    with _staged(folder) as staging:
         write_file(staging / ".gitignore", b"*\n")
         write_file(staging / LOCK_FILE, b"")
         config = folder_config(staging)
         config = replace(config, directory=str(staging / config.directory))
         await write_data_directory(store, config, on_progress=on_progress)
+    return info
+
+
+async def restore_pbft(
+    file: Path,
+    folder: Path,
+    hosts: Sequence[str],
+    *,
+    insecure: bool = False,
+    on_progress: OnProgress = no_progress,
+) -> tuple[BackupInfo, ConnectionString]:
+    """Create the files of a PBFT cluster that begins with the store of a backup.
+
+    The first replica gets the data, and all get its digest, so they can fetch it from that one
+    without trusting it. Returns the description of the backup, and root's connection string.
+
+    Raises:
+        UsageError: If the backup is unusable, the hosts are too few, or the folder exists or cannot
+            be written.
+    """
+    from quorate.protocols.pbft.messages import quorums  # only PBFT needs these
+    from quorate.service.replication.pbft.state_tree import tree_of
+
+    _check_is_new(folder)
+    names = tuple(replicas_on(hosts))
+    quorums(names)  # raises if they are too few
+    info, store = read_backup(file, on_progress=on_progress)
+    store.start_afresh(new_origin())
+    store.set_clock(int(1000 * time.time()))  # the agreed clock is the time of day
+    store.slot = 0
+    store.members = b""
+    if store.users.root_hashes:  # the new token would replace it only when it is first used
+        store.users.apply(RevokeToken(token_id(store.users.root_hashes[-1])))
+    with store.snapshot() as snapshot:
+        digest = tree_of(*snapshot).digest.hex()
+    with _staged(folder) as staging:
+        connection = init_cluster(
+            staging, hosts, insecure=insecure, protocol="pbft", first_state=digest
+        )
+        directory = Path(load_config(staging / f"{names[0]}.toml").directory)
+        directory.mkdir(mode=0o700)
+        await SnapshotStore(directory).save(store, urgent=lambda: True, on_progress=on_progress)
+    return info, connection
+
+
+def _check_is_new(folder: Path) -> None:
+    if folder.exists():
+        raise UsageError(
+            f"{folder} exists already: name a new folder, or stop the programs that use this one "
+            "and move it away"
+        )
+
+
+@contextlib.contextmanager
+def _staged(folder: Path) -> Iterator[Path]:
+    """Yield an empty directory, which becomes `folder` if the block succeeds."""
+    staging = folder.with_name(f".{folder.name}.{secrets.token_hex(4)}.unfinished")
+    try:
+        check_links(folder)
+        staging.mkdir(mode=0o700)
+        yield staging
         Disk().sync_directory(staging)
         staging.rename(folder)
         Disk().sync_directory(folder.parent)
@@ -56,7 +116,6 @@ async def restore(file: Path, folder: Path, *, on_progress: OnProgress = no_prog
         raise UsageError(f"cannot create {folder}: {why}") from error
     finally:
         shutil.rmtree(staging, ignore_errors=True)
-    return info
 
 
 async def write_data_directory(

@@ -140,6 +140,14 @@ class Leases:
         self._leases[id] = msgspec.structs.replace(lease, expires_ms=now_ms + lease.ttl_ms)
         self._by_expiry.add((now_ms + lease.ttl_ms, id))
 
+    def shift(self, by_ms: int) -> None:
+        """Move the end of every lease."""
+        for lease in self.snapshot():
+            self._leases[lease.id] = msgspec.structs.replace(
+                lease, expires_ms=lease.expires_ms + by_ms
+            )
+        self._by_expiry = SortedList((it.expires_ms, it.id) for it in self._leases.values())
+
     def attach(self, key: bytes, id: int) -> None:
         """Bind a key that has no lease to a live one."""
         self._keys.setdefault(id, set()).add(key)

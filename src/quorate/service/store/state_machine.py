@@ -178,6 +178,11 @@ class StateMachine:
             for id in sorted(held):
                 self._end_lease(id, Budget())
 
+    def set_clock(self, now_ms: int) -> None:
+        """Set the store's time. Leases keep the time that they have left."""
+        self.leases.shift(now_ms - self.now_ms)
+        self.now_ms = now_ms
+
     def write(
         self,
         batch: messages.Write,

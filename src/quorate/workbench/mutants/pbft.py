@@ -43,6 +43,7 @@ from quorate.protocols.pbft.state import (
 from quorate.workbench import mutants
 from quorate.workbench.mutants.pbft_clock_worlds import CLOCK, Waiter, early_expiry, neglect
 from quorate.workbench.mutants.pbft_read_worlds import Patient, isolation, stale_reads, versions
+from quorate.workbench.mutants.pbft_state_worlds import Hosted, greed, misled, overtaken
 
 GENESIS = (0, digest(Snapshot()))
 A, B, C2 = (
@@ -338,3 +339,54 @@ class TimesAnyRequest(Waiter):
 
     def is_starving(self, ctx: Context) -> bool:
         return False
+
+
+# The state of a host.
+
+
+@mutants.mutant(breaks="only true states are restored", world=misled)
+class BelievesOneClaim(Hosted):
+    """A replica restores a checkpoint that a single replica claims."""
+
+    def lacks(self, claim: tuple[int, bytes]) -> bool:
+        return self.state.seq < claim[0] and bool(self.claimants(claim))
+
+
+@mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
+class ExecutesWhileRestoring(Hosted):
+    """A replica gives its host the next batch before the host has the state."""
+
+    def is_host_ready(self) -> bool:
+        return self.running is None
+
+
+@mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
+class TakesLateAnswers(Hosted):
+    """A replica goes on when its host has restored an earlier checkpoint than the latest."""
+
+    def is_current(self, turn: int) -> bool:
+        return True
+
+
+@mutants.mutant(breaks="f + 1 correct replicas have each stable checkpoint", world=misled)
+class CountsItselfEarly(Hosted):
+    """A replica counts itself among those that have a checkpoint while it still fetches it."""
+
+    def is_stable_without_me(self, claim: tuple[int, bytes]) -> bool:
+        return True
+
+
+@mutants.mutant(breaks="a replica keeps its view while it restores", world=overtaken)
+class BlamesThePrimary(Hosted):
+    """A replica suspects the primary for the time that its own host takes."""
+
+    def awaits_host(self) -> bool:
+        return False
+
+
+@mutants.mutant(breaks="resending is bounded", world=greed)
+class AnswersEveryStatus(Hosted):
+    """A replica resends as often as it is asked to."""
+
+    def may_send(self, to: NodeId, size_bytes: int) -> bool:
+        return True

@@ -8,23 +8,23 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from quorate.kernel import Actor, Message, NodeId, Output
-from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick
+from quorate.kernel import Actor, Map, Message, NodeId, Output
+from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick, ViewStart
 from quorate.protocols.pbft.replica import Replica, TimedReplica
-from quorate.protocols.pbft.state import digest
+from quorate.protocols.pbft.state import Snapshot, digest
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.messages import Role
 from quorate.service.api.pbft_credentials import agreed_clock, node_credentials, replica_group
 from quorate.service.api.pbft_feeds import Received, Subscribe
+from quorate.service.api.pbft_pieces import FetchPieces, Pieces
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.feeds import Feeds
-from quorate.service.replication.pbft.pieces import FetchPieces, Pieces
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.store.users import Caller
@@ -63,7 +63,13 @@ class PbftBackend(Backend):
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
-        return TimedReplica(config.node, replica_group(config))
+        first = Snapshot(service=bytes.fromhex(config.first_state))
+        return TimedReplica(
+            config.node,
+            replica_group(config),
+            view_start=ViewStart(0, digest(first)),
+            checkpoints=Map({0: first}),
+        )
 
     @staticmethod
     def credentials(config: Config) -> Credentials:

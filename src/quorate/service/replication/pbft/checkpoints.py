@@ -18,13 +18,14 @@ from quorate.protocols.pbft.messages import Executed, Ordered, Restored, StateNe
 from quorate.protocols.pbft.replica import Replica
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind, SnapshotPart, SnapshotTransfer
+from quorate.service.api.pbft_pieces import FetchPieces, Pieces
 from quorate.service.config import Config
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.archive import Archive
 from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
 from quorate.service.replication.pbft.merkle import Branch
-from quorate.service.replication.pbft.pieces import FetchPieces, Pieces, PieceServer
+from quorate.service.replication.pbft.pieces import PieceServer
 from quorate.service.store.state_machine import StateMachine
 
 log = logging.getLogger(__name__)
@@ -106,7 +107,8 @@ class Checkpoints:
         self._compact_log()
         self._backlog_bytes += sum(len(operation.op) for operation in batch.operations)
         if batch.due:
-            return self._tasks.spawn(self._take(self._refresh(), batch.turn, results))
+            self._tasks.spawn(self._take(self._refresh(), batch.turn, results))
+            return
         if self._backlog_bytes > BACKLOG_BYTES_MAX or self._state.backlog > BACKLOG_RECORDS_MAX:
             self._refresh()
         self._node.submit(self._me, Executed(batch.turn, results))

@@ -16,11 +16,11 @@ import time
 from collections.abc import Callable, Collection
 from typing import NamedTuple
 
-from quorate.kernel import Message, NodeId
+from quorate.kernel import NodeId
 from quorate.service.api.messages import SnapshotTransfer
+from quorate.service.api.pbft_pieces import PATHS_MAX, FetchPieces, Pieces
 from quorate.service.replication.pbft import merkle
 from quorate.service.replication.pbft.merkle import Branch, Node
-from quorate.service.replication.pbft.pieces import PATHS_MAX, FetchPieces, Pieces
 from quorate.service.replication.pbft.state_tree import read_record
 
 TIMEOUT_S = 1.0
@@ -63,7 +63,7 @@ class Fetcher:
         self,
         sources: Collection[NodeId],
         faults: int,
-        tell: Callable[[NodeId, Message], None],
+        tell: Callable[[NodeId, FetchPieces], None],
         on_piece: Callable[[SnapshotTransfer], None],
         on_lie: Callable[[NodeId], None],
     ) -> None:

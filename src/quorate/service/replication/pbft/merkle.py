@@ -178,7 +178,7 @@ def node_at(tree: Branch, path: bytes) -> Node | None:
     node: Node = tree
     try:
         for index in path:
-            node = node.children[index]  # type: ignore[misc]
+            node = node.children[index]
     except IndexError:
         return None
     return node

@@ -12,11 +12,10 @@ import time
 from collections.abc import Callable, Collection
 
 from quorate.kernel import Message, NodeId
+from quorate.service.api.pbft_pieces import PATHS_MAX, FetchPieces, Pieces
 from quorate.service.replication.pbft.archive import Archive
 from quorate.service.replication.pbft.merkle import Branch, node_at
 
-PATHS_MAX = 512
-"""The most pieces that one request asks for."""
 ANSWER_BYTES = 256 << 10
 """An answer ends with the piece that takes it beyond this size."""
 BYTES_PER_S = 64 << 20
@@ -37,21 +36,6 @@ PINNED_S = 60.0
 """How long a checkpoint is kept for a peer after its last request."""
 BACKUPS_MAX = 4
 """How many backups can be made at once. A further one ends the oldest."""
-
-
-class FetchPieces(Message, frozen=True):
-    """Asks for the pieces at some paths in the tree whose digest is `root`."""
-
-    id: int
-    root: bytes
-    paths: tuple[bytes, ...]
-
-
-class Pieces(Message, frozen=True):
-    """The first of the pieces that were asked for; none if the tree or the budget is gone."""
-
-    id: int
-    pieces: tuple[bytes, ...]
 
 
 class _Reader:

@@ -11,7 +11,7 @@ import math
 import secrets
 import time
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
@@ -29,6 +29,7 @@ from quorate.service.api import messages
 from quorate.service.api.errors import TlsError, Unavailable
 from quorate.service.api.pbft_credentials import Answers, node_credentials, replica_group
 from quorate.service.api.pbft_feeds import FeedLost, Push
+from quorate.service.api.pbft_pieces import FetchPieces, Pieces
 from quorate.service.api.pbft_reads import shows_revision, with_revision
 from quorate.service.api.signatures import require_cryptography
 from quorate.service.client.rpc.connection import Link, Receiver
@@ -74,14 +75,17 @@ class QuorumLink:
         self.hello = messages.Hello()
         self.hello_at = 0.0
         self.heard_at = math.inf  # never silent: PBFT itself deals with replicas that are
+        self.cluster = members.cluster
+        self.on_pieces: Callable[[NodeId, Pieces], None] = lambda *_: None  # set by a backup
+        self._fetched_at = -math.inf
         self._identity = identity
-        self._group = replica_group(members)
+        self.group = replica_group(members)
         self._unsent: deque[Any] = deque()
         self._queries: list[messages.Query] = []  # of the operation in flight, if it has no others
         self._submitted_at: float | None = None  # of the operation that is in flight
         cluster, authenticator = node_credentials(identity.name, identity.private_key, members)
         self._node = Node(
-            pbft.Client(identity.name, self._group, 0),
+            pbft.Client(identity.name, self.group, 0),
             directory=None,
             cluster=cluster,
             authenticator=authenticator,
@@ -89,12 +93,12 @@ class QuorumLink:
             listen=None,
             on_output=self._on_output,
             on_stop=lambda _: self.lost.set(),
-            host_messages=(Push, FeedLost),
+            host_messages=(Push, FeedLost, Pieces),
             on_message=self._on_message,
             secure=passport.secure,
         )
         self.watches = QuorumWatches(
-            self._group, self._order, self._node.tell, partial(receiver, self)
+            self.group, self._order, self._node.tell, partial(receiver, self)
         )
         passport.follow(self._node.transport, self.abort)  # the settings may have changed, too
 
@@ -111,7 +115,7 @@ class QuorumLink:
     async def start(self) -> None:
         """Connect to all replicas but f: the correct ones among them are enough for an answer."""
         await self._node.start()
-        enough = len(self._group.nodes) - self._group.strong.faults
+        enough = len(self.group.nodes) - self.group.strong.faults
         while len(self._node.transport.linked) < enough and not self.lost.is_set():
             await asyncio.sleep(POLL_S)
         self._read_clock()
@@ -138,6 +142,11 @@ class QuorumLink:
         if not self.is_busy:
             self._submit()
 
+    def fetch_pieces(self, replica: NodeId, request: FetchPieces) -> None:
+        """Ask one replica for pieces of the store. Its answer goes to `on_pieces`."""
+        self._fetched_at = time.monotonic()
+        self._node.tell(replica, request)
+
     def close(self) -> None:
         """Stop using the link. Its connector then calls `stop`."""
         self.lost.set()
@@ -156,7 +165,8 @@ class QuorumLink:
     def _abort_if_idle(self, last_seen: int | None) -> None:
         """Disconnect if the link was not used since the last check; otherwise check again."""
         operation = self._identity.operation
-        if operation == last_seen and not (self.is_busy or self.watches):
+        is_fetching = time.monotonic() < self._fetched_at + IDLE_S
+        if operation == last_seen and not (self.is_busy or self.watches or is_fetching):
             self.abort()
         if not self.lost.is_set():
             asyncio.get_running_loop().call_later(IDLE_S, self._abort_if_idle, operation)
@@ -180,7 +190,10 @@ class QuorumLink:
         self._node.submit(self._identity.name, invocation)
 
     def _on_message(self, replica: NodeId, message: Message) -> None:
-        self.watches.on_message(replica, message)
+        if type(message) is Pieces:
+            self.on_pieces(replica, message)
+        else:
+            self.watches.on_message(replica, message)
 
     def _on_output(self, role: NodeId, output: Output) -> None:
         if type(output) is Accepted:

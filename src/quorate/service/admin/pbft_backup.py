@@ -1,0 +1,82 @@
+"""Copies the store of a Byzantine cluster without trusting any one replica.
+
+An ordered request makes each replica keep its store as it is then, and f + 1 equal answers give its
+digest. The store is then fetched as a returning replica fetches it: each piece is checked.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import time
+from typing import Any
+
+from quorate._util.progress import OnProgress
+from quorate.kernel import NodeId
+from quorate.service.api import messages
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.rpc.leader import RETRY_S
+from quorate.service.client.rpc.pbft.link import PbftConnector, QuorumLink
+from quorate.service.replication.pbft import state_tree
+from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
+from quorate.service.replication.pbft.merkle import Branch
+
+log = logging.getLogger(__name__)
+
+SILENCE_S = 10.0
+"""How long no true piece may arrive before the backup begins again."""
+
+
+async def copy_store(
+    connector: PbftConnector, timeout_s: float, on_progress: OnProgress
+) -> tuple[str, Branch]:
+    """Return the name of the cluster and its store, with every write acknowledged before.
+
+    Raises:
+        RequestFailed: If the replicas refuse, or no attempt has begun within `timeout_s`.
+    """
+    deadline = time.monotonic() + timeout_s
+    try:
+        while (left_s := deadline - time.monotonic()) > 0:
+            try:
+                async with asyncio.timeout(left_s):
+                    link, digest = await _begin(connector)
+                return link.cluster, await _fetch(link, digest, on_progress)
+            except (TimeoutError, Abandoned):
+                await asyncio.sleep(RETRY_S)
+    finally:
+        await connector.close()
+    raise Unavailable(": ".join(filter(None, ("no answer in time", connector.problem))))
+
+
+async def _begin(connector: PbftConnector) -> tuple[QuorumLink, bytes]:
+    """Connect, and return the digest of the store that the replicas now keep for this client."""
+    answers: asyncio.Queue[Any] = asyncio.Queue()
+    link = await connector.connect(lambda _, answer: answers.put_nowait(answer))
+    if link is None:
+        raise Abandoned
+    assert isinstance(link, QuorumLink)
+    link.write(messages.ReadSnapshot())
+    answer = await answers.get()
+    if isinstance(answer, messages.Refused):
+        raise answer.error()
+    return link, answer.body
+
+
+async def _fetch(link: QuorumLink, digest: bytes, on_progress: OnProgress) -> Branch:
+    heard_s = time.monotonic()
+
+    def on_piece(progress: messages.SnapshotTransfer) -> None:
+        nonlocal heard_s
+        heard_s = time.monotonic()
+        on_progress("fetching the store", progress.copied_bytes, progress.total_bytes)
+
+    def on_lie(replica: NodeId) -> None:
+        log.warning("%s has sent a false piece of the store; it is not in the backup", replica)
+
+    group = link.group
+    fetcher = Fetcher(group.nodes, group.strong.faults, link.fetch_pieces, on_piece, on_lie)
+    link.on_pieces = fetcher.on_pieces
+    return await fetcher.fetch(
+        digest, state_tree.EMPTY, lambda: time.monotonic() > heard_s + SILENCE_S
+    )

@@ -1,0 +1,171 @@
+"""Worlds in which the checker tries the state transfer of a replica whose host has the state.
+
+Only r4 takes steps. The others send what they are given, at any time and in any order: r2 and r3
+nothing but the truth, and r1, the primary, also lies.
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from quorate.kernel import Context, Map, Message, NodeId, Output, Signed, World, always, sometimes
+from quorate.protocols.pbft import allowance
+from quorate.protocols.pbft.messages import (
+    Checkpoint,
+    PrePrepare,
+    Restored,
+    State,
+    StateNeeded,
+    Status,
+    group_of,
+)
+from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest
+
+GROUP = msgspec.structs.replace(group_of(4, True, 1, 1, 1, False), served=True)
+TRUE_STATES = {2: b"second", 4: b"fourth"}
+ANSWERS_MAX = allowance.PERIOD_BYTES // allowance.ANSWER_BYTES
+
+
+class Arrived(Message, frozen=True):
+    """The host has all pieces of a state."""
+
+    turn: int
+    store: bytes
+
+
+class Applied(Output, frozen=True):
+    """The host is given batch `seq` while it has this state."""
+
+    seq: int
+    store: bytes
+
+
+class Truncated(Output, frozen=True):
+    """The log is dropped up to a checkpoint that so many correct replicas have."""
+
+    holders: int
+
+
+class Left(Output, frozen=True):
+    """The replica would leave the view."""
+
+    restoring: bool
+
+
+class Answered(Output, frozen=True):
+    """The replica has answered so many statuses within one period."""
+
+    count: int
+
+
+class Hosted(Replica):
+    """A replica with its host, which takes any time to fetch a state and to say that it has it."""
+
+    store: bytes = b""
+    installed: int = 0  # the turn in which the host was asked for it
+    answered: int = 0
+
+    def restore(self, ctx: Context, snapshot: Snapshot) -> None:
+        Replica.restore(self, ctx, snapshot)
+        if self.restoring:
+            ctx.send(self.me, Arrived(self.turn, snapshot.service))
+
+    def on_arrived(self, ctx: Context, src: NodeId, m: Arrived) -> None:
+        if m.turn < self.installed:
+            return ctx.ignore("the host has a later state")
+        self.store = m.store
+        self.installed = m.turn
+        ctx.send(self.me, Restored(m.turn))
+
+    def execute_batch(self, ctx: Context, chosen: bytes) -> None:
+        ctx.output(Applied(self.state.seq + 1, self.store))
+        Replica.execute_batch(self, ctx, chosen)
+
+    def stabilize(self, ctx: Context) -> None:
+        former = self.stable_seq
+        Replica.stabilize(self, ctx)
+        if self.stable_seq > former:
+            others = self.claimants(State(self.checkpoints[self.stable_seq]).claim) & {"r2", "r3"}
+            ctx.output(Truncated(len(others) + (self.store == TRUE_STATES.get(self.stable_seq))))
+
+    def start_view_change(self, ctx: Context, view: int) -> None:
+        ctx.output(Left(self.restoring))
+
+    def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
+        self.answered += 1
+        ctx.output(Answered(self.answered))
+
+
+true_states = always(
+    "only true states are restored",
+    lambda view: all(TRUE_STATES[it.seq] == it.digest for _, it in view.outputs(StateNeeded)),
+)
+right_order = always(
+    "each batch finds the state before it",
+    lambda view: all(TRUE_STATES[it.seq - 1] == it.store for _, it in view.outputs(Applied)),
+)
+safe_truncation = always(
+    "f + 1 correct replicas have each stable checkpoint",
+    lambda view: all(it.holders > GROUP.strong.faults for _, it in view.outputs(Truncated)),
+)
+some_truncation = sometimes("the window moves", lambda view: bool(view.outputs(Truncated)))
+no_blame = always(
+    "a replica keeps its view while it restores",
+    lambda view: not any(it.restoring for _, it in view.outputs(Left)),
+)
+caught_up = sometimes("a restored replica goes on", lambda view: bool(view.outputs(Applied)))
+few_answers = always(
+    "resending is bounded",
+    lambda view: all(it.count <= ANSWERS_MAX for _, it in view.outputs(Answered)),
+)
+some_answer = sometimes("a status is answered", lambda view: bool(view.outputs(Answered)))
+
+
+def misled() -> World:
+    """r4 has an empty disk. The others have checkpoint 2, and r1 also claims a false one."""
+    true = State(Snapshot(2, service=TRUE_STATES[2]))
+    false = State(Snapshot(2, service=b"false"))
+    claim = Checkpoint(*true.claim)
+    return World(
+        processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
+        properties=(true_states, safe_truncation, some_truncation),
+        byzantine={
+            "r1": _to_r4(Checkpoint(*false.claim), false, claim),
+            "r2": _to_r4(claim, true),
+            "r3": _to_r4(claim),
+        },
+        bounds=("view 0 alone", "one checkpoint"),
+    )
+
+
+def overtaken() -> World:
+    """r4 has heard of checkpoints 2 and 4, and of the others' votes for batch 5. It has yet to get
+    the states and the batch, in any order."""
+    states = [State(Snapshot(seq, service=store)) for seq, store in TRUE_STATES.items()]
+    batch = (Signed("r1", Operation("r1", 1, b"a")),)
+    name = batch_digest(batch)
+    others = GROUP.nodes[:3]
+    votes = Map.fromkeys([(5, node) for node in others], Vote(0, name))
+    claims = Map.fromkeys(others, tuple(state.claim for state in states))
+    returned = Hosted("r4", GROUP, claims=claims, prepares=votes, commits=votes)
+    return World(
+        processes=(*(Hosted(node, GROUP) for node in others), returned),
+        properties=(right_order, no_blame, caught_up),
+        byzantine={"r1": _to_r4(PrePrepare(0, 5, name, batch)), "r2": _to_r4(*states), "r3": ()},
+        bounds=("view 0 alone", "two checkpoints"),
+    )
+
+
+def greed() -> World:
+    """r1 sends its status to r4 as often as it likes, within one period."""
+    return World(
+        processes=tuple(Hosted(name, GROUP) for name in GROUP.nodes),
+        properties=(few_answers, some_answer),
+        byzantine={"r1": _to_r4(Status(0, False, 0, 0, ())), "r2": (), "r3": ()},
+        bounds=("one period",),
+    )
+
+
+def _to_r4(*messages: Message) -> tuple[tuple[NodeId, Message], ...]:
+    return tuple(("r4", message) for message in messages)

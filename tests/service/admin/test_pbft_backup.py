@@ -1,0 +1,144 @@
+"""Backups of Byzantine clusters: no replica is trusted, and either kind restores into either."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import AsyncClient, Client, LocalCluster, Unauthenticated
+from quorate._util.progress import no_progress
+from quorate.cli import run as quorate
+from quorate.protocols import pbft
+from quorate.runtime import run
+from quorate.service.admin.backup import back_up, save_store
+from quorate.service.admin.backup_file import read_backup
+from quorate.service.admin.pbft_backup import copy_store
+from quorate.service.admin.restore import restore_pbft
+from quorate.service.api.messages import OpenSession, Put
+from quorate.service.api.store_ids import fencing_token
+from quorate.service.api.tokens import new_token
+from quorate.service.client.rpc.pbft.link import PbftConnector
+from quorate.service.config import load_config
+from quorate.service.replication.pbft import pieces, state_tree
+from quorate.service.replication.pbft.fetcher import Fetcher
+from quorate.service.server.folder_daemon import kill_server
+from quorate.service.server.replica import Server
+from quorate.service.store.log_entry import new_origin
+from quorate.service.store.state_machine import StateMachine
+from quorate.testing import World, simulate
+from service.cluster import free_port
+from service.liars.state import FORGED, LIARS
+from service.simulated_pbft import SimulatedCluster
+from service.store.machines import write
+
+PATIENT_S = 300.0
+
+
+def backed_up_values(liar: str) -> set[bytes]:
+    """The values in a backup of a cluster that has only "true" ones, and whose n1 lies."""
+
+    async def scenario(world: World) -> set[bytes]:
+        cluster = SimulatedCluster(world, {"n1": LIARS[liar]})
+        async with AsyncClient(cluster.members, timeout=30) as client:
+            await asyncio.gather(*(client.put(f"k{number}", "true") for number in range(20)))
+        for name in ("n2", "n3", "n4"):
+            world.host(name).disk.slow(0.01, 0.02)  # so the liar answers first
+        _, tree = await copy_store(PbftConnector(cluster.members), 30, no_progress)
+        items = [item for chunk in state_tree.chunks_of(tree) for _, item in chunk.items]
+        assert len(items) == 20
+        return {item[0] for item in items}
+
+    with mock.patch.object(pieces, "ANSWER_BYTES", 50):
+        [finished] = simulate(scenario, seeds=1)
+    assert finished.result is not None
+    return finished.result
+
+
+def _believes_n1(self: pbft.Client, same: dict[str, Any]) -> bool:
+    return "n1" in same
+
+
+@pytest.mark.parametrize(
+    ("liar", "guard"),
+    [
+        ("offers a false backup", (pbft.Client, "is_enough", _believes_n1)),
+        ("corrupts pieces", (Fetcher, "are_true", lambda *_: True)),
+    ],
+    ids=["f + 1 name the digest", "pieces are checked"],
+)
+def test_a_liar_gets_nothing_into_a_backup(liar: str, guard: Any) -> None:
+    assert backed_up_values(liar) == {b"true"}
+    with mock.patch.object(*guard):
+        assert FORGED in backed_up_values(liar)
+
+
+def hosts() -> list[str]:
+    port = free_port(4)
+    return [f"127.0.0.1:{port + number}" for number in range(4)]
+
+
+def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: Path) -> None:
+    store = StateMachine()
+    store.store_id = new_origin()
+    write(store, 1, OpenSession(), Put(b"colour", b"green"), Put(b"brief", b"", ttl_ms=3_600_000))
+    save_store(store, "former", tmp_path / "first")
+    folder = tmp_path / "cluster"
+
+    async def body() -> None:
+        _, connection = await restore_pbft(tmp_path / "first", folder, hosts())
+        configs = [load_config(path) for path in sorted(folder.glob("n*.toml"))]
+        for _ in range(2):  # the second time, each replica has the store on its own disk
+            servers = [Server(config, lambda _: None) for config in configs]
+            try:
+                for server in servers:
+                    await server.start()
+                async with AsyncClient(connection.reveal(), timeout=PATIENT_S) as root:
+                    await root.put("new", "")
+                    assert [it.key for it in await root.range()] == [b"brief", b"colour", b"new"]
+                    info = await root.info()
+                    assert fencing_token(info.store_id, info.revision) > fencing_token(
+                        store.store_id, 3
+                    )
+                await back_up(connection, tmp_path / "second", PATIENT_S)
+                token = connection.credentials.token
+                stranger = connection.reveal().replace(token, new_token())
+                with pytest.raises(Unauthenticated):
+                    await back_up(stranger, tmp_path / "third", PATIENT_S)
+            finally:
+                for server in servers:
+                    await server.stop()
+
+    run(body())
+    assert read_backup(tmp_path / "second")[0].keys == 3
+
+
+def test_a_byzantine_cluster_needs_four_hosts(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert quorate(["restore", "backup", str(tmp_path / "new"), "a", "b", "--protocol", "pbft"])
+    assert "take 4 or more" in capsys.readouterr().err
+    assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.nightly
+def test_a_local_byzantine_cluster_is_backed_up_and_restored_as_a_folder(tmp_path: Path) -> None:
+    file = str(tmp_path / "saved")
+    with (
+        LocalCluster(tmp_path / "c", port=0, protocol="pbft") as cluster,
+        cluster.client(PATIENT_S) as client,
+        client.lock("job") as held,
+    ):
+        client.put("colour", "green")
+        former_token = held.token
+        assert not quorate(["backup", file, "--endpoints", str(cluster.cluster_file)])
+    assert not quorate(["restore", file, str(tmp_path / "folder")])
+    with Client(tmp_path / "folder", timeout=PATIENT_S) as client, client.lock("job") as held:
+        assert [item.value for item in client.range("colour", "colous")] == [b"green"]
+        assert held.token > former_token
+    kill_server(tmp_path / "folder")
+    assert not quorate(["restore", file, str(tmp_path / "again"), *hosts(), "--protocol", "pbft"])
+    assert [path.name for path in (tmp_path / "again").glob("*/*.state")] == ["000000000000.state"]
