@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from msgspec.structs import replace
 
 from benchmarks.speed.recorded_user import User
 from quorate.cli import run as quorate
@@ -134,12 +135,12 @@ def answers_late(server: Server) -> None:
 
 @pytest.mark.parametrize(("liars", "seen"), [(1, b"green"), (2, b"black")])
 def test_one_liar_is_not_believed_but_two_are(tmp_path: Path, liars: int, seen: bytes) -> None:
-    """At least f + 1 replicas must agree. With that many liars, nothing is certain."""
+    """f + 1 replicas must agree on an ordered result. That many liars can deceive a client."""
 
     async def body() -> None:
         async with (
             replicas(tmp_path) as cluster,
-            AsyncClient(cluster.members, timeout=PATIENT_S) as client,
+            AsyncClient(replace(cluster.members, fast_reads=False), timeout=PATIENT_S) as client,
         ):
             await client.put("colour", "green")
             servers = list(cluster.servers.values())

@@ -36,7 +36,7 @@ from quorate.protocols.pbft.messages import (
     Status,
     ViewChange,
 )
-from quorate.protocols.pbft.state import Batch, Operation, batch_digest, digest
+from quorate.protocols.pbft.state import Batch, Operation, Stamp, batch_digest, digest
 from quorate.workbench.mutants.pbft import with_byzantine_primary
 from quorate.workbench.sim import Faults, Task, simulate
 
@@ -132,11 +132,11 @@ def test_p6_a_primary_that_lacks_the_state_causes_no_double_execution() -> None:
 class Inventive(Replica):
     """A primary that adds a request of its own to each proposal."""
 
-    def pre_prepare(self, ctx: Context, seq: int, batch: Batch) -> None:
+    def pre_prepare(self, ctx: Context, seq: int, batch: Batch, stamp: Stamp | None = None) -> None:
         if self.leads:
             mine = Authenticated(self.me, Operation("clock", seq, b"noon"), self.group.nodes)
             ctx.broadcast(self.others, PrePrepare(self.view, seq, batch_digest((mine,)), (mine,)))
-        super().pre_prepare(ctx, seq, batch)
+        super().pre_prepare(ctx, seq, batch, stamp)
 
 
 def test_p7_a_primary_cannot_add_its_own_requests() -> None:
