@@ -30,6 +30,8 @@ CREATED = {
     "worker.py",
 }
 """Files that pages mention, but that exist only after a command has run."""
+KEY = re.compile(r"quorate/(store|(locks|groups|jobs|status)/\w+)")
+"""Keys of the store, which look like paths."""
 
 
 def offenders(rule: Callable[[Path], Iterable[str]]) -> list[str]:
@@ -60,7 +62,8 @@ def test_every_file_that_a_page_mentions_exists() -> None:
 
     def missing(page: Path) -> list[str]:
         paths = filter(is_path, code_words(page) - CREATED)
-        return [path for path in paths if f"/{path.rstrip('/')}/" not in files]
+        missed = [path for path in paths if f"/{path.rstrip('/')}/" not in files]
+        return [path for path in missed if not KEY.fullmatch(path)]
 
     assert offenders(missing) == []
 

@@ -5,7 +5,8 @@
     ```console              `$ quorate …` or `$ python FILE …`, and then its output
 
 Files of src/quorate/ belong to the package during the test, and free ports replace those from 7300
-to 7399. ORDERS_URL and LEDGER_URL name empty databases in PostgreSQL and MariaDB.
+to 7399. ORDERS_URL and LEDGER_URL name empty databases in PostgreSQL and MariaDB. The guide about
+etcd gets a real one as $QUORATE.
 `pytest --rewrite` writes the output of the commands into the guide.
 """
 
@@ -24,11 +25,13 @@ from meta.source import ROOT
 from quorate import protocols
 from quorate.cli import run
 from quorate.workbench import mutants
+from servers.etcd import Etcd
 from service.cluster import free_port
 
 GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md")])
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PORT = re.compile(r"\b73\d\d\b")
+ETCD_URL = "etcd://127.0.0.1:2379"
 VARIES = (
     (re.compile(r"\b(qrt_|sha256:)[0-9a-f]{64}|\b(qrt_|sha256:)…"), "#"),  # of a new cluster
     (re.compile(r"(?<=operator=1:)([0-9a-f]{64}|…)"), "#"),
@@ -64,6 +67,7 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
     # Two guides may have different files of the same name.
     request.addfinalizer(lambda: forget(tmp_path.resolve()))
     ports = defaultdict[int, int](free_port)
+    etcd_url = ETCD_URL
 
     def follow(block: re.Match[str]) -> str:
         kind, words, text = block[1], block[2].split(), block[3]
@@ -72,7 +76,8 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
         elif kind == "console":
             commands = re.findall(r"^\$ ((?:quorate|python) .*)$", text, re.MULTILINE)
             assert len(commands) == len(re.findall(r"^\$ ", text, re.MULTILINE)) > 0, text
-            text = "\n".join(printed(command, capsys) for command in commands)
+            text = "\n".join(printed(it.replace(ETCD_URL, etcd_url), capsys) for it in commands)
+            text = text.replace(etcd_url, ETCD_URL)
         else:
             pytest.fail(f"no test runs this block: ```{kind}{block[2]}")
         return f"```{kind}{block[2]}\n{text}```"
@@ -81,6 +86,11 @@ def test_every_block_of_a_guide_does_what_the_guide_says(
     if "ORDERS_URL" in before:
         monkeypatch.setenv("ORDERS_URL", request.getfixturevalue("postgres").url("psycopg"))
         monkeypatch.setenv("LEDGER_URL", request.getfixturevalue("mariadb").url("pymysql"))
+    if guide.stem == "run-on-etcd":
+        etcd = Etcd()
+        etcd_url = etcd.__enter__().url
+        request.addfinalizer(etcd.__exit__)
+        monkeypatch.setenv("QUORATE", etcd_url)
     after = BLOCK.sub(follow, before)
     if request.config.getoption("--rewrite") and stable_text(after) != stable_text(before):
         guide.write_text(after)

@@ -133,7 +133,7 @@ class Etcd:
             member.start()
         self.leader()
 
-    def ctl(self, *arguments: str, member: Member | None = None) -> str:
+    def ctl(self, *arguments: str, member: Member | None = None, input: str = "") -> str:
         """Run etcdctl as root, and return its output. Raises CalledProcessError."""
         members = [member] if member else [each for each in self.members if each.is_running]
         command = ["etcdctl", "--endpoints", ",".join(map(self._client_url, members)), *self._login]
@@ -142,7 +142,12 @@ class Etcd:
             command += ["--cacert", str(self.ca), "--cert", pem, "--key", pem]
         environment = os.environ | {"ETCDCTL_API": "3"}
         return subprocess.run(
-            [*command, *arguments], env=environment, capture_output=True, text=True, check=True
+            [*command, *arguments],
+            env=environment,
+            input=input,
+            capture_output=True,
+            text=True,
+            check=True,
         ).stdout
 
     def add_user(self, name: str, password: str, *prefixes: str) -> None:

@@ -224,6 +224,11 @@ SECTIONS: dict[str, dict[str, Command]] = {
                 "quorate restore monday.backup ./cluster host1 host2 host3",
             ],
         ),
+        "import": Command(
+            f"{SERVICE}.etcd_import:import_command",
+            "Copy keys from a running etcd.",
+            ["quorate import etcd://host1,host2,host3 app/"],
+        ),
         "raise-tokens": Command(
             f"{SERVICE}.backup:raise_tokens_command",
             "Raise fencing tokens after a restore.",

@@ -19,7 +19,7 @@ Endpoints = Annotated[
         metavar="HOST,…|FOLDER",
         help="The replicas, a file with a connection string, or a folder: "
         "one used without a server, or that of quorate up. With "
-        "NAME@HOST,…, only the cluster of that name is used.",
+        "NAME@HOST,…, only the cluster of that name is used. etcd://HOST,… names an etcd cluster.",
     ),
 ]
 TimeoutS = Annotated[float, typer.Option("--timeout", min=0.1, help="How many seconds to try.")]

@@ -15,13 +15,19 @@ from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenti
 from quorate.service.api.messages import Report, SnapshotTransfer
 from quorate.service.client.rpc.admin import survey_cluster
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.location import named_cluster, resolve_credentials
+from quorate.service.etcd import require_extra
+from quorate.service.etcd_url import EtcdUrl
+from quorate.service.location import find_etcd, locate, named_cluster, resolve_credentials
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
+ETCD_HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
+ETCD_TIMEOUT_S = 3.0
 
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
+    if etcd := find_etcd(locate(endpoints)):
+        return _show_etcd(etcd, json)
     answers = asyncio.run(
         survey_cluster(
             replica_endpoints(endpoints),
@@ -51,6 +57,31 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
     for warning in sorted({report.warning for report in reports if report.warning}):
         terminal.warn(f"quorate: {warning}")
     return 0 if any(report.leads for report in reports) else UNAVAILABLE
+
+
+def _show_etcd(url: EtcdUrl, json: bool) -> int:
+    require_extra()
+    from quorate.service.client.etcd.survey import MemberStatus, survey  # needs the extra
+
+    members: dict[str, MemberStatus | None] = {}
+    rows = []
+    for at, answer in asyncio.run(survey(url, ETCD_TIMEOUT_S)).items():
+        if not isinstance(answer, MemberStatus):
+            terminal.warn(f"quorate: {answer}")
+            members[at] = None
+            rows.append((at, "–", "no answer", "", "", "", ""))
+            continue
+        for error in answer.errors:
+            terminal.warn(f"quorate: etcd at {at}: {error}")
+        members[at] = answer
+        role = "leader" if answer.leads else "follower" if answer.leader else "has no leader"
+        counts = str(answer.term), str(answer.revision), f"{answer.size_bytes / 1e6:,.1f} MB"
+        rows.append((at, answer.member, role, answer.version, *counts))
+    if json:
+        terminal.print_json(members)
+    else:
+        terminal.table(ETCD_HEADINGS, rows)
+    return 0 if any(member and member.leads for member in members.values()) else UNAVAILABLE
 
 
 def _progress(transfer: SnapshotTransfer) -> str:

@@ -257,7 +257,7 @@ class OutcomeUnknown(ServiceError):
 
     The client makes sure that it does not happen later. Repeating the call could apply it twice,
     so first find out: call `await error.resolve()`, or `client.resolve(error)` with a blocking
-    client.
+    client. On etcd, neither holds: the write may still happen, and `resolve` cannot tell.
 
     Args:
         message: Why the result is unknown.

@@ -92,6 +92,7 @@ class AsyncClient:
             - the path of a `cluster.toml`, which a PBFT cluster requires;
             - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
               machine is started on demand, and serves all clients that use the folder;
+            - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
             - None, for the environment variable `QUORATE`, or `./.quorate` if that is not set.
         timeout: Seconds after which a call fails, unless it is given a timeout of its own.
 

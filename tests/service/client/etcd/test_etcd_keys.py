@@ -12,6 +12,7 @@ import quorate
 from quorate import Key, KeyRange
 from quorate.service.client.etcd import keys
 from quorate.service.client.rpc import watch
+from quorate.testing import World, run_seed, start_service
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, eventually, run
 
@@ -51,8 +52,6 @@ async def exercise(client: quorate.AsyncClient) -> list[Any]:
 
 @run
 async def test_calls_have_the_same_results_as_on_our_own_store(etcd: Etcd) -> None:
-    from quorate.testing import World, run_seed, start_service
-
     async def on_our_own(world: World) -> list[Any]:
         async with quorate.AsyncClient(start_service(world, ("n1",))) as client:
             return await exercise(client)
@@ -85,7 +84,7 @@ async def test_calls_that_etcd_cannot_carry_out_are_refused(etcd: Etcd) -> None:
 
 
 @run
-async def test_a_lease_lasts_whole_seconds_and_ends_with_its_keys(etcd: Etcd) -> None:
+async def test_a_lease_lasts_whole_seconds_and_takes_its_keys_along(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         async with client.lease(100.2) as lease:
             await client.put("a", "1", lease=lease)

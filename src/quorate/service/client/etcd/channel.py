@@ -43,7 +43,7 @@ FRESH_S = 1.0
 
 _PROBE = schema.RangeRequest(key=b"health", count_only=True)
 """A read that needs a majority. HTTP/2's own ping would not, and etcd punishes frequent ones."""
-_READS = Method.RANGE, Method.LEASE_TIME_TO_LIVE, Method.USER_GET, Method.ROLE_GET
+_READS = Method.RANGE, Method.LEASE_TIME_TO_LIVE, Method.STATUS, Method.USER_GET, Method.ROLE_GET
 
 Exchange = Callable[[Method, Any], Awaitable[Any]]
 """Makes one repeatable call on a certain connection."""
@@ -63,7 +63,10 @@ class Login:
         return bool(self._url.password)
 
     async def renew(self, connection: Connection, refused: str) -> None:
-        """Replace the token `refused`, unless another call has. Raises GrpcError and NotSent."""
+        """Replace the token `refused`, unless another call has.
+
+        Raises Unauthenticated, and GrpcError or NotSent in an outage.
+        """
         async with self._turn:
             if self.token != refused:
                 return
@@ -73,7 +76,7 @@ class Login:
                     self.token = (await stream.receive()).token
                 except GrpcError as error:
                     if "authentication is not enabled" not in error.message:
-                        raise
+                        raise refusals.refusal(error) or error from None
                     self.token = ""
 
 
@@ -248,6 +251,8 @@ class Channel:
         was_slow = False
         for _ in self._url.endpoints:
             endpoint = next(self._endpoints)
+            if not self._problem:
+                self._note(endpoint, "it has not answered")
             try:
                 async with asyncio.timeout(self._attempt_s):
                     self._adopt(await self._open(endpoint))
@@ -274,6 +279,8 @@ class Channel:
     async def _open(self, endpoint: str) -> Connection:
         connection = await Connection.open(self._url, endpoint)
         try:
+            if self._login.has_password and not self._login.token:
+                await self._login.renew(connection, "")  # or etcd would go by the certificate
             await (self._greet or _probe)(partial(self._exchange, connection))
         except BaseException:
             connection.abort("it has not answered")

@@ -101,6 +101,9 @@ class Queues:
         keys = self._keys
         while True:
             await keys.channel.connect(deadline)
+            if not keys.identity.store_id:  # the obstacle may be gone by now
+                keys.channel.reconnect()
+                await keys.channel.connect(deadline)
             store_id = keys.identity.require()
             with contextlib.suppress(WrongStore):
                 return await keys.transact(txn, store_id, deadline, is_repeatable=True), store_id

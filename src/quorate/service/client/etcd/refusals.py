@@ -75,6 +75,6 @@ def refusal(error: GrpcError) -> ServiceError | None:
         Status.FAILED_PRECONDITION,
         Status.RESOURCE_EXHAUSTED,
     ):
-        advice = (advice for part, advice in _ADVICE.items() if part in text)
-        return InvalidArgument(next(advice, f"etcd has refused the call: {text}"))
+        hints = (hint for part, hint in _ADVICE.items() if part in text)
+        return InvalidArgument(next(hints, f"etcd has refused the call: {text}"))
     return None

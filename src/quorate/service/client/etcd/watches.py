@@ -75,7 +75,8 @@ class Follower:
             with self._begin(connection) as stream:
                 await self._start(stream, connection)
                 while not self._watch.is_full:
-                    self._take(await self._receive(stream))
+                    response = await self._receive(stream)
+                    self._take(response)
         except GrpcError as error:
             channel.report(connection, error)
         except NotSent:

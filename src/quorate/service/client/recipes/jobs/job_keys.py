@@ -8,7 +8,6 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import math
 from collections.abc import Callable, Mapping
 from typing import TypeVar
@@ -62,39 +61,46 @@ class JobKeys:
     async def update(self, change: Callable[[JobState], T]) -> T:
         """Apply `change` to the state atomically, however long that takes, and return its result.
 
-        It is applied again if another process was faster, or if the outcome of the write is
-        unknown. Raises Unavailable if the job has no state, or the client is closed.
+        It is applied again if another process was faster, or if the outcome of the write cannot be
+        found out. Raises Unavailable if the job has no state, or the client is closed.
         """
+        in_doubt: dict[bytes, T] = {}  # the states whose writes had no answer, with their results
         while True:
             try:
                 item = await self._store.get(self.state, math.inf)
                 if item is None:
                     raise Unavailable("the job has been forgotten", retryable=False)
+                if item.value in in_doubt:
+                    return in_doubt[item.value]
                 state = decode_state(item.value)
                 result = change(state)
-                if await self._replace(item.value, item.mod_revision, state):
+                records = state.new_records
+                value, writes = self._encode(state)
+                # A write in doubt may still be on its way, and only another one keeps it out.
+                if value == item.value and not in_doubt:
                     return result
+                try:
+                    reads = {self.state: item.mod_revision}
+                    if await self._store.commit(reads, writes, self._store.store_id):
+                        _log_skipped(state.name, records)
+                        return result
+                except OutcomeUnknown:
+                    if value != item.value:
+                        in_doubt[value] = result
             except (Unavailable, Overloaded) as error:
                 if not error.retryable:
                     raise
                 await asyncio.sleep(RETRY_S / 10)
 
-    async def _replace(self, old: bytes, mod_revision: int, state: JobState) -> bool:
-        """Write a state with its new records. Returns whether they are known to be stored."""
-        records = state.new_records
-        state.new_records = []
+    def _encode(self, state: JobState) -> tuple[bytes, dict[bytes, bytes | None]]:
+        """The value of a state, and the writes that store it with its new records."""
         writes: dict[bytes, bytes | None] = {}
-        for record in records:
+        for record in state.new_records:
             writes[self.record(state.recorded)] = msgspec.json.encode(record)
             state.recorded += 1
-        writes[self.state] = msgspec.json.encode(state)
-        if writes[self.state] == old:
-            return True
-        with contextlib.suppress(OutcomeUnknown):
-            if await self._store.commit({self.state: mod_revision}, writes, self._store.store_id):
-                _log_skipped(state.name, records)
-                return True
-        return False
+        state.new_records = []
+        value = msgspec.json.encode(state)
+        return value, writes | {self.state: value}
 
     async def delete(self, mod_revision: int, store_id: int) -> bool:
         """Delete the state and the records, unless the state has changed. Returns whether so."""

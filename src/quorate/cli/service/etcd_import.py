@@ -1,0 +1,92 @@
+"""`quorate import`: copies keys from a running etcd."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from quorate._util.progress import progress_on_stderr
+from quorate.cli.service.failures import UNAVAILABLE, fail
+from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.errors import UsageError
+from quorate.service.api.errors import ServiceError
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.etcd import require_extra
+from quorate.service.location import find_etcd, locate
+
+if TYPE_CHECKING:
+    from quorate.service.admin.etcd_import import ImportReport
+
+INCOMPLETE = 1
+KEY_BYTES_SHOWN = 200
+
+
+def import_command(
+    source: Annotated[
+        str,
+        typer.Argument(metavar="etcd://HOST,…", help="The etcd cluster, or a file with its URL."),
+    ],
+    prefix: Annotated[str, typer.Argument(help="The start of the keys; none: all keys.")] = "",
+    overwrite: Annotated[
+        bool, typer.Option("--overwrite", help="Replace keys that exist with another value.")
+    ] = False,
+    endpoints: Endpoints = DEFAULT_FOLDER,
+    timeout: TimeoutS = 60.0,
+) -> int:
+    """Copy keys from a running etcd, as they are at one revision. etcd is only read.
+
+    Keys with a lease, and those below quorate/, are left out: their owners create them again.
+    Nothing is deleted, so it is safe to repeat the command.
+
+    Exit code 1: a key is too large, or exists with another value; each is named, and all others are
+    copied. 3: the import has stopped, perhaps after some of the keys.
+    """
+    url = find_etcd(locate(source))
+    if url is None:
+        raise UsageError("the source is an etcd cluster, as in etcd://host1,host2,host3")
+    require_extra()
+    from quorate.service.admin.etcd_import import EtcdImport  # needs the extra
+
+    require_store(endpoints, may_create=True)
+    target = AsyncClient(endpoints, timeout=timeout)
+    copy = EtcdImport(url, target, overwrite=overwrite, timeout_s=timeout)
+
+    async def run() -> None:
+        async with target:
+            with progress_on_stderr() as on_progress:
+                await copy.run(prefix.encode(errors="surrogateescape"), on_progress)
+
+    try:
+        asyncio.run(run())
+    except ServiceError as error:
+        count = _keys(copy.report.copied)
+        return fail(
+            f"the import has stopped after {count}, and can be repeated: {error}", UNAVAILABLE
+        )
+    _print(copy.report)
+    return INCOMPLETE if copy.report.conflicts or copy.report.too_large else 0
+
+
+def _print(report: ImportReport) -> None:
+    print(f"copied {_keys(report.copied)}, as of revision {report.revision}")
+    for count, fate in (
+        (report.unchanged, "with the same value here"),
+        (report.leased, "with a lease"),
+        (report.reserved, "below quorate/"),
+    ):
+        if count:
+            print(f"left out {_keys(count)} {fate}")
+    for keys, problem in (
+        (report.conflicts, "exists with another value; --overwrite replaces it"),
+        (report.too_large, "is too large: the limits are 4 KiB for a key and 512 KiB for a value"),
+    ):
+        for key in sorted(keys):
+            name = key[:KEY_BYTES_SHOWN].decode(errors="backslashreplace")
+            fail(f"{name!r} {problem}", INCOMPLETE)
+
+
+def _keys(count: int) -> str:
+    return "1 key" if count == 1 else f"{count:,} keys"

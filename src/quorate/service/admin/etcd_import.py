@@ -1,0 +1,126 @@
+"""Copies keys from a running etcd, as they are at one revision. It writes nothing to that etcd."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+
+import msgspec
+
+from quorate._util.progress import OnProgress, no_progress
+from quorate.service.api import messages
+from quorate.service.api.errors import Compacted
+from quorate.service.api.values import prefix_end
+from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.etcd import translation
+from quorate.service.client.etcd.channel import Channel
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import Method
+from quorate.service.etcd_url import EtcdUrl
+
+PAGE_KEYS = 200
+"""How many keys are read at once, and then written together."""
+
+
+class ImportReport(msgspec.Struct):
+    """The fate of the keys of an import.
+
+    Attributes:
+        revision: The revision of etcd at which they were read.
+        copied: How many were written.
+        unchanged: How many were there already, with the same value.
+        leased: How many were left out because they end with a lease of etcd.
+        reserved: How many were left out because they belong to locks, groups and jobs.
+        conflicts: The keys that were left as they are, with another value.
+        too_large: The keys that were left out because they or their values exceed the limits.
+    """
+
+    revision: int = 0
+    copied: int = 0
+    unchanged: int = 0
+    leased: int = 0
+    reserved: int = 0
+    conflicts: list[bytes] = []
+    too_large: list[bytes] = []
+
+
+class EtcdImport:
+    """One import. Repeating one that has failed does no harm.
+
+    Args:
+        source: The etcd cluster.
+        target: A client of the store that gets the keys.
+        overwrite: Whether to replace keys that exist with another value.
+        timeout_s: The time limit for reading one page.
+
+    Attributes:
+        report: The work so far.
+    """
+
+    def __init__(
+        self, source: EtcdUrl, target: AsyncClient, *, overwrite: bool, timeout_s: float
+    ) -> None:
+        self.report = ImportReport()
+        self._source = source
+        self._target = target
+        self._overwrite = overwrite
+        self._timeout_s = timeout_s
+
+    async def run(self, prefix: bytes, on_progress: OnProgress = no_progress) -> None:
+        """Copy the keys with a prefix. Raises ServiceError."""
+        channel = Channel(self._source)
+        done = 0
+        try:
+            async for page in self._pages(channel, prefix):
+                on_progress("copying", done, done + page.count)
+                copies = map(self._copy, page.kvs)
+                for outcome in await asyncio.gather(*copies, return_exceptions=True):
+                    if outcome is not None:
+                        raise outcome
+                done += len(page.kvs)
+        except Compacted:
+            raise Compacted(
+                f"etcd has compacted revision {self.report.revision} meanwhile"
+            ) from None
+        finally:
+            await channel.close()
+
+    async def _pages(self, channel: Channel, prefix: bytes) -> AsyncIterator[schema.RangeResponse]:
+        start = prefix
+        while True:
+            request = schema.RangeRequest(
+                **translation.span(start, prefix_end(prefix)),
+                limit=PAGE_KEYS,
+                revision=self.report.revision,
+            )
+            deadline = asyncio.get_running_loop().time() + self._timeout_s
+            page = await channel.call(Method.RANGE, request, deadline)
+            self.report.revision = self.report.revision or page.header.revision
+            yield page
+            if not page.more:
+                return
+            start = page.kvs[-1].key + b"\0"
+
+    async def _copy(self, kv: schema.KeyValue) -> None:
+        report = self.report
+        if kv.key.startswith(messages.RESERVED_PREFIX):
+            report.reserved += 1
+        elif kv.lease:
+            report.leased += 1
+        elif len(kv.key) > messages.KEY_BYTES_MAX or len(kv.value) > messages.VALUE_BYTES_MAX:
+            report.too_large.append(kv.key)
+        else:
+            await self._write(kv.key, kv.value)
+
+    async def _write(self, key: bytes, value: bytes) -> None:
+        expected = None
+        while not await self._target.compare_and_set(key, expected, value):
+            item = await self._target.get(key)
+            expected = None if item is None else item.value
+            if expected == value:
+                self.report.unchanged += 1
+                return
+            if item is not None and not self._overwrite:
+                self.report.conflicts.append(key)
+                return
+        self.report.copied += 1

@@ -1,0 +1,89 @@
+"""The command line on etcd, and the import from it."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from unittest import mock
+
+import pytest
+
+import quorate
+from quorate import cli
+from quorate.service.admin import etcd_import
+from quorate.service.api.messages import VALUE_BYTES_MAX
+from quorate.service.etcd_url import EtcdUrl
+from servers.etcd import Etcd
+from service.client.etcd.tools import connect, run
+
+
+def test_commands_show_etcd_or_refuse_it(
+    etcd: Etcd, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("QUORATE", etcd.url)
+    monkeypatch.setattr("quorate.cli.service.status.ETCD_TIMEOUT_S", 60)
+    assert cli.run(["status", "--json"]) == 0
+    (member,) = json.loads(capsys.readouterr().out).values()
+    assert member["member"] == member["leader"]
+    assert cli.run(["status"]) == 0
+    assert " leader " in capsys.readouterr().out
+    with quorate.Client(timeout=60) as client, client.lock("invoices", ttl=600):
+        assert cli.run(["locks", "--timeout", "60"]) == 0
+    assert "invoices" in capsys.readouterr().out
+    for command in (
+        ["backup", f"{tmp_path}/b"],
+        ["member", "list"],
+        ["doctor"],
+        ["ui"],
+        ["whoami"],
+    ):
+        assert cli.run(command) != 0
+        assert "etcd" in capsys.readouterr().err
+
+
+def test_an_import_names_the_keys_that_it_cannot_copy(
+    etcd: Etcd, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with quorate.Client(etcd.url, timeout=60) as source:
+        for name in ("new", "same", "other"):
+            source.put(name, "1")
+        source.put("leased", "1", ttl=600)
+    etcd.ctl("put", "large", input="x" * (VALUE_BYTES_MAX + 1))
+    command = ["import", etcd.url, "--endpoints", str(tmp_path)]
+    with quorate.Client(tmp_path, timeout=60) as target:
+        target.put("same", "1")
+        target.put("other", "2")
+
+        assert cli.run(command) == 1
+        out, err = capsys.readouterr()
+        assert out.splitlines()[1:] == [
+            "left out 1 key with the same value here",
+            "left out 1 key with a lease",
+            "left out 1 key below quorate/",
+        ]
+        assert [line.split()[1] for line in err.splitlines()] == ["'other'", "'large'"]
+        values = {item.key: item.value for item in target.range()}
+        assert values == {b"new": b"1", b"same": b"1", b"other": b"2"}
+
+        assert cli.run([*command, "ot", "--overwrite"]) == 0
+        assert [item.value for item in target.range()] == [b"1"] * 3
+
+
+@run
+async def test_an_import_reads_all_pages_at_one_revision(etcd: Etcd) -> None:
+    async with connect(etcd.url) as source:
+        for n in range(5):
+            await source.put(f"k/{n}", "old")
+        copied = {}
+
+        async def write(key: bytes, _: None, value: bytes) -> bool:
+            copied[key] = value
+            return bool(await source.put("k/4", "new"))
+
+        target = mock.Mock(compare_and_set=write)
+        copy = etcd_import.EtcdImport(
+            EtcdUrl.parse(etcd.url), target, overwrite=False, timeout_s=60
+        )
+        with mock.patch.object(etcd_import, "PAGE_KEYS", 2):
+            await copy.run(b"k/")
+        assert copied == {b"k/%d" % n: b"old" for n in range(5)}
