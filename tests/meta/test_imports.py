@@ -37,6 +37,8 @@ MAY_IMPORT: dict[str, set[str]] = {
     "service.location": {*CONFIG, "service.api.errors", "service.api.tokens"},
     "service.api": {"service.config"},
     "service.api.pbft_credentials": {*API, *CORE},
+    "service.api.pbft_feeds": {*API, *CORE},
+    "service.api.pbft_pieces": {*API, *CORE},
     "service.client": API,
     "service.client.etcd": {*API, "service.client.rpc", "service.etcd"},
     "service.client.fencing": {*API, "service.client.sql"},
