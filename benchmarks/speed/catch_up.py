@@ -74,7 +74,7 @@ class CatchUpFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 def catch_up_command(
     store_mb: Annotated[int, typer.Option(min=1, help="The size of the values together.")] = 500,
-    value_bytes: Annotated[int, typer.Option(min=1, help="The size of each.")] = 2_000,
+    value_bytes: Annotated[int, typer.Option(min=1, help="The size of each.")] = 5_000,
     seconds: Annotated[float, typer.Option(min=1, help="How long to measure before.")] = 10.0,
     json: terminal.Json = False,
 ) -> int:
@@ -141,6 +141,7 @@ async def _measure(
         await writers.write(range(writers.keys), FILLERS)
         writing = asyncio.create_task(writers.keep_writing())
         try:
+            await _pass_checkpoint(cluster.endpoints[0])  # so that all have the keys on their disks
             began = time.monotonic()
             await asyncio.sleep(seconds)
             per_second, pause_s = writers.since(began)
@@ -171,8 +172,7 @@ async def _return(cluster: LocalCluster, writers: _Writers, disk: str, usual: fl
         used_mark(directory).unlink()
     else:
         await writers.wait_for(writers.keys // CHANGED_SHARE)
-        while (await _status(other)).snapshot <= witness.applied + CLOSE_SLOTS:
-            await asyncio.sleep(POLL_S)  # until the log that it lacks is gone
+        await _pass_checkpoint(other)  # so that the log that it lacks is gone
     failed = writers.failed
     began = time.monotonic()
     cluster.start(wait=False)
@@ -193,6 +193,13 @@ async def _return(cluster: LocalCluster, writers: _Writers, disk: str, usual: fl
         longest_pause_s=pause_s,
         failed=writers.failed - failed,
     )
+
+
+async def _pass_checkpoint(endpoint: str) -> None:
+    """Wait until a replica has a stable checkpoint with all that it has executed so far."""
+    applied = (await _status(endpoint)).applied
+    while (await _status(endpoint)).snapshot < applied:
+        await asyncio.sleep(POLL_S)
 
 
 async def _status(endpoint: str) -> Report:

@@ -170,7 +170,7 @@ class Checkpoints:
         faults = self._replica.group.strong.faults
         fetcher = Fetcher(self._others, faults, self._node.tell, self._on_piece, self._on_lie)
         self._fetcher = fetcher
-        tree = self._archive.latest
+        tree = self._refresh() if self._machine.slot else self._archive.latest
         while (needed := self._needed) is not None:
             try:
                 tree = await fetcher.fetch(needed.digest, tree, lambda: self._needed is not needed)
