@@ -6,6 +6,7 @@ import contextlib
 import os
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from typing import Any
 
 import psycopg
@@ -188,11 +189,14 @@ def test_serializable_transactions_do_not_collide_on_receipts(
         connection = accounts.connect(accounts.postgres)
         connection.isolation_level = psycopg.IsolationLevel.SERIALIZABLE
         with coordinator.transaction() as tx:
-            accounts.move(tx, connection, account=account)
+            # An UPDATE would read the table, and could collide for that reason.
+            tx.enlist(connection).execute(f"INSERT INTO here VALUES ({account}, -1)")
+            ledger = tx.enlist(accounts.connect(accounts.mariadb))
+            ledger.cursor().execute(DEPOSIT.format(account % 100))
 
-    for _ in range(3):
-        with after("_prepare", lambda: transfer(1)):
-            transfer(0)
+    for account in range(100, 106, 2):
+        with after("_prepare", partial(transfer, account + 1)):
+            transfer(account)
     assert accounts.moved() == (6, 6)
 
 
