@@ -174,6 +174,7 @@ class System:
             self.channels[name, send.to.split(".")[1]].append(send.msg.item)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_recorded_state_lies_on_a_run_from_the_same_beginning_to_the_same_end() -> None:
     swaps = under_way = 0

@@ -179,6 +179,7 @@ SHORT = {"unsafe_ms": 2_000, "heal_ms": 10_000}
 RETURNS = {"stop_rate": 0, "bit_rot": 0, "misdirected": 0}  # every node does this in the end
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_a_growing_timeout_is_complete_and_eventually_accurate() -> None:
     for settings in ({"nodes": 5}, {"wait_ms": 1}):
@@ -207,6 +208,7 @@ def test_the_accurate_variant_is_complete_if_all_nodes_return() -> None:
     assert broken(base, 50, **RETURNS, **SHORT) == {}
 
 
+@pytest.mark.nightly
 def test_the_live_variant_is_complete_but_never_accurate() -> None:
     base = build_world("failure_detector", "live")
     assert broken(only(base, completeness, notification), 50, **SHORT) == {}

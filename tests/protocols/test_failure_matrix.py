@@ -130,6 +130,7 @@ def test_3pc_and_paxos_commit_block_nowhere(protocol: str, participants: int) ->
     assert ends == {"commits", "aborts"}
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_3pc_survives_every_two_crashes_of_a_run_with_timely_messages() -> None:
     settings = {"participants": 3}
@@ -181,6 +182,7 @@ def test_3pc_survives_every_two_crashes_without_acknowledgements(without: type[A
     assert ending(run_scripted(mutant, [crash], UNTIL_MS).monitor.view()) == "inconsistent"
 
 
+@pytest.mark.nightly("2")
 @pytest.mark.slow
 @pytest.mark.parametrize("faults", [1, 2])
 def test_paxos_commit_survives_its_leader_and_any_acceptors_that_it_tolerates(faults: int) -> None:

@@ -201,6 +201,7 @@ def test_a_client_that_writes_also_reads() -> None:
 # As a whole.
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_at_most_one_master_in_every_schedule() -> None:
     result = check(master_lease.small())

@@ -126,6 +126,7 @@ def saying(traitor: str, lies: tuple[tuple[str, Message], ...]) -> World:
     return msgspec.structs.replace(base, byzantine={traitor: lies})
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_a_lying_receiver_changes_nothing() -> None:
     world = build_world("reliable_broadcast", settings={"traitors": "p4"})

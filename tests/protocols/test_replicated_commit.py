@@ -121,6 +121,7 @@ def test_all_nodes_agree_on_the_outcome_in_every_schedule() -> None:
         assert {verdict.verdict for verdict in result.verdicts} == {"holds"}
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_it_holds_with_two_participants_and_three_acceptors() -> None:
     result = check(build_world("replicated_commit", "small"))

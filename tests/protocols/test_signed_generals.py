@@ -139,6 +139,7 @@ def test_three_generals_withstand_a_traitor() -> None:
     pin("SM(1), three generals, a traitor commands", small, distinct=104, transitions=221)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_g8_colluders_who_share_keys_are_tolerated_up_to_the_limit() -> None:
     assert run(faults=2, traitors="p1,p3").exit_code == 0

@@ -212,6 +212,7 @@ def test_an_outcome_decided_for_all_is_repeated_after_a_crash() -> None:
     assert Send("rm3", Abort()) in effects
 
 
+@pytest.mark.nightly("size2-283532-2814320-29")
 @pytest.mark.parametrize(
     ("size", "distinct", "transitions", "depth"),
     [
@@ -239,6 +240,7 @@ def test_one_slow_message_leads_to_disagreement(network: Network) -> None:
     assert len(result.violation.trace.records) == 13
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_a_partition_leads_to_disagreement() -> None:
     cut = {

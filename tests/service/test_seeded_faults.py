@@ -12,6 +12,7 @@ from service.seeded_faults import scenario
 SEEDS = 20  # in each part, so that pytest's workers share them; `make nightly` runs 5,000
 
 
+@pytest.mark.nightly("1-1", "2-2")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("at_once", "part"), [*((1, part) for part in range(2)), *((2, part) for part in range(3))]

@@ -126,6 +126,7 @@ def test_a_failure_names_the_faults_that_cause_it_and_repeats(
     assert str(repeated.value).splitlines()[-5:] == text.splitlines()[-5:]
 
 
+@pytest.mark.nightly("False")
 @pytest.mark.parametrize("in_group", [False, True])
 def test_a_shrunk_run_fails_for_the_same_reason(in_group: bool) -> None:
     async def judge(world: World) -> None:

@@ -52,7 +52,7 @@ def _after_a_power_loss(write: Callable[[Path], object]) -> set[str]:
     return {run(scenario, seed) for seed in SEEDS}
 
 
-@pytest.mark.nightly("_by_descriptor", "_by_relative_path", "_by_copy")
+@pytest.mark.nightly("_by_descriptor", "_by_relative_path", "_by_copy", "_by_open")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "write",
@@ -64,6 +64,7 @@ def test_a_file_that_was_overwritten_without_fsync_may_be_old_new_or_empty(
     assert _after_a_power_loss(write) == {"old", "new", ""}
 
 
+@pytest.mark.nightly("a")
 @pytest.mark.parametrize("mode", ["a", "r"])
 def test_fsync_keeps_the_data_whichever_file_object_it_is_given(mode: str) -> None:
     def write(path: Path) -> None:

@@ -163,6 +163,7 @@ def tally(
     return total, one, two
 
 
+@pytest.mark.nightly("7-1-1024-300")
 @pytest.mark.parametrize(
     ("count", "faults", "runs", "violations"),
     [

@@ -14,7 +14,7 @@ from quorate.workbench.modelcheck import check
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.nightly("small-settings0-0-expected0")
+@pytest.mark.nightly("small-settings0-0-expected0", "colocated-settings5-1-expected5")
 @pytest.mark.parametrize(
     ("world", "settings", "crashes", "expected"),
     [

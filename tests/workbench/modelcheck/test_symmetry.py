@@ -119,6 +119,7 @@ PAXOS: list[tuple[str, dict[str, object], Network]] = [
 ]
 
 
+@pytest.mark.nightly("small-settings4-Network.SET")
 @pytest.mark.parametrize(("name", "settings", "network"), PAXOS)
 def test_orbits_are_those_of_a_naive_search(
     name: str, settings: dict[str, object], network: Network

@@ -42,6 +42,13 @@ def steps_to(mutant: Mutant) -> str:
     "quorum_register",
     "interactive_consistency",
     "pbft",
+    "views",
+    "master_lease",
+    "bayou",
+    "causal_multicast",
+    "abcast_by_timestamps",
+    "read_one_write_all",
+    "chandy_lamport",
 )
 @pytest.mark.parametrize("name", sorted({m.protocol for m in EVERY if m.found_by == "check"}))
 def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
@@ -119,7 +126,14 @@ FOUND = [m for m in EVERY if (m.protocol, m.name) not in UNFOUND and m.protocol 
 SEEDS = 1_000
 
 
-@pytest.mark.nightly("master_lease-needs_no_lease", "heartbeat-counts_on")
+@pytest.mark.nightly(
+    "master_lease-needs_no_lease",
+    "heartbeat-counts_on",
+    "three_phase_commit-commits_over_uncertain",
+    "quorum_register-version_unnamed",
+    "bayou-tentative_too",
+    "heartbeat-says_it_once",
+)
 @pytest.mark.parametrize("mutant", gated(FOUND, lambda mutant: mutant.found_by != "check"))
 def test_a_thousand_seeds_find_every_mutant(mutant: Mutant) -> None:
     assert any(search(each).seed is not None for each in hunts(mutant, shrinks=False))

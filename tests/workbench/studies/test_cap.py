@@ -76,6 +76,7 @@ def test_the_recorded_figures_are_up_to_date() -> None:
 LIVE = Plan(calls=24, cut=4, mend=14, reads=9, pace_ms=200)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_on_real_links_each_store_behaves_as_required() -> None:
     consistent, available, both, voting = map(judged, run(run_all(LIVE, seed=0)))

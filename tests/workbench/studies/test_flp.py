@@ -138,6 +138,7 @@ def test_the_command_shows_violations_valences_and_the_run(
     assert run(["flp", VOTE, "--inputs", "votes=000"]) == 2
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_command_shows_the_duel_of_paxos(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["flp", "paxos"]) == 0

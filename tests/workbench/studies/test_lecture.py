@@ -50,6 +50,10 @@ FIRST = {claim.section: claim.name for claim in reversed(claims())}
     "a-log-of-decisions",
     "compare-notes-and-vote",
     "bounded-delays",
+    "paxos-is-safe",
+    "bivalent-initial-configurations",
+    "anyone-may-lead",
+    "paxos-is-consistent-and-may-refuse",
 )
 @pytest.mark.slow
 @pytest.mark.parametrize(
@@ -79,6 +83,7 @@ class TakesOldestVote(Proposer):
         Proposer.on_promise(self, ctx, src, Promise(m.ballot, oldest))
 
 
+@pytest.mark.nightly("paxos-is-safe-TakesOldestVote")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "broken"),

@@ -61,13 +61,10 @@ def test_tcommit(n: int) -> None:
 # TwoPhase: the world `tla` of the protocol itself. TLC also generates steps that change nothing.
 
 
-@pytest.mark.parametrize(
+@pytest.mark.nightly(
     ("n", "distinct", "depth"),
-    [
-        (3, 288, 11),
-        (5, 8_832, 17),
-        pytest.param(8, 1_745_408, 26, marks=pytest.mark.nightly),
-    ],
+    [(3, 288, 11), (5, 8832, 17), pytest.param(8, 1745408, 26, marks=pytest.mark.nightly)],
+    "5-8832-17",
 )
 def test_two_phase_commit(n: int, distinct: int, depth: int) -> None:
     result = check(build_world("two_phase_commit", "tla", {"participants": n}))
@@ -261,6 +258,7 @@ def test_a_reliable_broadcast_blocks_nobody() -> None:
     pin("ACP_NB, 2 participants, published", found, depth=19)
 
 
+@pytest.mark.nightly
 def test_a_broadcast_that_decides_before_it_passes_on_violates_ac1() -> None:
     result = look(HastyBroadcast.of(2), AC1)
     assert result.violation is not None

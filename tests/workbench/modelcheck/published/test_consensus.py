@@ -86,6 +86,7 @@ def chosen(votes: Collection[tuple[int, int, str]], quorums: Quorums) -> set[str
     }
 
 
+@pytest.mark.nightly
 def test_voting_chooses_one_value() -> None:
     one_value = always(
         "one value is chosen",

@@ -144,6 +144,7 @@ def look(model: Published) -> None:
     pin(f"{model.name}, published for {model.source}", found, **published)
 
 
+@pytest.mark.nightly("Chameneos/Chameneos", "PaxosHowToWinATuringAward/MCVoting1")
 @pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS, ids=lambda model: model.source)
 def test_a_specification_has_the_published_size(model: Published) -> None:

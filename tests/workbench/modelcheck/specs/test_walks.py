@@ -44,6 +44,7 @@ def test_a_walk_reports_only_real_violations_and_finds_each_kind() -> None:
     assert set(+found) == safety | liveness
 
 
+@pytest.mark.nightly
 def test_every_counterexample_of_the_checker_replays_to_the_same_violation() -> None:
     for seed in range(60):
         spec = Model(seed).spec()
