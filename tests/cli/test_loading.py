@@ -61,7 +61,7 @@ def test_a_server_loads_no_extra() -> None:
     [
         ("numpy", "lab", ["check", "paxos"]),
         ("aiohttp", "server", ["ui"]),
-        ("cryptography", "server", ["up", "--protocol", "pbft", "--dir", "data"]),
+        ("cryptography", "byzantine", ["up", "--protocol", "pbft", "--dir", "data"]),
     ],
 )
 def test_a_command_names_the_missing_extra(

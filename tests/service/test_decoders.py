@@ -34,16 +34,18 @@ from quorate.runtime.send_queue import ARRAY_OF_1, Reassembler
 from quorate.runtime.wal import Wal
 from quorate.service.admin import backup_file
 from quorate.service.admin.certificates import Authority
+from quorate.service.admin.provisioning import replicas_on, with_keys
 from quorate.service.admin.restore import write_data_directory
 from quorate.service.admin.salvage import salvage
-from quorate.service.api import messages, values
+from quorate.service.api import messages, roster, values
+from quorate.service.api.signatures import public_key
 from quorate.service.api.users import Role, User
 from quorate.service.client.recipes.jobs.roster import Registration
 from quorate.service.client.recipes.jobs.state import Definition, JobState
 from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
-from quorate.service.config import Tls, load_config
+from quorate.service.config import Members, Tls, load_config
 from quorate.service.connection_string import ConnectionString
 from quorate.service.etcd import grpc, schema
 from quorate.service.replication.pbft.execution import _decode_requests
@@ -208,6 +210,16 @@ def pbft_operation(data: bytes, _: Path) -> None:
 
 def new_link(me: str, dial: str | None = None) -> Link:
     return Link(me, Cluster("c", b"secret" * 4), None, dial=dial, frame_bytes_max=1 << 20)
+
+
+def rosters(_: Path) -> list[bytes]:
+    members = Members(cluster="c", protocol="pbft", replicas=replicas_on(["a", "b", "c", "d"]))
+    return [roster.encode_roster(with_keys(members).members)]
+
+
+@fuzzed("service/api/roster.py", rosters)
+def roster_of_another_operator(data: bytes, _: Path) -> None:
+    assert roster.decode_roster(data, public_key("01" * 32)) is None
 
 
 def handshake_frames(_: Path) -> list[bytes]:

@@ -57,10 +57,7 @@ def require_cryptography() -> None:
     try:
         import cryptography  # noqa: F401
     except ImportError as error:
-        raise UsageError(
-            "creating or checking tokens, and Byzantine clusters, need the package cryptography: "
-            "pip install 'quorate[byzantine]'"
-        ) from error
+        raise UsageError("this needs cryptography: pip install 'quorate[byzantine]'") from error
 
 
 def _load(private: str) -> Ed25519PrivateKey:
