@@ -109,6 +109,7 @@ def test_a_ticket_is_useless_with_another_key() -> None:
         assert in_cluster(is_robbed, operations.steals_tickets)
 
 
+@pytest.mark.nightly
 def test_replayed_requests_have_no_effect() -> None:
     async def work(cluster: SimulatedCluster, root: AsyncClient) -> None:
         token = await new_user(root)
@@ -170,6 +171,7 @@ async def logs_in_through_a_relay(cluster: SimulatedCluster, root: AsyncClient) 
     return True
 
 
+@pytest.mark.nightly
 def test_a_client_does_not_answer_a_challenge_that_is_passed_on() -> None:
     assert not in_cluster(logs_in_through_a_relay)
     with mock.patch.object(connection.Connection, "_check_address"):
@@ -190,6 +192,7 @@ async def is_served_despite_strangers(cluster: SimulatedCluster, root: AsyncClie
     return True
 
 
+@pytest.mark.nightly
 def test_strangers_give_their_places_to_users() -> None:
     with mock.patch.object(backend, "CLIENTS_MAX", 3):
         assert in_cluster(is_served_despite_strangers)

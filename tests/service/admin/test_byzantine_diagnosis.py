@@ -52,6 +52,7 @@ def observed(liar: str = "", fault: Any = lambda world: None) -> tuple[list[str]
     return run.result
 
 
+@pytest.mark.nightly
 def test_a_healthy_cluster_has_no_problem() -> None:
     problems, view = observed()
     assert problems == []
@@ -90,6 +91,7 @@ def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
     assert {event["node"] for event in view["events"]} == {"n3"}
 
 
+@pytest.mark.nightly
 def test_a_clock_beyond_the_bound_is_named() -> None:
     (found,), _ = observed(fault=lambda world: world.host("n3").clocks.jump(2.0))
     assert re.fullmatch(r"the clock of n3 is 2.0\d s ahead of the others, .* is 0.25 s", found)
@@ -114,6 +116,7 @@ def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
     assert run_seed(scenario, 0).error is None
 
 
+@pytest.mark.nightly
 def test_a_view_change_is_reported() -> None:
     (missing, change), view = observed(fault=lambda world: world.host("n1").crash())
     assert missing.startswith("n1 is missing")

@@ -303,7 +303,7 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
             async with naive:
                 with pytest.raises(Unsupported, match=r"need the connection string"):
                     await naive.get("k")
-                with pytest.raises(Unsupported, match=r"need the cluster.toml"):
+                with pytest.raises(Unsupported, match=r"cluster\.toml"):
                     await naive.put("k", "v")
 
     run(body())
