@@ -21,6 +21,7 @@ from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.fetcher import Fetcher
 from quorate.service.replication.pbft.pieces import PieceServer
 from quorate.testing import World, run_seed
+from service.cluster import free_port
 from service.liars.state import FORGED, LIARS
 from service.simulated_pbft import NAMES, SimulatedCluster
 
@@ -316,7 +317,7 @@ def test_writes_go_on_while_a_replica_returns_to_a_large_store(
 ) -> None:
     """On real processes. Each of the others once sent it the whole store five times a second."""
     with (
-        LocalCluster(tmp_path, port=0, protocol="pbft") as cluster,
+        LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
         cluster.client(300) as client,
     ):
         cluster.crash("n4")
