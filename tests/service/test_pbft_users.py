@@ -105,7 +105,7 @@ def test_a_ticket_is_useless_with_another_key() -> None:
     with mock.patch.object(access, "token_hash_in", side_effect=access.token_hash_in) as verify:
         in_cluster(is_robbed)
     assert verify.call_count == 4  # once on each replica, and not for each request
-    with mock.patch("quorate.service.api.pbft_credentials.is_signed", return_value=True):
+    with mock.patch("quorate.service.api.pbft.credentials.is_signed", return_value=True):
         assert in_cluster(is_robbed, operations.steals_tickets)
 
 

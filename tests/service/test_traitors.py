@@ -17,7 +17,7 @@ from quorate.protocols.pbft.messages import Reply
 from quorate.runtime import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.errors import OutcomeUnknown
-from quorate.service.api.pbft_credentials import CHECKPOINT_INTERVAL
+from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members

@@ -13,7 +13,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.service.admin.examination import examine
-from quorate.service.api import pbft_credentials
+from quorate.service.api.pbft import credentials
 from quorate.service.api.tokens import new_token
 from quorate.service.client.rpc import hearsay
 from quorate.service.dashboard.cluster_view import ClusterView
@@ -25,7 +25,7 @@ from service.simulated_pbft import SimulatedCluster
 
 @pytest.fixture(autouse=True)
 def frequent_checkpoints() -> Iterator[None]:
-    with mock.patch.object(pbft_credentials, "CHECKPOINT_INTERVAL", 4):
+    with mock.patch.object(credentials, "CHECKPOINT_INTERVAL", 4):
         yield
 
 

@@ -23,8 +23,9 @@ from quorate.service.admin import recovery
 from quorate.service.admin.examination import examine
 from quorate.service.admin.provisioning import replicas_on, with_keys
 from quorate.service.admin.supervisor import Supervisor
-from quorate.service.api import pbft_credentials, roster
-from quorate.service.api.pbft_credentials import Keyring
+from quorate.service.api import roster
+from quorate.service.api.pbft import credentials
+from quorate.service.api.pbft.credentials import Keyring
 from quorate.service.api.tokens import new_token
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.identity import ClusterPin
@@ -43,7 +44,7 @@ from service.simulated_pbft import NAMES, SimulatedCluster
 @pytest.fixture
 def small_window() -> Iterator[None]:
     with (
-        mock.patch.multiple(pbft_credentials, CHECKPOINT_INTERVAL=4, WINDOW=8),
+        mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=4, WINDOW=8),
         mock.patch.multiple(recovery, WINDOW=8, NULL_REQUESTS=4),
     ):
         yield

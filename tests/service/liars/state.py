@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Checkpoint, Fetch, Reply, State, Status
 from quorate.service.api import messages
-from quorate.service.api.pbft_pieces import FetchPieces, Pieces
+from quorate.service.api.pbft.pieces import FetchPieces, Pieces
 from quorate.service.replication.pbft import fetcher, merkle, state_tree
 from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.replication.pbft.merkle import Branch, Record

@@ -10,7 +10,7 @@ from quorate.kernel import Context
 from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.replica import TimedReplica
 from quorate.protocols.pbft.state import Sealed, Stamp
-from quorate.service.api.pbft_credentials import agreed_clock
+from quorate.service.api.pbft.credentials import agreed_clock
 from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.server.replica import Server
 

@@ -21,7 +21,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
-from quorate.service.api.pbft_credentials import Answers, replica_group
+from quorate.service.api.pbft.credentials import Answers, replica_group
 from quorate.service.client.async_client import AsyncClient, channel_of
 from quorate.service.client.rpc.pbft.link import PbftConnector
 from quorate.service.config import Members, load_config, load_members

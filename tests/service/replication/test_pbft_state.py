@@ -12,8 +12,8 @@ import pytest
 
 from quorate import AsyncClient, LocalCluster, Unavailable
 from quorate.protocols.pbft.replica import Replica
-from quorate.service.api import pbft_credentials
 from quorate.service.api.messages import EventKind
+from quorate.service.api.pbft import credentials
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
 from quorate.service.replication.pbft import pieces, state_tree
@@ -35,7 +35,7 @@ PATIENCE_S = 30.0
 def small_scale() -> Iterator[None]:
     """Checkpoints are frequent, and a transfer takes many answers."""
     with (
-        mock.patch.multiple(pbft_credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
+        mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
         mock.patch.object(pieces, "ANSWER_BYTES", 20_000),
     ):
         yield

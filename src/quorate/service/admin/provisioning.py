@@ -60,7 +60,7 @@ def with_keys(members: Members) -> Keyed:
     if members.protocol != "pbft":
         secret = secrets.token_hex(KEY_BYTES)
         return Keyed(members, [members.of(node, secret) for node in members.replicas])
-    from quorate.service.api.pbft_credentials import replica_group  # it loads the protocol
+    from quorate.service.api.pbft.credentials import replica_group  # it loads the protocol
 
     replica_group(members)
     secret_of = {node: new_private_key() for node in members.replicas}

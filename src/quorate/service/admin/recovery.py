@@ -20,7 +20,7 @@ from quorate.service.admin.member_configs import authority_beside
 from quorate.service.admin.provisioning import hosts_of
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, Unsupported
-from quorate.service.api.pbft_credentials import WINDOW
+from quorate.service.api.pbft.credentials import WINDOW
 from quorate.service.api.roster import new_private_key, signed_by
 from quorate.service.api.signatures import public_key
 from quorate.service.client.rpc.admin import survey_cluster

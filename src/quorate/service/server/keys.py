@@ -9,7 +9,7 @@ from pathlib import Path
 from quorate.errors import UsageError
 from quorate.runtime.transport import Transport
 from quorate.service.api import messages, roster
-from quorate.service.api.pbft_credentials import Keyring
+from quorate.service.api.pbft.credentials import Keyring
 from quorate.service.config import Config, Members, load_members, save_config
 from quorate.service.replication.event_log import EventLog
 

@@ -12,7 +12,7 @@ from typing import TypeVar
 from quorate.kernel import NodeId
 from quorate.service.api import messages
 from quorate.service.api.errors import Unauthenticated
-from quorate.service.api.pbft_credentials import token_hash_in
+from quorate.service.api.pbft.credentials import token_hash_in
 from quorate.service.config import Config
 from quorate.service.store.rights import Rights
 from quorate.service.store.state_machine import StateMachine

@@ -25,7 +25,7 @@ from quorate._util.tasks import TaskSet
 from quorate.errors import StorageError
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
-from quorate.service.api.pbft_credentials import CHECKPOINT_INTERVAL, WINDOW
+from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL, WINDOW
 from quorate.service.replication import compaction
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.pbft import state_tree

@@ -16,9 +16,9 @@ from quorate.runtime import Limits, Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.messages import Role
-from quorate.service.api.pbft_credentials import agreed_clock, node_credentials, replica_group
-from quorate.service.api.pbft_feeds import Received, Subscribe
-from quorate.service.api.pbft_pieces import FetchPieces, Pieces
+from quorate.service.api.pbft.credentials import agreed_clock, node_credentials, replica_group
+from quorate.service.api.pbft.feeds import Received, Subscribe
+from quorate.service.api.pbft.pieces import FetchPieces, Pieces
 from quorate.service.config import Config
 from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
 from quorate.service.replication.pbft.access import AccessControl

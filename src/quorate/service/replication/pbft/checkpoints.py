@@ -18,7 +18,7 @@ from quorate.protocols.pbft.messages import Executed, Ordered, Restored, StateNe
 from quorate.protocols.pbft.replica import Replica
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind, SnapshotPart, SnapshotTransfer
-from quorate.service.api.pbft_pieces import FetchPieces, Pieces
+from quorate.service.api.pbft.pieces import FetchPieces, Pieces
 from quorate.service.config import Config
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.pbft import state_tree

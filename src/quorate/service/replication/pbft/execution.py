@@ -25,7 +25,7 @@ from quorate.service.api.errors import (
     error_for,
 )
 from quorate.service.api.messages import Refused, encode_body
-from quorate.service.api.pbft_credentials import Requests
+from quorate.service.api.pbft.credentials import Requests
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
 from quorate.service.store.budget import CHANGES_PER_UNIT, ENTRY_WORK, Budget

@@ -10,7 +10,7 @@ from quorate.kernel import Message, NodeId
 from quorate.runtime import Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Overloaded, RequestFailed
-from quorate.service.api.pbft_feeds import (
+from quorate.service.api.pbft.feeds import (
     PUSH_BYTES,
     WINDOW_BYTES,
     FeedLost,

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from quorate.kernel import NodeId
 from quorate.service.api.messages import SnapshotTransfer
-from quorate.service.api.pbft_pieces import PATHS_MAX, FetchPieces, Pieces
+from quorate.service.api.pbft.pieces import PATHS_MAX, FetchPieces, Pieces
 from quorate.service.replication.pbft import merkle
 from quorate.service.replication.pbft.merkle import Branch, Node
 from quorate.service.replication.pbft.state_tree import read_record

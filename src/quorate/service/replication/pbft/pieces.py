@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Collection
 
 from quorate.kernel import Message, NodeId
-from quorate.service.api.pbft_pieces import PATHS_MAX, FetchPieces, Pieces
+from quorate.service.api.pbft.pieces import PATHS_MAX, FetchPieces, Pieces
 from quorate.service.replication.pbft.archive import Archive
 from quorate.service.replication.pbft.merkle import Branch, node_at
 

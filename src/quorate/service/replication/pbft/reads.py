@@ -15,7 +15,7 @@ from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Read, ReadReply
 from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed
-from quorate.service.api.pbft_reads import without_revision
+from quorate.service.api.pbft.reads import without_revision
 from quorate.service.replication.pbft import execution
 from quorate.service.replication.pbft.ticker import time_of_day_ms
 from quorate.service.store.budget import Budget

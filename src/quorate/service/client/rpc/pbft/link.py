@@ -27,10 +27,10 @@ from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES
 from quorate.service.api import messages
 from quorate.service.api.errors import TlsError, Unavailable
-from quorate.service.api.pbft_credentials import Answers, node_credentials, replica_group
-from quorate.service.api.pbft_feeds import FeedLost, Push
-from quorate.service.api.pbft_pieces import FetchPieces, Pieces
-from quorate.service.api.pbft_reads import shows_revision, with_revision
+from quorate.service.api.pbft.credentials import Answers, node_credentials, replica_group
+from quorate.service.api.pbft.feeds import FeedLost, Push
+from quorate.service.api.pbft.pieces import FetchPieces, Pieces
+from quorate.service.api.pbft.reads import shows_revision, with_revision
 from quorate.service.api.signatures import require_cryptography
 from quorate.service.client.rpc.connection import Link, Receiver
 from quorate.service.client.rpc.dispatcher import SILENCE_S

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from quorate._util import tls
 from quorate.kernel import NodeId
 from quorate.runtime.transport import Transport
-from quorate.service.api.pbft_credentials import Keyring, client_name
+from quorate.service.api.pbft.credentials import Keyring, client_name
 from quorate.service.client.rpc import trust
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.roster import fetch_roster

@@ -17,7 +17,7 @@ from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.transport import Transport
 from quorate.service.api import messages
-from quorate.service.api.pbft_credentials import Requests, node_credentials, replica_group
+from quorate.service.api.pbft.credentials import Requests, node_credentials, replica_group
 from quorate.service.client.rpc.pbft.passport import Passport
 from quorate.service.config import address
 

@@ -23,7 +23,7 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols.pbft.messages import Group
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.api.pbft_feeds import WINDOW_BYTES, FeedLost, Push, Received, Subscribe
+from quorate.service.api.pbft.feeds import WINDOW_BYTES, FeedLost, Push, Received, Subscribe
 from quorate.service.client.rpc.pbft.tally import Account, Tally
 
 CHECK_S = 1.0
@@ -38,7 +38,7 @@ _frames = msgspec.msgpack.Decoder(messages.Changes | messages.Progress | message
 
 
 class _Feed:
-    """The client's end of the stream from one replica; see `pbft_feeds`."""
+    """The client's end of the stream from one replica; see `api.pbft.feeds`."""
 
     def __init__(self, replica: NodeId, tell: Callable[[NodeId, Message], None]) -> None:
         self.replica = replica

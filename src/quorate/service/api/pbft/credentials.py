@@ -1,7 +1,4 @@
-"""What the clients and the replicas of a PBFT cluster must agree on.
-
-It loads the protocol, so it is imported only for such a cluster.
-"""
+"""What the clients and the replicas of a PBFT cluster must agree on."""
 
 from __future__ import annotations
 
