@@ -81,6 +81,8 @@ class Decoder(NamedTuple):
 
 DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
+    "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
+    "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
     "service/client/rpc/pbft/link.py": "it decodes only what f + 1 replicas have sent alike",
     "service/store/users.py": "it decodes what it has just encoded",
     "service/transactions/sources.py": "it passes the program's own URL on to a database driver",
