@@ -12,7 +12,7 @@ from quorate.service.etcd import schema
 from quorate.service.etcd.schema import EventType, FilterType, Method
 from quorate.service.server.etcd import watch
 from quorate.service.server.etcd.refusals import Refusal
-from service.etcd_api import EVERYTHING, Etcd, put_op, refused, run, simulated
+from service.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused, run, simulated
 from service.store.machines import reloaded
 
 
@@ -188,3 +188,20 @@ async def test_idle_watches_have_no_part_in_a_write(etcd: Etcd) -> None:
             await etcd.put(b"7")
             await stream.events(1)
         assert take.call_count == 1
+
+
+@simulated()
+async def test_previous_values_are_those_before_the_whole_revision(etcd: Etcd) -> None:
+    await etcd.put(b"a", b"old")
+    async with etcd.stream() as stream:
+        await stream.create(key=b"a", prev_kv=True)
+        # This does not count as a duplicate key, because the range has no end.
+        await etcd.call(Method.TXN, success=[put_op(b"a", b"new"), delete_op(**EVERYTHING)])
+        assert [event.prev_kv.value for event in await stream.events(2)] == [b"old", b"old"]
+        await etcd.put(b"a", b"old")
+        await etcd.call(Method.TXN, success=[delete_op(**EVERYTHING), put_op(b"a", b"new")])
+        assert [event.HasField("prev_kv") for event in await stream.events(3)] == [
+            False,
+            True,
+            False,
+        ]

@@ -15,7 +15,7 @@ from quorate.service.api.errors import (
     ServiceError,
     Unavailable,
 )
-from quorate.service.api.items import Change, Event
+from quorate.service.api.items import Change, Event, Item
 from quorate.service.api.results import StoreInfo
 from quorate.service.client.rpc.watch import Watch, WatchSpec
 from quorate.service.etcd import schema
@@ -203,7 +203,7 @@ class _Watcher:
         filters = self.request.filters
         for change in changes:
             if change.revision >= self.request.start_revision:
-                for event in change.events:
+                for event in _with_items_before(change):
                     hidden_by = FilterType.NODELETE if event.item is None else FilterType.NOPUT
                     if hidden_by not in filters:
                         yield change.revision, event
@@ -330,6 +330,19 @@ def _reason(error: ServiceError) -> str:
     refusal = translate(error)
     code = refusal.status.name.title().replace("_", "")
     return f"rpc error: code = {code} desc = {refusal.message}"
+
+
+def _with_items_before(change: Change) -> Iterator[Event]:
+    """The events of a revision. If that changes a key twice, etcd's previous item is both times the
+    one before the revision, and an event that creates the key has none."""
+    before: dict[bytes, Item | None] = {}
+    for event in change.events:
+        if event.key in before:
+            is_created = event.item is not None and event.item.create_revision == change.revision
+            yield event._replace(previous=None if is_created else before[event.key])
+        else:
+            before[event.key] = event.previous
+            yield event
 
 
 def _event_bytes(event: Event) -> int:
