@@ -33,7 +33,7 @@ check: $(READY)
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
-	nightly-soak nightly-commit
+	nightly-soak nightly-commit nightly-etcd
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
@@ -56,6 +56,9 @@ nightly-commit: $(READY)
 	PYTHONPATH=tests $(PY) -m service.transactions.harness.campaigns
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
+nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
+	bash scripts/peers
+	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)
 
 bench: $(READY)
 	$(PY) -m benchmarks.speed simulate
