@@ -9,6 +9,7 @@ from collections.abc import Callable
 from unittest import mock
 
 import pytest
+from h2.connection import H2Connection
 from h2.errors import ErrorCodes
 from h2.settings import SettingCodes
 
@@ -270,3 +271,25 @@ def test_a_busy_client_is_not_taken_for_a_flood(monkeypatch: pytest.MonkeyPatch)
         assert (reply.status, front.warnings()) == (Status.OK, "")
 
     on_simulated_host(test)
+
+
+def test_open_streams_are_not_counted_again_for_each_call(monkeypatch: pytest.MonkeyPatch) -> None:
+    visits: list[int] = []
+    count = H2Connection._open_streams
+
+    def count_and_note(self: H2Connection, remainder: int) -> int:
+        if not self.config.client_side:
+            visits.append(len(self.streams))
+        return count(self, remainder)
+
+    async def test(front: Front) -> None:
+        client = await GrpcClient.connect()
+        for _ in range(50):
+            client.open(Method.WATCH)
+        for _ in range(100):
+            assert (await client.call(Method.PUT, schema.PutRequest())).status is Status.OK
+
+    monkeypatch.setattr(H2Connection, "_open_streams", count_and_note)
+    on_simulated_host(test)
+    assert 0 < sum(visits) < 4 * 150
+    assert max(visits) <= 2 * 51  # closed streams are still dropped

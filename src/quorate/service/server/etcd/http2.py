@@ -88,6 +88,9 @@ class _StateMachine(H2Connection):
         super().__init__(
             H2Configuration(
                 client_side=False,
+                # Checking each character takes a twelfth of a call's time, and protects proxies.
+                # No header is passed on from here, and those that are used are checked.
+                validate_inbound_headers=False,
                 validate_outbound_headers=False,
                 normalize_outbound_headers=False,
                 normalize_inbound_headers=False,
@@ -102,6 +105,20 @@ class _StateMachine(H2Connection):
             },
         )
         self.decoder.max_header_list_size = HEADER_BYTES_MAX
+        self._recount_at = 0
+
+    @property
+    def open_inbound_streams(self) -> int:
+        """An upper bound, which is exact at the limit.
+
+        h2 asks at each new stream, and then visits all streams to drop those that are closed. Doing
+        that only when their number has doubled keeps open watches from slowing down other calls.
+        """
+        if len(self.streams) < self._recount_at:
+            return len(self.streams)
+        count = super().open_inbound_streams
+        self._recount_at = min(2 * count, STREAMS_MAX)
+        return count
 
 
 class GrpcSession:
@@ -259,7 +276,8 @@ class GrpcSession:
 
     def flush(self) -> None:
         """Pass h2's output to the connection."""
-        self.connection.write(self.h2.data_to_send())
+        if data := self.h2.data_to_send():
+            self.connection.write(data)
 
 
 class _Stream:
