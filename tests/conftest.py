@@ -16,6 +16,7 @@ from hypothesis import settings
 
 from quorate.protocols import names
 from quorate.service.admin import bootstrap
+from quorate.service.config import ETCD_PORT_OFFSET
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -44,7 +45,7 @@ def _ports_of_this_worker() -> Iterator[None]:
     """A port that a cluster has chosen looks free until its replica starts, and while that is
     killed. So each process that runs tests chooses from a range of its own."""
     first = 10_000 + 1_000 * int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
-    with mock.patch.object(bootstrap, "FREE_PORTS", range(first, first + 1_000)):
+    with mock.patch.object(bootstrap, "FREE_PORTS", range(first, first + 1_000 - ETCD_PORT_OFFSET)):
         yield
 
 

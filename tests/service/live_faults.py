@@ -1,8 +1,9 @@
 """The workload on real processes with uvloop, while they are killed, paused and cut off.
 
-The cluster has TLS and authentication, and the clients are those of a user with few rights. Besides
-the promises of the workload, this checks that replicas serve renewed certificates, that none exits
-by itself, and that no log has a traceback. No check depends on the speed of the machine.
+The cluster has TLS and authentication, and the clients are those of a user with few rights. If
+the cluster serves etcd's API, some of them use that. Besides the promises of the workload, this
+checks that replicas serve renewed certificates, that none exits by itself, and that no log has a
+traceback. No check depends on the speed of the machine.
 
 To run it: `PYTHONPATH=tests python -m service.live_faults SECONDS [SEED]`. The seed decides the
 faults, but not their timing.
@@ -41,6 +42,7 @@ from quorate.service.admin.provisioning import with_certificate
 from quorate.service.api.messages import PAGE_BYTES
 from quorate.service.config import address
 from quorate.service.connection_string import ConnectionString
+from quorate.service.etcd_url import EtcdUrl
 from quorate.testing import FaultyCluster
 from service.workload import replicas
 from service.workload.clients import Workload
@@ -53,7 +55,11 @@ LASTS_S = (0.1, 0.7, 2.0, 4.0)
 OVERLAP = 0.25
 """The share of faults during which another one strikes."""
 POLL_S = 0.1
-REVISIONS_MIN = 300
+ENOUGH = Counter({"watched revisions": 300, "native changes of registers": 30})
+"""Faults go on at least until clients have done this much."""
+ENOUGH_THROUGH_ETCD = Counter(
+    {"etcd changes of registers": 30, "etcd reads": 30, "etcd watched revisions": 100}
+)
 NODES = ("n1", "n2", "n3")
 SPARE = "n4"
 """The replica that is a member only now and then."""
@@ -111,11 +117,10 @@ class Nemesis:
         await self._remove_spare()
         kinds = self._shuffled()
         is_first_round = True
-        while (
-            is_first_round
-            or setting.now() < end_s
-            or setting.counts["watched revisions"] < REVISIONS_MIN
-        ):
+        enough = ENOUGH if setting.etcd is None else ENOUGH + ENOUGH_THROUGH_ETCD
+        while is_first_round or setting.now() < end_s or enough - setting.counts:
+            if setting.now() > end_s + 5 * WAIT_MAX_S and (missing := enough - setting.counts):
+                raise Violated("progress", f"clients have done too little, by {dict(missing)}")
             await self._await_progress()
             await asyncio.sleep(self._draw.uniform(0, 2 * self._plan.pause_s))
             victim, other = await self._victims()
@@ -298,6 +303,14 @@ async def _set_up(cluster: FaultyCluster, plan: Plan) -> str:
     return replace(root, credentials=replace(root.credentials, token=token.secret)).reveal()
 
 
+def _etcd_url(cluster: FaultyCluster, user: str) -> EtcdUrl | None:
+    """Where the user of a connection string finds etcd's API, if that is served."""
+    endpoints = tuple(url.removeprefix("https://") for url in cluster.etcd_endpoints)
+    token = ConnectionString.parse(user).credentials.token
+    ca = str(cluster.directory / CA_FILE)
+    return EtcdUrl(endpoints, password=token, ca=ca) if endpoints else None
+
+
 async def _run(
     cluster: FaultyCluster, seconds: float, seed: int, plan: Plan, observers: Sequence[Observer]
 ) -> Counter[str]:
@@ -309,8 +322,9 @@ async def _run(
     try:
         async with asyncio.TaskGroup() as tasks:
             observing = [tasks.create_task(observe()) for observe in (supervise, *observers)]
+            user = await _set_up(cluster, plan)
             setting = Setting(
-                await _set_up(cluster, plan),
+                user,
                 cluster.connection_string,
                 time.monotonic,
                 Counter(),
@@ -320,6 +334,7 @@ async def _run(
                 backup_s=plan.backup_s,
                 sizes=plan.sizes,
                 ballast_bytes=PAGE_BYTES * 2 // 5,
+                etcd=_etcd_url(cluster, user),
             )
             workload = Workload(setting, cluster.directory / "backup", has_folders=True)
             faults = tasks.create_task(Nemesis(cluster, setting, seed, plan).strike(seconds))
@@ -332,9 +347,9 @@ async def _run(
     return setting.counts
 
 
-def new_cluster(directory: Path) -> FaultyCluster:
+def new_cluster(directory: Path, *, etcd: bool = False) -> FaultyCluster:
     """The cluster that `run` needs."""
-    return FaultyCluster(directory, len((*NODES, SPARE)), secure=True)
+    return FaultyCluster(directory, len((*NODES, SPARE)), secure=True, etcd=etcd)
 
 
 def run(
@@ -357,18 +372,20 @@ def run(
     return counts
 
 
-def main(test: Callable[[FaultyCluster, float, int], Mapping[str, object]]) -> None:
+def main(
+    test: Callable[[FaultyCluster, float, int], Mapping[str, object]], *, etcd: bool = False
+) -> None:
     """Run a test as the command line says, and print its result. A failure keeps data and logs."""
     seconds = float(sys.argv[1])
     seed = int(sys.argv[2]) if sys.argv[2:] else random.randrange(1 << 32)
     directory = Path(tempfile.mkdtemp(prefix="quorate-live-"))
     print(f"seed {seed}; data and logs are in {directory}", file=sys.stderr, flush=True)
     began_s = time.monotonic()
-    result = test(new_cluster(directory), seconds, seed)
+    result = test(new_cluster(directory, etcd=etcd), seconds, seed)
     shutil.rmtree(directory)
     took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
     print(json.dumps({"seed": seed, **took, "result": dict(sorted(result.items()))}, indent=1))
 
 
 if __name__ == "__main__":
-    main(run)
+    main(run, etcd=True)

@@ -24,11 +24,13 @@ from typing import Any
 
 from quorate.service.api.messages import Report
 from quorate.service.config import Members
+from quorate.service.etcd_url import EtcdUrl
 from quorate.testing import FaultKind, World, run_seed
 from quorate.testing.service import RESTART_S, _replica
 from service.members import ADDRESSES
 from service.simulated import (
     ENDPOINTS,
+    ETCD_PORT,
     NAMES,
     SPECIAL,
     TIMEOUT_S,
@@ -52,6 +54,8 @@ QUIET_SHARE = 0.1
 """The share of seeds in which only leases are used."""
 MEMBERS_SHARE = 0.15
 """The share of seeds in which a fourth replica joins, takes over and is removed."""
+ETCD_EVERY = 4
+"""In a campaign, every so many seeds have clients of etcd's API, too."""
 SPARE = "n4"
 
 
@@ -65,10 +69,11 @@ async def scenario(
     clients_too: bool = False,
     parts: Sequence[str] = (),
     think_s: float = THINK_S,
+    etcd: bool = False,
 ) -> int:
     """Faults of these kinds strike up to `at_once` replicas at a time and, with `clients_too`, also
     clients that hold the lock. One of SPECIAL may be the only kind. Unless `parts` of the workload
-    are named, the seed draws some.
+    are named, the seed draws some. With `etcd`, there are also clients of etcd's API.
 
     With one fault at a time, a majority is always up and connected, so every wait of a client
     counts. With more, only waits after the last fault count. Returns how many steps of clients
@@ -95,6 +100,7 @@ async def scenario(
         sizes=world.draw.choice(SIZES),
         until_s=CONNECT_S + faults_s,
         calm=not kinds,
+        etcd=EtcdUrl(tuple(f"{name}:{ETCD_PORT}" for name in NAMES)) if etcd else None,
     )
     operator = Operator(world, at_once)
 
@@ -110,7 +116,7 @@ async def scenario(
             await _change_members(world, setting)
 
     with limits(world):
-        start_replicas(world)
+        start_replicas(world, etcd=etcd)
         world.host("operator").run(operator.work)
         backup_file = world.host("archivist").directory / "backup"
         workload = Workload(setting, backup_file, parts=parts or _draw_parts(world))
@@ -132,7 +138,8 @@ async def _change_members(world: World, setting: Setting) -> None:
     host = world.host(SPARE)
     host.restart_s = RESTART_S
     addresses = {name: ADDRESSES[name] for name in (*NAMES, SPARE)}
-    host.run(_replica, host, Members(cluster="simulated", replicas=addresses))
+    members = Members(cluster="simulated", replicas=addresses)
+    host.run(_replica, host, members, setting.etcd is not None)
     await replicas.add_member(setting, SPARE, addresses[SPARE].peer, addresses[SPARE].client)
     await replicas.transfer_leadership(setting, SPARE)
     await asyncio.sleep(random.uniform(0, 1))
@@ -165,7 +172,7 @@ def campaign(
     counts = Counter[str]()
     failures = []
     for seed in range(first, end):
-        run = run_seed(chosen, seed)
+        run = run_seed(partial(chosen, etcd=seed % ETCD_EVERY == 0), seed)
         operations += run.result or 0
         seconds += run.seconds
         counts += run.counts

@@ -18,21 +18,25 @@ HAPPENED = (
     *("kill", "restart", "outage", "pause", "isolation", "one way partition"),
     *("member add", "member remove", "renewal", "backups", "leases", "locks", "transfers"),
     *("history holds", "watched revisions", "checked"),
+    *("native changes of registers", "etcd changes of registers"),
+    *("etcd reads", "etcd watched revisions"),
 )
 
 
 def test_real_replicas_keep_their_promises_through_half_a_minute_of_faults(tmp_path: Path) -> None:
-    counts = live_faults.run(live_faults.new_cluster(tmp_path), seconds=30, seed=0)
+    counts = live_faults.run(live_faults.new_cluster(tmp_path, etcd=True), seconds=30, seed=0)
     assert [name for name in HAPPENED if not counts[name]] == []
     assert not counts["history unknown"]
     assert not counts["unchecked"]
 
 
-def sabotaged(directory: Path, code: str, monkeypatch: pytest.MonkeyPatch) -> FaultyCluster:
+def sabotaged(
+    directory: Path, code: str, monkeypatch: pytest.MonkeyPatch, *, etcd: bool = False
+) -> FaultyCluster:
     """A cluster whose processes run this code when they start."""
     (directory / "sitecustomize.py").write_text(code)
     monkeypatch.setenv("PYTHONPATH", str(directory), prepend=os.pathsep)
-    return live_faults.new_cluster(directory / "cluster")
+    return live_faults.new_cluster(directory / "cluster", etcd=etcd)
 
 
 DROP_ONE_EVENT = """
@@ -59,6 +63,35 @@ def test_a_store_that_drops_one_event_is_caught(
 ) -> None:
     with pytest.raises(Violated, match=r"^(watch|mirror|snapshot): "):
         live_faults.run(sabotaged(tmp_path, DROP_ONE_EVENT, monkeypatch), seconds=30, seed=0)
+
+
+READ_FROM_A_CACHE = """
+from quorate.service.server.etcd import kv
+
+read_range = kv.read_range
+cache = {}
+
+
+async def read_or_remember(session, request):
+    if request.range_end:
+        return await read_range(session, request)
+    if request.key in cache:
+        return cache.pop(request.key)
+    cache[request.key] = await read_range(session, request)
+    return cache[request.key]
+
+
+kv.read_range = read_or_remember
+"""
+
+
+@pytest.mark.nightly
+def test_a_stale_read_through_etcds_api_is_caught(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster = sabotaged(tmp_path, READ_FROM_A_CACHE, monkeypatch, etcd=True)
+    with pytest.raises(Violated, match=r"^history: "):
+        live_faults.run(cluster, seconds=30, seed=0)
 
 
 NEVER_RELOAD = """

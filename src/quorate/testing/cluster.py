@@ -68,6 +68,9 @@ class FaultyCluster(LocalCluster):
         directory: The directory for the configuration, data and logs of the replicas.
         nodes: The number of replicas.
         secure: Whether it has TLS and authentication. Clients then need `connection_string`.
+        etcd: Whether the replicas serve etcd's API, too. Its clients reach `etcd_endpoints` without
+            a proxy, so partitions do not cut them off, and must not take addresses from the list of
+            members.
 
     Attributes:
         names: The names of the replicas: "n1", "n2", and so on.
@@ -82,9 +85,14 @@ class FaultyCluster(LocalCluster):
     """
 
     def __init__(
-        self, directory: str | os.PathLike[str], nodes: int = 3, *, secure: bool = False
+        self,
+        directory: str | os.PathLike[str],
+        nodes: int = 3,
+        *,
+        secure: bool = False,
+        etcd: bool = False,
     ) -> None:
-        super().__init__(directory, nodes, 0, secure=secure)
+        super().__init__(directory, nodes, 0, secure=secure, etcd=etcd)
         self.names = tuple(config.node for config in self.configs)
         self._peer_proxy = FaultProxy(self.names)
         self._client_proxy = _ClientProxy((CLIENTS, *self.names), self.processes)

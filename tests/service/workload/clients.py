@@ -43,6 +43,7 @@ Spawn = Callable[[str, Callable[[], Coroutine[Any, Any, Any]]], "asyncio.Future[
 
 PARTS = ("registers", "bank", "locks", "leases", "backups")
 WRITERS = ("writer1", "writer2", "writer3")
+ETCD_WRITERS = ("etcd-writer1", "etcd-writer2")
 TELLERS = ("teller1", "teller2")
 HOLDERS = ("holder1", "holder2", "holder3")
 
@@ -54,7 +55,8 @@ class Workload:
         setting: The cluster, and how it is used.
         backup_file: Where the client "archivist" may write.
         has_folders: Whether it can restore a backup as a folder. Simulated hosts cannot.
-        parts: Which of PARTS to use. Two clients watch in any case.
+        parts: Which of PARTS to use. Two clients watch in any case. Clients of etcd's API, if the
+            setting has them, use the registers and watch.
     """
 
     def __init__(
@@ -74,7 +76,10 @@ class Workload:
             "watcher1": watchers.watch_all,
             "watcher2": watchers.watch_bank,
         }
-        if "registers" in parts:
+        if setting.etcd is not None:
+            self._workers |= dict.fromkeys(ETCD_WRITERS, self._registers.work_through_etcd)
+            self._followers["etcd-watcher"] = watchers.watch_through_etcd
+        if "registers" in parts or setting.etcd is not None:
             self._workers |= dict.fromkeys(WRITERS, self._registers.work)
         if "bank" in parts:
             accounts = bank.Bank(setting, self._journal)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import itertools
 import random
 from collections import defaultdict
@@ -10,6 +11,7 @@ from typing import Any, ClassVar
 
 from quorate import AsyncClient, Item, OutcomeUnknown, RequestFailed, ServiceError, Unavailable
 from quorate.workbench.history import UNKNOWN, Model, Operation, Recorder, check_history, report
+from service.workload.etcd_client import EtcdClient
 from service.workload.journal import Journal
 from service.workload.setting import Setting, Violated
 
@@ -76,7 +78,21 @@ class Registers:
         """Run a client."""
         await self._setting.repeat(name, self._step, self._setting.think_s)
 
-    async def _step(self, client: AsyncClient) -> None:
+    async def work_through_etcd(self, name: str) -> None:
+        """Run a client of etcd's API, on the same keys."""
+
+        async def step(native: AsyncClient) -> None:
+            # Such a client would take an empty store to revision 1 without a change, which looks
+            # like a gap to the watchers.
+            if not self._journal.acknowledged:
+                key = f"register/{name}".encode()
+                self._journal.written(await native.put(key, b""), {key: b""})
+            await self._step(client)
+
+        with contextlib.closing(EtcdClient(self._setting)) as client:
+            await self._setting.repeat(name, step, self._setting.think_s)
+
+    async def _step(self, client: AsyncClient | EtcdClient) -> None:
         number = next(self._steps)
         generation = number // GENERATION
         recorder = self._recorders[generation]
@@ -97,6 +113,10 @@ class Registers:
             swap = client.compare_and_set(key, old, value)
             revision = await _record(recorder, me, kind, (key, old and _writer_of(old), me), swap)
         if revision:
+            if isinstance(client, AsyncClient):
+                self._setting.counts["native changes of registers"] += 1
+            else:
+                self._setting.counts["etcd changes of registers"] += 1
             self._journal.written(revision, {key.encode(): None if kind == "delete" else value})
 
     def check(self) -> None:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 from quorate import AsyncClient, ServiceError
 from quorate.errors import UsageError
+from quorate.service.etcd_url import EtcdUrl
 
 
 class Violated(AssertionError):
@@ -38,6 +39,8 @@ class Setting:
         ballast_bytes: The size of values that are there to fill pages.
         until_s: When the last fault ends.
         calm: Whether there are no faults, and no process is ever slow.
+        etcd: Where the replicas serve etcd's API, with the clients' token as the password. If it is
+            set, there are clients of that API, too.
         successes: When each client has completed a step.
     """
 
@@ -53,6 +56,7 @@ class Setting:
     ballast_bytes: int = 0
     until_s: float = math.inf
     calm: bool = False
+    etcd: EtcdUrl | None = None
     successes: dict[str, list[float]] = field(default_factory=dict)
 
     def client(self) -> AsyncClient:

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator
 
 from quorate import AsyncClient, Change, Compacted, Item, Unavailable
 from service.workload import bank, leases
+from service.workload.etcd_client import EtcdClient
 from service.workload.journal import Journal, State
 from service.workload.setting import Setting, Violated
 
@@ -64,6 +65,28 @@ class Watchers:
     async def watch_bank(self, name: str) -> None:
         """Run a client that watches the bank, and so skips most revisions, or all."""
         await self._follow(_Copy(name, bank.PREFIX))
+
+    async def watch_through_etcd(self, name: str) -> None:
+        """Run a client of etcd's API that watches all keys from the start, and writes the journal.
+        Now and then it resumes at another replica, as it must if its own has fallen silent."""
+        while not self._journal.acknowledged:  # see `Registers.work_through_etcd`
+            await asyncio.sleep(self._setting.think_s)
+        copy = _Copy(name, b"", since=0)
+        while LAST_KEY not in copy.state:
+            with contextlib.closing(EtcdClient(self._setting)) as client:
+                try:
+                    async with (
+                        contextlib.aclosing(client.watch(copy.since)) as changes,
+                        asyncio.timeout(random.uniform(0, RESUME_S)),
+                    ):
+                        while LAST_KEY not in copy.state:
+                            self._take(copy, await anext(changes))
+                            self._setting.counts["etcd watched revisions"] += 1
+                except Compacted:
+                    copy.since = None
+                except (Unavailable, TimeoutError):
+                    await asyncio.sleep(self._setting.think_s)
+        self._journal.read("watch", copy.state[LAST_KEY].mod_revision, b"", copy.state.values())
 
     async def _follow(self, copy: _Copy) -> None:
         """Now and then, a new client resumes where the last one stopped."""
