@@ -8,6 +8,7 @@ from benchmarks.speed import (
     byzantine_replicas,
     catch_up,
     checker,
+    etcd_api,
     failover,
     security,
     service,
@@ -27,6 +28,7 @@ app = typer.Typer(
 app.command("byzantine")(byzantine_replicas.byzantine_command)
 app.command("catch-up")(catch_up.catch_up_command)
 app.command("check")(checker.check_command)
+app.command("etcd-api")(etcd_api.etcd_api_command)
 app.command("failover")(failover.failover_command)
 app.command("security")(security.security_command)
 app.command("service")(service.service_command)

@@ -164,8 +164,10 @@ def load_etcd(
         assert callers.stdout is not None
         callers.stdout.readline()  # they have connected
         before_s = used_s((*etcd.replicas, callers))
+        replicas_before_s = used_s(etcd.replicas)
         figures = dict(re.findall(r"(\S+?)=([\d.]+)", callers.stdout.readline()))
         cpu_s = used_s((*etcd.replicas, callers)) - before_s
+        replicas_s = used_s(etcd.replicas) - replicas_before_s
     if callers.returncode:
         raise UsageError(f"{etcd.load[0]} has failed: scripts/peers builds it anew")
     return {
@@ -180,4 +182,5 @@ def load_etcd(
         "p50_ms": float(figures["p50"]),
         "p99_ms": float(figures["p99"]),
         "cpu_us": round(1e6 * cpu_s / int(figures["completed"]), 1),
+        "server_cpu_us": round(1e6 * replicas_s / int(figures["completed"]), 1),
     }

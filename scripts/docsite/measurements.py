@@ -27,6 +27,7 @@ def pages() -> dict[str, str]:
     parts = {
         "speed": _speed(),
         "sizing": _sizing(),
+        "etcd-api": _etcd_api(),
         "locks": _locks(),
         "hand-over": _hand_over(),
         "service-under-faults": _faults(),
@@ -161,6 +162,37 @@ def _sizing() -> Parts:
             distances,
         ),
     }
+
+
+def _etcd_api() -> Parts:
+    found = load_result("etcd-api")
+    ratios = [row["ratio"] for row in found["go"]]
+    failed = (row[name]["failed"] for row in found["go"] for name in ("etcd", "quorate"))
+    return found | {
+        "go": _side_by_side(found["go"], etcd="etcd", quorate="Quorate"),
+        "native": _side_by_side(found["native"], off="off", on="on"),
+        "least": f"{min(ratios):.2f}",
+        "most": f"{max(ratios):.2f}",
+        "met": sum(ratio >= 0.5 for ratio in ratios),
+        "loads": len(ratios),
+        "failed": sum(failed),
+    }
+
+
+def _side_by_side(rows: list[dict[str, Any]], **systems: str) -> str:
+    """A table of two systems, whose headings are given by their names in the rows."""
+    cells = [
+        (
+            *(row[name] for name in ("operation", "clients", "connections")),
+            *(round(row[name]["per_second"]) for name in systems),
+            f"{row['ratio']:.2f} ({min(row['ratios']):.2f} to {max(row['ratios']):.2f})",
+            *(round(row[name]["cpu_us"]) for name in systems),
+        )
+        for row in rows
+    ]
+    first, second = systems.values()
+    figures = (f"per second: {first}", second, "ratio", f"CPU µs: {first}", second)
+    return table(("call", "callers", "connections", *figures), cells)
 
 
 def _checkers() -> Parts:
