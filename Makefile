@@ -37,6 +37,7 @@ NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nigh
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
+APPLICATIONS := tests/service/applications
 .PHONY: $(NIGHTLY)
 
 nightly: $(NIGHTLY)
@@ -45,7 +46,7 @@ nightly-checker: $(READY)
 nightly-simulator: $(READY)
 	$(LARGE) $(SIMULATOR)
 nightly-rest: $(READY)
-	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR))
+	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR) $(APPLICATIONS))
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
@@ -59,6 +60,8 @@ nightly-soak: $(READY)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed
 	bash scripts/peers
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)
+	bash scripts/kube-apiserver
+	QUORATE_SEEDS=1 $(PY) -m pytest $(APPLICATIONS)
 
 bench: $(READY)
 	$(PY) -m benchmarks.speed simulate
@@ -74,6 +77,7 @@ bench-service: $(READY)
 	bash scripts/peers
 	$(PY) -m benchmarks.speed service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
 	$(PY) -m benchmarks.speed security --etcd benchmarks/peers/bin --json > benchmarks/results/security.json
+	$(PY) -m benchmarks.speed etcd-api --etcd benchmarks/peers/bin --json > benchmarks/results/etcd-api.json
 	$(PY) -m benchmarks.speed failover --json > benchmarks/results/failover.json
 	$(PY) -m benchmarks.speed store --json > benchmarks/results/store.json
 	$(PY) -m benchmarks.speed sizing --json > benchmarks/results/sizing.json

@@ -27,13 +27,13 @@ class Postgres(Server):
         return psycopg.connect(host=HOST, port=self.port, user=self.user, dbname=name, **options)
 
     def _initialize(self) -> None:
-        command = [_program("initdb"), "data", "-U", self.user, "-A", "trust", "--no-sync"]
+        command = [program("initdb"), "data", "-U", self.user, "-A", "trust", "--no-sync"]
         self._run([*command, "--no-locale", "--encoding=UTF8"])
 
     def _command(self) -> list[str]:
         settings = [f"--{name}={value}" for name, value in self.settings.items()]
         address = ["-h", HOST, "-p", str(self.port), "-k", ""]
-        return [_program("postgres"), "-D", "data", *address, *settings]
+        return [program("postgres"), "-D", "data", *address, *settings]
 
     def _is_ready(self) -> bool:
         try:
@@ -48,7 +48,8 @@ class Postgres(Server):
         self._process.wait()
 
 
-def _program(name: str) -> str:
+def program(name: str) -> str:
+    """The path of one of the programs of the newest PostgreSQL."""
     path = max(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"), default=None)
     assert path, "PostgreSQL is missing: sudo apt-get install postgresql"
     return str(path)

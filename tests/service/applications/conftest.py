@@ -1,0 +1,19 @@
+"""The cluster on which other people's applications run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from quorate import LocalCluster
+from service.live_faults import check_logs
+
+
+@pytest.fixture
+def store(tmp_path: Path) -> Iterator[LocalCluster]:
+    """Three replicas with TLS and users that serve etcd's API. No log may have a traceback."""
+    with LocalCluster(tmp_path / "cluster", 3, 0, secure=True, etcd=True) as cluster:
+        yield cluster
+    check_logs(cluster.directory)
