@@ -88,7 +88,7 @@ class _StateMachine(H2Connection):
         super().__init__(
             H2Configuration(
                 client_side=False,
-                # Checking each character takes a twelfth of a call's time, and protects proxies.
+                # Checking each character takes about 6 % of a call's time, and protects proxies.
                 # No header is passed on from here, and those that are used are checked.
                 validate_inbound_headers=False,
                 validate_outbound_headers=False,
