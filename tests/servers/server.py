@@ -28,6 +28,11 @@ class Process(abc.ABC):
     _is_paused = False
 
     @property
+    def pid(self) -> int:
+        """The id of its main process."""
+        return self._process.pid
+
+    @property
     def is_running(self) -> bool:
         """Whether it is neither killed nor paused."""
         return self._process.poll() is None and not self._is_paused

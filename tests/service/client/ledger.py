@@ -15,7 +15,6 @@ import subprocess
 import sys
 import tempfile
 import time
-from pathlib import Path
 from typing import Any
 
 from quorate import AsyncClient, LocalCluster, SingletonRun, create_fence, fence
@@ -52,7 +51,9 @@ def counts(ledger: sqlite3.Connection) -> dict[str, int]:
     return dict(zip(("rows", "doubled"), ledger.execute(query).fetchone(), strict=True))
 
 
-async def work(me: str, endpoints: list[str], ledger: sqlite3.Connection, fenced: bool) -> None:
+async def work(
+    me: str, endpoints: str | list[str], ledger: sqlite3.Connection, fenced: bool
+) -> None:
     """One worker of several. It posts rows while it holds the lock."""
     async with AsyncClient(endpoints) as client:
 
@@ -72,31 +73,36 @@ async def work(me: str, endpoints: list[str], ledger: sqlite3.Connection, fenced
         await client.run()
 
 
-def run_live(minutes: float, fenced: bool) -> dict[str, Any]:
+def keep_pausing_holders(where: str, minutes: float, fenced: bool) -> dict[str, Any]:
     """Run the workers as processes, and return what is in the ledger afterwards."""
     end = time.monotonic() + 60 * minutes
     pauses = 0
     with tempfile.TemporaryDirectory() as directory:
         path = f"{directory}/ledger"
         ledger = new_ledger(path)
-        with LocalCluster(Path(directory) / "cluster", 3, 0) as cluster:
-            words = [sys.executable, __file__, path, str(int(fenced)), *cluster.endpoints]
-            workers = {name: subprocess.Popen([*words, name]) for name in WORKERS}
-            try:
-                while time.monotonic() < end:
-                    time.sleep(random.uniform(0.5, 2 * TTL_S))
-                    paused = workers[last_worker(ledger)]
-                    pauses = pauses + 1
-                    paused.send_signal(signal.SIGSTOP)
-                    time.sleep(PAUSE_S)
-                    paused.send_signal(signal.SIGCONT)
-            finally:
-                for worker in workers.values():
-                    worker.kill()
-                    worker.wait()
+        words = [sys.executable, __file__, path, str(int(fenced)), where]
+        workers = {name: subprocess.Popen([*words, name]) for name in WORKERS}
+        try:
+            while time.monotonic() < end:
+                time.sleep(random.uniform(0.5, 2 * TTL_S))
+                paused = workers[last_worker(ledger)]
+                pauses = pauses + 1
+                paused.send_signal(signal.SIGSTOP)
+                time.sleep(PAUSE_S)
+                paused.send_signal(signal.SIGCONT)
+        finally:
+            for worker in workers.values():
+                worker.kill()
+                worker.wait()
         found = counts(ledger)
         ledger.close()
     return {"fenced": fenced, "minutes": minutes, "pauses": pauses, **found}
+
+
+def run_live(minutes: float, fenced: bool) -> dict[str, Any]:
+    """Do that on a new cluster of three."""
+    with tempfile.TemporaryDirectory() as directory, LocalCluster(directory, 3, 0) as cluster:
+        return keep_pausing_holders(cluster.connection_string, minutes, fenced)
 
 
 if __name__ == "__main__":
@@ -105,5 +111,5 @@ if __name__ == "__main__":
             json.dumps([run_live(float(sys.argv[1]), fenced) for fenced in (False, True)], indent=1)
         )
     else:
-        path, fenced, *endpoints, me = sys.argv[1:]
+        path, fenced, endpoints, me = sys.argv[1:]
         asyncio.run(work(me, endpoints, connect(path), fenced == "1"))

@@ -16,7 +16,6 @@ from service.client.ledger import (
     counts,
     last_worker,
     new_ledger,
-    run_live,
     work,
 )
 
@@ -59,10 +58,3 @@ def test_without_a_fence_rows_are_duplicated() -> None:
 )
 def test_with_a_fence_no_row_is_duplicated(seeds: range) -> None:
     assert doubled(True, seeds) == []
-
-
-@pytest.mark.nightly
-def test_with_a_fence_no_row_is_duplicated_in_real_processes() -> None:
-    found = run_live(minutes=10, fenced=True)
-    assert found["rows"] > found["pauses"]
-    assert found["doubled"] == 0

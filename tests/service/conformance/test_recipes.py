@@ -1,0 +1,86 @@
+"""One suite for the recipes, on real processes of each kind of service.
+
+A scenario is a public coroutine function in the folder `scenarios`. It uses only the public API,
+and knows of its back end only what `backends.DIFFERENCES` says. All scenarios of a test run at the
+same time on one service, so that their waits overlap, and they share one failure of its leader.
+
+To run only some, give a part of their names: `QUORATE_SCENARIO=semaphore pytest -k etcd-paused`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import os
+from pathlib import Path
+from types import ModuleType
+
+import pytest
+
+from service.client.ledger import keep_pausing_holders
+from service.conformance.backends import DIFFERENCES, Fault, running
+from service.conformance.scenarios import (
+    blocking,
+    commands,
+    databases,
+    jobs,
+    keys,
+    locks,
+    watches,
+    whole_store,
+)
+from service.conformance.stage import Scenario, perform
+
+pytestmark = pytest.mark.slow
+
+SHORT_FORM = {
+    ("folder", Fault.NONE),
+    ("paxos", Fault.KILL),
+    ("pbft", Fault.PAUSE),
+    ("etcd", Fault.KILL),
+    ("etcd", Fault.PAUSE),
+}
+MATRIX = [
+    pytest.param(
+        name,
+        fault,
+        id=f"{name}-{fault.value}",
+        marks=() if (name, fault) in SHORT_FORM else pytest.mark.nightly,
+    )
+    for name in DIFFERENCES
+    for fault in Fault
+]
+
+
+def scenarios_of(*modules: ModuleType) -> list[Scenario]:
+    return [
+        function
+        for module in modules
+        for name, function in inspect.getmembers(module, inspect.iscoroutinefunction)
+        if function.__module__ == module.__name__
+        and not name.startswith("_")
+        and os.environ.get("QUORATE_SCENARIO", "") in name
+    ]
+
+
+@pytest.mark.parametrize(("name", "fault"), MATRIX)
+def test_the_recipes_keep_their_promises(name: str, fault: Fault, tmp_path: Path) -> None:
+    together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands)
+    afterwards = scenarios_of(whole_store)
+    assert together or afterwards
+    with running(name, tmp_path / "service") as backend:
+        asyncio.run(perform(together, backend, fault, tmp_path))
+        asyncio.run(perform(afterwards, backend, Fault.NONE, tmp_path))
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("name", DIFFERENCES)
+def test_holders_that_are_paused_at_random_double_rows_unless_they_are_fenced(
+    name: str, tmp_path: Path
+) -> None:
+    with running(name, tmp_path / "service") as backend:
+        fenced = keep_pausing_holders(backend.where, minutes=2, fenced=True)
+        control = keep_pausing_holders(backend.where, minutes=1, fenced=False)
+    assert fenced["rows"] > fenced["pauses"]
+    assert fenced["doubled"] == 0
+    assert control["doubled"] > 0
