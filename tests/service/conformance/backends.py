@@ -42,7 +42,7 @@ class Differences:
 DIFFERENCES = {
     "folder": Differences(),
     "paxos": Differences(),
-    "pbft": Differences(unsupported=frozenset({Feature.SET_LIMITS})),
+    "pbft": Differences(),
     "etcd": Differences(unsupported=frozenset(Feature), has_sessions=False),
 }
 

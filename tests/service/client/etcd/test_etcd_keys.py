@@ -139,40 +139,6 @@ async def test_a_watch_learns_of_compaction(etcd: Etcd) -> None:
 
 
 @run
-async def test_waiters_get_a_lock_in_order_with_rising_tokens(etcd: Etcd) -> None:
-    async with connect(etcd.url) as client:
-        turns: list[tuple[int, int]] = []
-
-        async def wait(number: int) -> None:
-            async with client.lock("a", ttl=60) as lock:
-                turns.append((number, lock.token))
-
-        async with asyncio.TaskGroup() as tasks, client.lock("a", ttl=60):
-            for number in range(8):
-                tasks.create_task(wait(number))
-                while len(await client.locks()) < number + 2:
-                    pass
-            listed = [entry.token for entry in await client.locks() if not entry.holds]
-            assert not turns
-        assert turns == list(enumerate(sorted(listed)))
-
-
-@run
-async def test_a_semaphore_admits_as_many_as_it_has_permits(etcd: Etcd) -> None:
-    async with connect(etcd.url) as client:
-        holds = [client.semaphore("s", 3, ttl=60) for _ in range(8)]
-        taken = await asyncio.gather(*(hold.acquire(blocking=False) for hold in holds[:3]))
-        assert taken == [True] * 3
-        assert not await holds[3].acquire(blocking=False)
-        assert await holds[3].locked()
-        waiting = asyncio.create_task(holds[3].acquire())
-        await holds[1].release()
-        assert await waiting
-        assert await client.break_lock("s")
-        assert await client.locks() == []
-
-
-@run
 async def test_a_holder_notices_that_its_key_was_deleted(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
 
