@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import Self
 
 from quorate.service.admin.certificates import Authority
-from servers.server import HOST, START_MAX_S, Process, free_port
+from servers.server import HOST, START_MAX_S, Process
+from service.cluster import free_port
 
 ROOT_PASSWORD = "root-secret"
 
@@ -24,8 +25,9 @@ class Member(Process):
     def __init__(self, name: str, directory: Path) -> None:
         self.name = name
         self.directory = directory
-        self.endpoint = f"{HOST}:{free_port()}"
-        self.peer_url = f"http://{HOST}:{free_port()}"
+        port = free_port(1)  # one that the system assigns may be taken before etcd has started
+        self.endpoint = f"{HOST}:{port}"
+        self.peer_url = f"http://{HOST}:{port + 100}"
         self.command: list[str] = []
 
     def start(self) -> None:
