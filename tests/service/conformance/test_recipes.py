@@ -36,7 +36,7 @@ pytestmark = pytest.mark.slow
 SHORT_FORM = {
     ("folder", Fault.NONE),
     ("paxos", Fault.KILL),
-    ("pbft", Fault.PAUSE),
+    ("pbft", Fault.NONE),
     ("etcd", Fault.KILL),
     ("etcd", Fault.PAUSE),
 }

@@ -15,12 +15,14 @@ PATIENCE_S = 90.0
 
 async def eventually(condition: Callable[[], object]) -> None:
     """Wait until a function or a coroutine function returns something true."""
+    pause_s = 0.05
     async with asyncio.timeout(PATIENCE_S):
         while True:
             result = condition()
             if await result if inspect.isawaitable(result) else result:
                 return
-            await asyncio.sleep(0.1)
+            await asyncio.sleep(pause_s)
+            pause_s = min(2 * pause_s, 0.5)
 
 
 async def with_short_ttl(attempt: Callable[[float], Awaitable[None]]) -> None:
