@@ -4,7 +4,7 @@ A scenario is a public coroutine function in the folder `scenarios`. It uses onl
 and knows of its back end only what `backends.DIFFERENCES` says. All scenarios of a test run at the
 same time on one service, so that their waits overlap, and they share one failure of its leader.
 
-To run only some, give a part of their names: `QUORATE_SCENARIO=semaphore pytest -k etcd-paused`.
+To run only some, give a regular expression: `QUORATE_SCENARIO=semaphore pytest -k etcd-paused`.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 import os
+import re
 from pathlib import Path
 from types import ModuleType
 
@@ -59,7 +60,7 @@ def scenarios_of(*modules: ModuleType) -> list[Scenario]:
         for name, function in inspect.getmembers(module, inspect.iscoroutinefunction)
         if function.__module__ == module.__name__
         and not name.startswith("_")
-        and os.environ.get("QUORATE_SCENARIO", "") in name
+        and re.search(os.environ.get("QUORATE_SCENARIO", ""), name)
     ]
 
 
