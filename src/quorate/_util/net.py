@@ -19,6 +19,10 @@ LOOKUP_AGE_MAX_S = 60.0
 LATE_S = 0.01
 """A timer that fires this much too late shows that the event loop was blocked."""
 EXTENSIONS_MAX = 10
+# Firewalls drop connections after some idle minutes, without telling either side.
+KEEPALIVE_IDLE_S = 15
+KEEPALIVE_INTERVAL_S = 5
+KEEPALIVE_PROBES = 3
 
 
 class _Lookup(NamedTuple):
@@ -82,6 +86,17 @@ async def connect_tcp(
             else:
                 return transport
     raise last_error
+
+
+def set_keepalive(transport: asyncio.BaseTransport) -> None:
+    """Let the system close an idle TCP connection if the other host is gone. That of a process
+    that is only paused stays open, because its system answers."""
+    connection = transport.get_extra_info("socket")
+    connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    if hasattr(socket, "TCP_KEEPIDLE"):  # not on macOS
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, KEEPALIVE_IDLE_S)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, KEEPALIVE_PROBES)
 
 
 async def _addresses(address: Address) -> list[str]:

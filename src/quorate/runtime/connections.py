@@ -16,7 +16,7 @@ from typing import NamedTuple, cast
 
 import msgspec
 
-from quorate._util.net import Address, connect_tcp
+from quorate._util.net import Address, connect_tcp, set_keepalive
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
@@ -24,10 +24,6 @@ from quorate.runtime.event_loop import listen
 from quorate.runtime.handshake import Link
 from quorate.runtime.send_queue import Reassembler
 
-# Firewalls drop connections after some idle minutes, without telling either side.
-KEEPALIVE_IDLE_S = 15
-KEEPALIVE_INTERVAL_S = 5
-KEEPALIVE_PROBES = 3
 TCP_NOTSENT_LOWAT = 25  # on Linux; conda-forge's Python has no name for it
 UNSENT_BYTES = 64 << 10
 """How much unsent data the system buffers. Later messages wait for it, even urgent ones."""
@@ -260,7 +256,7 @@ class Connection(asyncio.Protocol):
             limits.handshake_s, self._refuse, "a connection not authenticated in time"
         )
         self._pool.add(self)
-        _set_keepalive(self._socket.get_extra_info("socket"), limits.silence_ms)
+        _tune(transport, limits.silence_ms)
         self._socket.write(self._link.take_reply())
 
     def data_received(self, data: bytes) -> None:
@@ -303,15 +299,10 @@ class Connection(asyncio.Protocol):
         self._socket.abort()
 
 
-def _set_keepalive(connection: socket.socket, silence_ms: int) -> None:
-    """Let the system close the connection if the other side is gone."""
-    connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+def _tune(transport: asyncio.BaseTransport, silence_ms: int) -> None:
+    """Let the system close the connection if the other side is gone, and buffer little."""
+    set_keepalive(transport)
     if hasattr(socket, "TCP_USER_TIMEOUT"):  # Linux
-        for option, value in (
-            (socket.TCP_USER_TIMEOUT, silence_ms),  # for unacknowledged data
-            (socket.TCP_KEEPIDLE, KEEPALIVE_IDLE_S),
-            (socket.TCP_KEEPINTVL, KEEPALIVE_INTERVAL_S),
-            (socket.TCP_KEEPCNT, KEEPALIVE_PROBES),
-            (TCP_NOTSENT_LOWAT, UNSENT_BYTES),
-        ):
-            connection.setsockopt(socket.IPPROTO_TCP, option, value)
+        connection = transport.get_extra_info("socket")
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, silence_ms)
+        connection.setsockopt(socket.IPPROTO_TCP, TCP_NOTSENT_LOWAT, UNSENT_BYTES)

@@ -107,7 +107,7 @@ class Port:
     def connect(self, token: str, more: bytes = b"", host: str = "10.0.0.1") -> Any:
         """Connect, greet, send `more`, and return the transport."""
         transport = mock.Mock()
-        transport.get_extra_info = {"peername": (host, 1)}.get
+        transport.get_extra_info = {"peername": (host, 1), "socket": mock.Mock()}.get
         transport.get_write_buffer_size.return_value = 0
         transport.is_closing.return_value = False
         connection = Connection(self.handler, self.connections)

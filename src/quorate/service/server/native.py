@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.net import set_keepalive
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage
 from quorate.service.api import messages
@@ -72,6 +73,8 @@ class Connection(asyncio.Protocol):
         self._transport = cast("asyncio.Transport", transport)
         peer = transport.get_extra_info("peername")
         self.host = peer[0] if isinstance(peer, tuple) else ""
+        if self.host:
+            set_keepalive(transport)  # or the watches of a host that has vanished would stay
         self._connections.add(self)
         if self._handshake_timeout is None:
             self._greet()

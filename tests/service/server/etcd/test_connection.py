@@ -8,12 +8,15 @@ from unittest import mock
 
 import pytest
 
+from quorate.runtime.event_loop import listen
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import Status
 from quorate.service.etcd.schema import Method
+from quorate.service.server import native
 from quorate.service.server.connections import HANDSHAKE_S
 from quorate.service.server.etcd.connection import TURN_STEPS
 from quorate.service.server.etcd.http2 import PREFACE
+from quorate.testing import World, simulate
 from service.etcd_wire import ADDRESS, Front, GrpcClient, on_simulated_host, post
 
 PUT = schema.PutRequest(key=b"key")
@@ -67,6 +70,37 @@ def test_a_connection_that_never_begins_is_closed_and_an_idle_one_is_not() -> No
         assert (await idle.call(Method.PUT, PUT)).status is Status.OK
 
     on_simulated_host(test)
+
+
+@pytest.mark.parametrize("protocol", ["etcd", "native"])
+def test_a_client_that_has_vanished_is_noticed(protocol: str) -> None:
+    front = Front()
+    handler = mock.Mock(cluster="c", node="n", leads=True, leader_address=str)
+
+    async def serve() -> None:
+        accept = {
+            "etcd": front.listener.accept,
+            "native": lambda: native.Connection(handler, front.connections),
+        }
+        await listen(accept[protocol], *ADDRESS)
+        await asyncio.Event().wait()
+
+    async def stay_idle() -> None:
+        await asyncio.sleep(1)
+        _, writer = await asyncio.open_connection(*ADDRESS)
+        writer.write(PREFACE if protocol == "etcd" else b"")
+        await asyncio.Event().wait()
+
+    async def scenario(world: World) -> None:
+        world.host("server").run(serve)
+        world.host("client").run(stay_idle)
+        await asyncio.sleep(600)
+        assert len(front.connections) == 1
+        world.link("client", "server").drop_connections()
+        await asyncio.sleep(120)
+        assert len(front.connections) == 0
+
+    simulate(scenario, seeds=1)
 
 
 def test_connections_without_a_login_displace_only_each_other() -> None:

@@ -13,6 +13,7 @@ from collections import deque
 from collections.abc import Callable, Mapping
 from typing import Protocol, cast
 
+from quorate._util.net import set_keepalive
 from quorate.service.server.auth import Principal
 from quorate.service.server.connections import HANDSHAKE_S, Connections, common_name
 from quorate.service.server.etcd.calls import Caller
@@ -126,6 +127,8 @@ class Connection(asyncio.Protocol):
         self._transport = cast("asyncio.Transport", transport)
         peer = transport.get_extra_info("peername")
         self.host = peer[0] if isinstance(peer, tuple) else ""
+        if self.host:
+            set_keepalive(transport)  # or the watches of a host that has vanished would stay
         self._handshake_timeout = asyncio.get_running_loop().call_later(HANDSHAKE_S, self.abort)
         self._connections.add(self)
 
