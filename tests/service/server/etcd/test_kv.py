@@ -12,7 +12,7 @@ from quorate.service.api import messages
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, Status
 from quorate.service.etcd.schema import CompareTarget, Method, SortOrder, SortTarget
-from quorate.service.server.etcd import commands, ranges
+from quorate.service.server.etcd import commands, ranges, sessions
 from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.store import keyspace
 from quorate.service.store.leases import Leases
@@ -105,6 +105,33 @@ async def test_a_large_answer_is_whole_or_an_error(etcd: Etcd) -> None:
         await etcd.put(b"c", bytes(100))
         deleted = await etcd.call(Method.DELETE_RANGE, **EVERYTHING, prev_kv=True)
         assert (deleted.deleted, [kv.key for kv in deleted.prev_kvs]) == (4, keys)
+
+
+@simulated()
+async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd) -> None:
+    keys = [b"a", b"b", b"c", b"d"]
+    for key in keys:
+        await etcd.put(key, bytes(100))
+    with (
+        mock.patch.object(keyspace, "PAGE_MAX", 2),
+        mock.patch.object(sessions, "HELD_BYTES_MAX", 3000),
+    ):
+        reads = [etcd.keys() for _ in range(30)]
+        *large, small = await asyncio.gather(
+            *reads, etcd.keys(range_end=b"b"), return_exceptions=True
+        )
+        assert small == [b"a"]
+        assert 0 < large.count(keys) < 10
+        errors = {it.message for it in large if isinstance(it, GrpcError)}
+        assert errors == {Refusal.TOO_MANY_REQUESTS.text}
+        assert await etcd.keys() == keys
+
+
+@simulated()
+async def test_a_write_whose_answer_is_too_large_says_that_it_has_happened(etcd: Etcd) -> None:
+    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 10), refused(Refusal.INCOMPLETE):
+        await etcd.call(Method.TXN, success=[put_op(b"a"), range_op(**EVERYTHING)])
+    assert await etcd.keys() == [b"a"]
 
 
 @simulated()

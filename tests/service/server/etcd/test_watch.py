@@ -205,3 +205,11 @@ async def test_previous_values_are_those_before_the_whole_revision(etcd: Etcd) -
             True,
             False,
         ]
+
+
+@simulated()
+async def test_a_watch_does_not_keep_the_padding_of_its_request(etcd: Etcd) -> None:
+    async with etcd.stream() as stream:
+        with mock.patch.object(watch, "_Watcher", wraps=watch._Watcher) as watcher:
+            await stream.create(key=b"a", filters=[FilterType.NOPUT] * 10_000)
+        assert watcher.call_args.args[1].ByteSize() < 20

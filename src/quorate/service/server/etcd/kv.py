@@ -10,6 +10,7 @@ from quorate.service.api.errors import Compacted, ServiceError
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.etcd import schema
+from quorate.service.etcd.grpc import GrpcError
 from quorate.service.server.etcd import commands, ranges
 from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Session
@@ -22,8 +23,9 @@ async def read_range(session: Session, request: schema.RangeRequest) -> schema.R
     """Answer Range. A serializable read is linearizable, too."""
     query = commands.range_of(request)
     if query.revision is not None:
+        current = (await session.info()).revision  # first: a large answer must not wait for it
         response = await _read(session, request, query)
-        response.header.revision = (await session.info()).revision
+        response.header.revision = max(current, query.revision)
         return response
     for _ in range(READ_ATTEMPTS - 1):
         with contextlib.suppress(Compacted):
@@ -95,7 +97,7 @@ def _already_applied() -> Iterator[None]:
     """Keep the error of a later read from suggesting that the command had no effect."""
     try:
         yield
-    except ServiceError as error:
+    except (ServiceError, GrpcError) as error:
         raise Refusal.INCOMPLETE.error() from error
 
 

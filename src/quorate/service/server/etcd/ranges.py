@@ -57,11 +57,11 @@ class RangeReader:
 
     def __init__(self, session: Session) -> None:
         self._session = session
-        self._room = ANSWER_BYTES_MAX
+        self._size_bytes = 0
 
     async def read(self, query: messages.Range) -> list[Item]:
         """All items of a range, up to the query's limit."""
-        return await self._read_on(query, await self._session.page(query), has_values=True)
+        return await self._read_on(query, await self._page(query), has_values=True)
 
     async def answer(
         self,
@@ -94,18 +94,22 @@ class RangeReader:
             elif items:
                 rest = replace(rest, start=items[-1].key + b"\0")
             remaining = query.limit - len(items) if query.limit else 0
-            page = await self._session.page(replace(rest, limit=remaining))
+            page = await self._page(replace(rest, limit=remaining))
             if page.store_id != store_id:
                 raise error_for(Code.WRONG_STORE)
             items += self._keep(page, has_values=has_values)
         return items
 
+    async def _page(self, query: messages.Range) -> RangeResult:
+        with self._session.memory.holding(self._size_bytes):
+            return await self._session.page(query)
+
     def _keep(self, page: RangeResult, *, has_values: bool) -> list[Item]:
         items = list(page.items)
         if not has_values:
             items = [Item(item.key, b"", *item[2:5]) for item in items]
-        self._room -= sum(ITEM_BYTES + len(item.key) + len(item.value) for item in items)
-        if self._room < 0:
+        self._size_bytes += sum(ITEM_BYTES + len(item.key) + len(item.value) for item in items)
+        if self._size_bytes > ANSWER_BYTES_MAX:
             raise Refusal.ANSWER_TOO_LARGE.error()
         return items
 

@@ -11,6 +11,7 @@ import msgspec
 
 from quorate._util.tasks import TaskSet
 from quorate.service.api import messages
+from quorate.service.api.errors import Overloaded
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.client.rpc.leader import Connector
@@ -23,6 +24,26 @@ SESSIONS_MAX = 1024
 IDLE_S = 60.0
 """A session that is not used is closed after this time at the earliest, and twice it at the
 latest."""
+HELD_BYTES_MAX = 512 << 20
+"""The most memory for the unfinished answers of all calls together."""
+
+
+class AnswerMemory:
+    """The memory of the answers that wait for further pages. No connection accounts for it yet."""
+
+    def __init__(self) -> None:
+        self._held_bytes = 0
+
+    @contextlib.contextmanager
+    def holding(self, size_bytes: int) -> Iterator[None]:
+        """Count the part of an answer that has been read. Raises Overloaded."""
+        if self._held_bytes + size_bytes > HELD_BYTES_MAX:
+            raise Overloaded("too many large ranges are being read at once")
+        self._held_bytes += size_bytes
+        try:
+            yield
+        finally:
+            self._held_bytes -= size_bytes
 
 
 class Session:
@@ -30,12 +51,14 @@ class Session:
 
     Attributes:
         dispatcher: Carries the requests and watches.
+        memory: That of unfinished answers, which all sessions share.
         calls: How many calls and streams use the session now.
         was_used: Whether any has since the last search for idle sessions.
     """
 
-    def __init__(self, connector: Connector) -> None:
+    def __init__(self, connector: Connector, memory: AnswerMemory) -> None:
         self.dispatcher = Dispatcher(connector)
+        self.memory = memory
         self.calls = 0
         self.was_used = True
 
@@ -65,6 +88,7 @@ class Sessions:
     def __init__(self, route: Callable[[Principal], Connector]) -> None:
         self._route = route
         self._sessions: dict[Principal, Session] = {}
+        self._memory = AnswerMemory()
         self._closing = TaskSet()
         self._sweep: asyncio.TimerHandle | None = None
 
@@ -97,7 +121,7 @@ class Sessions:
             if unused is None:
                 raise Refusal.TOO_MANY_REQUESTS.error()
             self._close(unused)
-        session = Session(self._route(principal))
+        session = Session(self._route(principal), self._memory)
         self._sessions[principal] = session
         self._schedule_sweep()
         return session

@@ -261,7 +261,7 @@ class WatchStream:
             return self._respond(store.revision, refusal)
         id = request.watch_id or next(id for id in self._ids if id not in self._watchers)
         self._respond(store.revision, schema.WatchResponse(watch_id=id, created=True))
-        watcher = _Watcher(id, request, store, self._session, self._outbox)
+        watcher = _Watcher(id, _trimmed(request), store, self._session, self._outbox)
         self._watchers[id] = watcher, self._tasks.create_task(watcher.run())
 
     async def _objection(self, request: schema.WatchCreateRequest, start: bytes, end: bytes) -> str:
@@ -323,6 +323,19 @@ class WatchStream:
                 if watcher.request.progress_notify and watcher.is_quiet and watcher.is_at(revision):
                     self._respond(revision, schema.WatchResponse(watch_id=watcher.id))
                 watcher.is_quiet = True
+
+
+def _trimmed(request: schema.WatchCreateRequest) -> schema.WatchCreateRequest:
+    """A copy to keep. The original may hold megabytes of repeated filters or unknown fields."""
+    return schema.WatchCreateRequest(
+        key=request.key,
+        range_end=request.range_end,
+        start_revision=request.start_revision,
+        progress_notify=request.progress_notify,
+        filters=[each for each in FilterType if each in request.filters],
+        prev_kv=request.prev_kv,
+        fragment=request.fragment,
+    )
 
 
 def _reason(error: ServiceError) -> str:
