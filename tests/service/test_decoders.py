@@ -48,6 +48,7 @@ from quorate.service.client.rpc import connection
 from quorate.service.config import Members, Tls, load_config
 from quorate.service.connection_string import ConnectionString
 from quorate.service.etcd import grpc, schema
+from quorate.service.etcd_url import EtcdUrl
 from quorate.service.replication.pbft.execution import _decode_requests
 from quorate.service.replication.snapshots import SnapshotStore
 from quorate.service.server import native
@@ -263,6 +264,11 @@ STRINGS = [b"quorate://qrt_1@h:1,[::1]:2/c?ca_file=~/a&cert=b", b"h:1?insecure"]
 @fuzzed("service/connection_string.py", lambda _: STRINGS, UsageError)
 def connection_string(data: bytes, _: Path) -> None:
     str(ConnectionString.parse(data.decode(errors="replace")))
+
+
+@fuzzed("service/etcd_url.py", lambda _: [b"etcd://u:%25@h,[::1]:2?ca=~/a&cert=b&tls"], UsageError)
+def etcd_url(data: bytes, _: Path) -> None:
+    str(EtcdUrl.parse(data.decode(errors="replace")))
 
 
 @fuzzed("service/config.py", lambda _: [CONFIG], UsageError)

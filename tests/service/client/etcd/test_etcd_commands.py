@@ -65,6 +65,9 @@ def test_an_import_names_the_keys_that_it_cannot_copy(
         values = {item.key: item.value for item in target.range()}
         assert values == {b"new": b"1", b"same": b"1", b"other": b"2"}
 
+        assert cli.run(["import", etcd.url, "--endpoints", etcd.url]) != 0
+        assert "also the target" in capsys.readouterr().err
+
         assert cli.run([*command, "ot", "--overwrite"]) == 0
         assert [item.value for item in target.range()] == [b"1"] * 3
 

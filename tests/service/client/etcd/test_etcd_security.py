@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import pickle
 from collections.abc import Iterator
 from pathlib import Path
@@ -60,6 +61,17 @@ async def test_both_sides_check_certificates(secured: Etcd, tmp_path: Path) -> N
         await client.put("plain/a", b"x" * 300_000)
         with pytest.raises(quorate.PermissionDenied):
             await client.put("bills/a", "1")
+
+
+@run
+async def test_a_wrong_address_is_explained(secured: Etcd) -> None:
+    for host, advice in ((secured.members[0].endpoint, "if it uses TLS"), ("a..b", "a..b:2379")):
+        message = ""
+        async with connect(f"etcd://{host}") as client, asyncio.timeout(60):
+            while advice not in message:  # the first calls may end before an attempt has failed
+                with pytest.raises(quorate.Unavailable) as raised:
+                    await client.get("plain/a", timeout=0.1)
+                message = str(raised.value)
 
 
 @run

@@ -26,6 +26,7 @@ from quorate.service.api.errors import (
 from quorate.service.client.etcd import refusals
 from quorate.service.client.etcd.connection import Connection, NotSent, Stream
 from quorate.service.client.rpc.backoff import Backoff
+from quorate.service.client.rpc.connection import CONNECT_ERRORS
 from quorate.service.client.rpc.dispatcher import PING_S, SILENCE_S, TIMED_OUT, WATCH_ONLY_FACTOR
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
@@ -262,7 +263,9 @@ class Channel:
                 self._note(endpoint, "it is silent")
             except GrpcError as error:
                 self._note(endpoint, error.message)
-            except (OSError, NotSent) as error:
+            except ConnectionRefusedError:
+                self._note(endpoint, "nothing listens there")
+            except (*CONNECT_ERRORS, NotSent) as error:
                 self._note(endpoint, str(error))
             except TlsError as error:
                 self._problem = str(error)
@@ -277,7 +280,7 @@ class Channel:
         return None
 
     async def _open(self, endpoint: str) -> Connection:
-        connection = await Connection.open(self._url, endpoint)
+        connection = await Connection.open(self._url, endpoint, self._attempt_s)
         try:
             if self._login.has_password and not self._login.token:
                 await self._login.renew(connection, "")  # or etcd would go by the certificate

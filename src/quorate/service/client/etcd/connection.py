@@ -17,6 +17,7 @@ import h2.exceptions
 import h2.settings
 
 from quorate._util import tls
+from quorate._util.net import connect_tcp
 from quorate.service.api.errors import TlsError
 from quorate.service.config import address
 from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
@@ -116,14 +117,14 @@ class Connection(asyncio.Protocol):
         self._abort_timer: asyncio.TimerHandle | None = None
 
     @classmethod
-    async def open(cls, url: EtcdUrl, endpoint: str) -> Connection:
-        """Connect to a member. Raises OSError and TlsError."""
+    async def open(cls, url: EtcdUrl, endpoint: str, timeout_s: float) -> Connection:
+        """Connect to a member. Raises one of CONNECT_ERRORS, or TlsError."""
         connection = cls(endpoint, url.uses_tls)
         host, port = address(endpoint)
         protocol: asyncio.Protocol = connection
         if url.uses_tls:
             protocol = tls.TlsLayer(connection, _context(url), host, on_error=connection._on_tls)
-        await asyncio.get_running_loop().create_connection(lambda: protocol, host, port)
+        await connect_tcp(protocol, (host, port), timeout_s)
         return connection
 
     @property
@@ -217,7 +218,12 @@ class Connection(asyncio.Protocol):
         self._flush()
 
     def connection_lost(self, error: Exception | None) -> None:
-        self.abort("it has closed the connection")
+        why = "it has closed the connection"
+        if not self._has_answered and self._scheme == "https":
+            why += " (if it does not use TLS, remove ca, cert and tls from the URL)"
+        elif not self._has_answered:
+            why += " (if it uses TLS, append ?ca=FILE or ?tls to the URL)"
+        self.abort(why)
 
     def data_received(self, data: bytes) -> None:
         self.heard_at = self._loop.time()
