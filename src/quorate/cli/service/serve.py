@@ -197,7 +197,8 @@ def _announce(supervisor: Supervisor, dashboard: str) -> None:
     for arguments in ("put colour green", "get colour", "status"):
         print(f"  {_program_name()} {arguments}")
     if urls := supervisor.configs[0].etcd_urls():
-        print(f"  etcdctl --endpoints {','.join(urls)} get colour")
+        print(f"  export ETCDCTL_ENDPOINTS={shlex.quote(','.join(urls))}")
+        print("  etcdctl get colour")
     print("Ctrl-C stops it; the same command resumes it.", flush=True)
 
 
