@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import cProfile
 import random
 from typing import Any
 from unittest import mock
@@ -15,6 +16,7 @@ from quorate.service.api.users import User
 from quorate.service.replication.pbft import merkle, state_tree
 from quorate.service.replication.pbft.merkle import Branch, Record
 from quorate.service.replication.pbft.state_tree import StateTree, Table
+from quorate.service.store import sessions
 from quorate.service.store.log_entry import Stamp
 from quorate.service.store.state_machine import Header, StateMachine
 from service.store.machines import advance, encoded, store_of, write
@@ -104,6 +106,42 @@ def test_a_checkpoint_hashes_what_has_changed_and_not_the_store() -> None:
         return sum(len(call.args[0]) for call in digest_of.call_args_list)
 
     assert hashed_bytes(5_000) < 4 * hashed_bytes(100)
+
+
+def visit(store: StateMachine, session: int) -> None:
+    """Act as a client that writes once, and leaves its session and a long result behind."""
+    write(store, 1, OpenSession(), Put(b"key", b"", previous=True), session=session)
+
+
+def test_a_checkpoint_does_not_visit_the_sessions_of_former_clients() -> None:
+    def calls(clients: int) -> int:
+        store = StateMachine()
+        followed = StateTree(store)
+        for session in range(clients):
+            visit(store, 1 + session)
+        store.keyspace.history.compact(store.revision)
+        followed.refresh()
+        visit(store, 1 + clients)
+        with cProfile.Profile() as profile:
+            followed.refresh()
+        return sum(entry.callcount for entry in profile.getstats())
+
+    assert calls(2_000) < 4 * calls(100)
+
+
+def test_a_tree_follows_sessions_and_results_that_are_dropped() -> None:
+    draw = random.Random(0)
+    store = StateMachine()
+    followed = StateTree(store)
+    with mock.patch.multiple(sessions, SESSIONS_MAX=5, DETAILS_BYTES_MAX=150):
+        for turn in range(100):
+            visit(store, draw.randrange(1, 12))
+            store.now_ms += sessions.IDLE_MS // 2
+            if draw.random() < 0.3:
+                assert followed.refresh().digest == tree_of(store).digest
+            if turn == 50:
+                followed.install(tree_of(store))
+    assert len(store.header().sessions) == 5
 
 
 def test_the_shape_of_a_tree_depends_on_its_keys_alone() -> None:

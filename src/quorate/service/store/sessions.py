@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
+from typing import TypeVar
 
 import msgspec
 
@@ -30,6 +31,7 @@ the oldest ones are truncated: they still say whether and when the command was a
 
 Details = tuple[int, int, WriteResult]
 """A session, the number of a command, and its whole result."""
+KeyT = TypeVar("KeyT")
 
 
 class Session(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -58,6 +60,9 @@ class Sessions:
         # The whole results, with their sizes, behind those that a session has as truncated.
         self._details = OrderedDict[tuple[int, int], tuple[WriteResult, int]]()
         self._details_bytes = 0
+        # What has changed, the most recent last; None while nobody tracks changes.
+        self._changed_sessions: dict[int, None] | None = None
+        self._changed_details: dict[tuple[int, int], None] | None = None
         for id, number, result in details:
             self._keep_details(id, number, result)
 
@@ -113,6 +118,7 @@ class Sessions:
             known.pop(number, None)
             if self._details and (details := self._details.pop((id, number), None)):
                 self._details_bytes -= details[1]
+                _note(self._changed_details, (id, number))
         session.floor = max(session.floor, floor)
 
     def _keep_details(self, id: int, number: int, result: WriteResult) -> None:
@@ -120,9 +126,11 @@ class Sessions:
         _, replaced = self._details.pop((id, number), (None, 0))  # of a session that was dropped
         self._details[id, number] = result, size
         self._details_bytes += size - replaced
+        _note(self._changed_details, (id, number))
         while self._details_bytes > DETAILS_BYTES_MAX:
-            _, (_, dropped) = self._details.popitem(last=False)
+            oldest, (_, dropped) = self._details.popitem(last=False)
             self._details_bytes -= dropped
+            _note(self._changed_details, oldest)
 
     def _use(self, batch: Write, owner: str, now_ms: int) -> Session:
         """Find or open the session of a batch, and make it the most recently used."""
@@ -133,6 +141,7 @@ class Sessions:
             self._make_room(now_ms)
             session = Session(now_ms, owner=owner)
         self._sessions[batch.session] = session
+        _note(self._changed_sessions, batch.session)
         if session.owner != owner:
             raise error_for(Code.SESSION_EXPIRED, "there is no such session")
         session.used_ms = now_ms
@@ -148,25 +157,56 @@ class Sessions:
                 return
             raise Overloaded("there are too many sessions")
         del self._sessions[oldest]
+        _note(self._changed_sessions, oldest)
 
     def purge_closed(self, now_ms: int) -> None:
         """Drop the sessions that their clients closed at least CLOSED_MS ago."""
-        self._sessions = {
-            id: session
-            for id, session in self._sessions.items()
-            if session.results or session.used_ms > now_ms - CLOSED_MS
+        for id, session in list(self._sessions.items()):
+            if not session.results and session.used_ms <= now_ms - CLOSED_MS:
+                del self._sessions[id]
+                _note(self._changed_sessions, id)
+
+    def track_changes(self) -> None:
+        """Note from now on what `take_changed_sessions` and `take_changed_details` return."""
+        self._changed_sessions = {}
+        self._changed_details = {}
+
+    def take_changed_sessions(self) -> dict[int, tuple[int, Session] | None]:
+        """The entries of `snapshot` that have changed since the last call; None if one is gone.
+        Those that remain are its last ones, in the same order."""
+        ids = self._changed_sessions or {}
+        changed = {
+            id: (id, _copy(self._sessions[id])) if id in self._sessions else None for id in ids
         }
+        ids.clear()
+        return changed
+
+    def take_changed_details(self) -> dict[tuple[int, int], Details | None]:
+        """The same for `snapshot_details`."""
+        keys = self._changed_details or {}
+        changed = {
+            key: (*key, self._details[key][0]) if key in self._details else None for key in keys
+        }
+        keys.clear()
+        return changed
 
     def snapshot(self) -> list[tuple[int, Session]]:
         """A copy of all sessions, which later commands do not change."""
-        return [
-            (id, msgspec.structs.replace(session, results=dict(session.results)))
-            for id, session in self._sessions.items()
-        ]
+        return [(id, _copy(session)) for id, session in self._sessions.items()]
 
     def snapshot_details(self) -> list[Details]:
         """The whole results that are kept, oldest first."""
         return [(id, number, result) for (id, number), (result, _) in self._details.items()]
+
+
+def _note(changed: dict[KeyT, None] | None, key: KeyT) -> None:
+    if changed is not None:
+        changed.pop(key, None)
+        changed[key] = None
+
+
+def _copy(session: Session) -> Session:
+    return msgspec.structs.replace(session, results=dict(session.results))
 
 
 def _without_details(result: WriteResult) -> WriteResult:

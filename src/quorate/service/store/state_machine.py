@@ -420,6 +420,13 @@ class StateMachine:
 
     def header(self) -> Header:
         """The header of a snapshot of the state as it is now. Later commands do not change it."""
+        header = self.header_without_sessions()
+        header.sessions = self.sessions.snapshot()
+        header.details = self.sessions.snapshot_details()
+        return header
+
+    def header_without_sessions(self) -> Header:
+        """The part of the header that takes no time for each session."""
         history = self.keyspace.history
         return Header(
             slot=self.slot,
@@ -427,8 +434,8 @@ class StateMachine:
             now_ms=self.now_ms,
             digest=self.keyspace.digest,
             members=self.members,
-            sessions=self.sessions.snapshot(),
-            details=self.sessions.snapshot_details(),
+            sessions=[],
+            details=[],
             last_lease_id=self.leases.last_id,
             store_id=self.store_id,
             stamp=self.stamp,

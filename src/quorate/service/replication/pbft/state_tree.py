@@ -80,6 +80,47 @@ def difference(old: Branch, new: Branch) -> Iterator[tuple[Table, bytes, Record 
             yield table, key, record
 
 
+class _Chain:
+    """The values of a table whose order is state: each has the key before it, and an entry."""
+
+    def __init__(self, values: _Values) -> None:
+        self._values = values
+        self._next: dict[bytes, bytes] = {previous: key for key, (previous, _) in values.items()}
+        self._last = next((key for key in values if key not in self._next), b"")
+
+    def move_to_end(self, entries: Mapping[Any, Any]) -> _Values:
+        """Put entries last, by their ids, and remove those that are None. Returns the changes."""
+        changes: _Values = {}
+        for key in map(encode, entries):
+            if key in self._values:
+                changes.update(self._remove(key))
+        for id, entry in entries.items():
+            if entry is not None:
+                key = encode(id)
+                changes[key] = self._values[key] = self._last, entry
+                self._next[self._last] = key
+                self._last = key
+        return changes
+
+    def _remove(self, key: bytes) -> _Values:
+        previous, _ = self._values.pop(key)
+        following = self._next.pop(key, None)
+        if following is None:
+            del self._next[previous]
+            self._last = previous
+            return {key: None}
+        self._next[previous] = following
+        self._values[following] = previous, self._values[following][1]
+        return {key: None, following: self._values[following]}
+
+    def entries(self) -> Iterator[Any]:
+        """Yield the entries in their order."""
+        key = b""
+        while key in self._next:
+            key = self._next[key]
+            yield self._values[key][1]
+
+
 class StateTree:
     """Keeps a tree in step with a store.
 
@@ -96,6 +137,9 @@ class StateTree:
     def _track(self) -> None:
         self._keys = self._machine.keyspace.track_changes()
         self._leases = self._machine.leases.track_changes()
+        self._machine.sessions.track_changes()
+        self._sessions = _Chain(_values(self.tree, Table.SESSIONS))
+        self._details = _Chain(_values(self.tree, Table.DETAILS))
         self._revision = self._machine.revision
 
     @property
@@ -106,24 +150,21 @@ class StateTree:
     def refresh(self) -> Branch:
         """Hash what has changed, and return the tree of the store as it is now."""
         machine = self._machine
-        items = {key: machine.keyspace.get(key) for key in self._keys}
-        granted = {encode(id): machine.leases.get(id) for id in self._leases}
-        edits = {
-            Table.ITEMS: _edits(Table.ITEMS, items),
-            Table.LEASES: _edits(Table.LEASES, granted),
-            Table.HISTORY: self._history_edits(),
+        changes: dict[Table, _Values] = {
+            Table.HEADER: {b"": machine.header_without_sessions()},
+            Table.ITEMS: {key: machine.keyspace.get(key) for key in self._keys},
+            Table.LEASES: {encode(id): machine.leases.get(id) for id in self._leases},
+            Table.HISTORY: self._history_changes(),
+            Table.SESSIONS: self._sessions.move_to_end(machine.sessions.take_changed_sessions()),
+            Table.DETAILS: self._details.move_to_end(machine.sessions.take_changed_details()),
         }
-        # These tables have limits of their own, so they are compared instead of tracked.
-        for table, values in _header_tables(machine.header()).items():
-            present = {} if table is Table.HEADER else _values(self.tree, table)
-            edits[table] = _edits(table, _changes(present, values))
         self._keys.clear()
         self._leases.clear()
         self._revision = machine.revision
-        self.tree = updated(self.tree, edits)
+        self.tree = updated(self.tree, {table: _edits(table, it) for table, it in changes.items()})
         return self.tree
 
-    def _history_edits(self) -> Edits:
+    def _history_changes(self) -> _Values:
         """The history changes at its two ends, so the blocks between them stay as they are."""
         history = self._machine.keyspace.history
         first = history.compacted // BLOCK_REVISIONS
@@ -136,7 +177,7 @@ class StateTree:
         high = _HISTORY_KEY.pack(last, 0)
         blocks = _values(self.tree, Table.HISTORY)
         present = {key: block for key, block in blocks.items() if not low <= key < high}
-        return _edits(Table.HISTORY, _changes(present, values))
+        return _changes(present, values)
 
     def install(self, tree: Branch) -> None:
         """Give the store the state of a tree, in one step. Equal keys and leases are untouched."""
@@ -178,9 +219,10 @@ def header_of(tree: Branch) -> Header:
     header: Header = _values(tree, Table.HEADER)[b""]
     sessions = [
         (id, replace(session, results=dict(session.results)))
-        for id, session in _unlinked(tree, Table.SESSIONS)
+        for id, session in _Chain(_values(tree, Table.SESSIONS)).entries()
     ]
-    return replace(header, sessions=sessions, details=_unlinked(tree, Table.DETAILS))
+    details = list(_Chain(_values(tree, Table.DETAILS)).entries())
+    return replace(header, sessions=sessions, details=details)
 
 
 def chunks_of(tree: Branch) -> Iterator[SnapshotChunk]:
@@ -217,28 +259,9 @@ def _changes(present: _Values, wanted: _Values) -> _Values:
 def _header_tables(header: Header) -> dict[Table, _Values]:
     return {
         Table.HEADER: {b"": replace(header, sessions=[], details=[])},
-        Table.SESSIONS: _linked((encode(entry[0]), entry) for entry in header.sessions),
-        Table.DETAILS: _linked((encode(entry[:2]), entry) for entry in header.details),
+        Table.SESSIONS: _Chain({}).move_to_end({entry[0]: entry for entry in header.sessions}),
+        Table.DETAILS: _Chain({}).move_to_end({entry[:2]: entry for entry in header.details}),
     }
-
-
-def _linked(entries: Iterable[tuple[bytes, Any]]) -> _Values:
-    values = {}
-    previous = b""
-    for key, entry in entries:
-        values[key] = previous, entry
-        previous = key
-    return values
-
-
-def _unlinked(tree: Branch, table: Table) -> list[Any]:
-    after = {previous: (key, entry) for key, (previous, entry) in _values(tree, table).items()}
-    entries = []
-    key = b""
-    while key in after:
-        key, entry = after.pop(key)
-        entries.append(entry)
-    return entries
 
 
 def _blocks(undo: Iterable[Undo]) -> _Values:
