@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import functools
+import math
 from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 from unittest import mock
@@ -83,11 +84,12 @@ async def test_the_first_frame_opens_the_session_and_later_numbers_follow_on() -
     assert numbered(session.new_frames(0.0, 0)) == [(4, [C])]
 
 
+@pytest.mark.parametrize("deadline", [600.0, math.inf])
 @on_a_loop
-async def test_a_frame_that_arrives_a_minute_late_is_refused() -> None:
+async def test_a_frame_that_arrives_a_minute_late_is_refused(deadline: float) -> None:
     """By then its session may be closed and forgotten: its commands would be applied again."""
     session = Session(0.0)
-    ask(session, A, deadline=600.0)
+    ask(session, A, deadline=deadline)
     (frame,) = session.new_frames(0.0, 1000)
     assert 1000 < frame.expires_ms < 1000 + CLOSED_MS
     (again,) = session.repeated_frames(100.0, 101_000)

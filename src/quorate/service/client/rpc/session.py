@@ -377,16 +377,15 @@ class Session:
     def _frame(
         self, first: int, calls: list[Call], size: int, now: float, clock_ms: int
     ) -> messages.Write:
-        earliest = math.inf
+        ttl_s = math.inf
         commands: list[messages.Command] = []
         for call in calls:
             call.in_flight += 1
             call.frame_size = size
             commands.append(call.command)
-            if call.outcome is None and NO_DEADLINE < call.deadline < earliest:
-                earliest = call.deadline
-        ttl_s = min(earliest - now, FRAME_TTL_S)
-        expires_ms = 0 if earliest == math.inf else clock_ms + int(ttl_s * 1000)
+            if call.outcome is None and call.deadline != NO_DEADLINE:
+                ttl_s = min(ttl_s, call.deadline - now, FRAME_TTL_S)
+        expires_ms = 0 if ttl_s == math.inf else clock_ms + int(ttl_s * 1000)
         floor = next(iter(self._sent))  # the store may forget the results below it
         return messages.Write(self.id, first, floor, expires_ms, commands)
 
