@@ -17,6 +17,7 @@ from quorate.service.api.pbft import credentials
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
 from quorate.service.replication.pbft import pieces, state_tree
+from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.fetcher import Fetcher
 from quorate.service.replication.pbft.pieces import PieceServer
@@ -24,6 +25,7 @@ from quorate.testing import World, run_seed
 from service.cluster import free_port
 from service.liars.state import FORGED, LIARS
 from service.simulated_pbft import NAMES, SimulatedCluster
+from service.store.machines import store_of
 
 INTERVAL = 4
 KEYS = 100
@@ -200,6 +202,16 @@ def test_they_do_not_unless_checkpoints_are_written() -> None:
         pytest.raises(Unavailable),
     ):
         play(outages)
+
+
+def test_a_checkpoint_that_is_taken_again_and_again_displaces_no_other(tmp_path: Path) -> None:
+    """That happens if each start ends just before the protocol hears of the checkpoint."""
+    stable, later = (state_tree.tree_of(store_of(keys).header(), []) for keys in (1, 2))
+    for tree in (stable, *[later] * KEPT_MAX):
+        archive = Archive(tmp_path, mock.Mock())
+        archive.load()
+        asyncio.run(archive.add(tree))
+    assert archive.find(stable.digest) is not None
 
 
 def test_a_replica_repairs_a_damaged_file_by_fetching_what_it_held() -> None:

@@ -96,7 +96,9 @@ class Archive:
 
     def _keep(self, tree: Branch) -> None:
         self.latest = tree
-        self._kept = [*self._kept, _Kept(tree, self._number)][-KEPT_MAX:]
+        # A replica that keeps crashing takes the same checkpoint again and again.
+        others = [kept for kept in self._kept if kept.tree.digest != tree.digest]
+        self._kept = [*others, _Kept(tree, self._number)][-KEPT_MAX:]
 
     # Loading.
 
