@@ -65,6 +65,7 @@ def proposal(stamp: Stamp | None, *clients: NodeId) -> PrePrepare:
         (CLOCK.stamp(NOW_MS + 100), True),
         (CLOCK.stamp(NOW_MS + 101), False),
         (Stamp(NOW_MS, 0), False),
+        (Stamp(NOW_MS, CLOCK.margin_ms, "other settings"), False),
         (None, False),
     ],
 )

@@ -21,7 +21,7 @@ from quorate.service.client.rpc.pbft.probe import Probe
 from quorate.service.replication.pbft import access, backend
 from quorate.testing import World, run_seed
 from service.liars import operations
-from service.simulated_pbft import Liar, SimulatedCluster
+from service.simulated_pbft import NAMES, Liar, SimulatedCluster
 
 T = TypeVar("T")
 
@@ -218,3 +218,25 @@ def test_strangers_get_few_requests_ordered() -> None:
     assert 0 < in_cluster(ordered_for_a_stranger) <= 42
     with mock.patch.object(Transport, "_may_hear_stranger", return_value=True):
         assert in_cluster(ordered_for_a_stranger) > 42
+
+
+def test_replacing_the_token_of_root_loses_no_write() -> None:
+    async def scenario(world: World) -> None:
+        cluster = SimulatedCluster(world, root_token=new_token())
+        former = cluster.connection()
+        async with AsyncClient(former, timeout=30) as root:
+            await root.put("key", "value")  # in the log, and in no checkpoint
+        cluster.root_token = new_token()
+        for name in NAMES:
+            world.host(name).crash()
+            world.host(name).restart()
+            await asyncio.sleep(1)
+        async with AsyncClient(cluster.connection(), timeout=30) as root:
+            await root.put("other", "value")
+            assert await root.get("key") is not None
+        async with AsyncClient(former, timeout=30) as root:
+            with pytest.raises(Unauthenticated):
+                await root.get("key")
+
+    if (error := run_seed(scenario, 0).error) is not None:
+        raise error

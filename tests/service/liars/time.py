@@ -37,7 +37,8 @@ def _stamps(server: Server, time_ms: Callable[[int, bool], int], early_ms: int =
     class Bending(Clinging):
         def new_stamp(self, ctx: Context) -> Stamp:
             is_tick = all(sealed.content.op == TICK for sealed in self.pending.values())
-            return agreed_clock(server.config).stamp(time_ms(self.now_ms(ctx), is_tick))
+            assert self.group.clock is not None
+            return self.group.clock.stamp(time_ms(self.now_ms(ctx), is_tick))
 
     _becomes(server, Bending)
     assert isinstance(server.backend, PbftBackend)

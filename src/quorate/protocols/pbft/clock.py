@@ -26,10 +26,12 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         skew_ms: The most by which the clocks of two correct replicas differ. Leases may end early
             if they differ by more.
         delay_ms: The longest delay of a message. Longer ones cause view changes, and no harm.
+        settings: What every stamp has to name beside the time; see `Stamp`.
     """
 
     skew_ms: int
     delay_ms: int
+    settings: str = ""
 
     @property
     def lag_ms(self) -> int:
@@ -51,7 +53,7 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     def stamp(self, now_ms: int) -> Stamp:
         """The stamp of a primary whose clock shows `now_ms`."""
-        return Stamp(now_ms, self.margin_ms)
+        return Stamp(now_ms, self.margin_ms, self.settings)
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
         """Return whether a correct primary can have made a stamp.
@@ -63,6 +65,7 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
         """
         return (
             stamp.margin_ms == self.margin_ms
+            and stamp.settings == self.settings
             and not self.is_behind(stamp, arrived_ms)
             and not self.is_ahead(stamp, now_ms)
         )

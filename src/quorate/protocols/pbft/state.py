@@ -58,10 +58,12 @@ class Stamp(msgspec.Struct, frozen=True, array_like=True, cache_hash=True, gc=Fa
         time_ms: The primary's clock.
         margin_ms: How long after their time leases end. It follows from settings, but is agreed on
             with the time, so that a log has the same effects when it is replayed under others.
+        settings: Those of the host that affect execution. They are here for the same reason.
     """
 
     time_ms: int
     margin_ms: int
+    settings: str = ""
 
 
 def batch_digest(batch: Batch, stamp: Stamp | None = None) -> bytes:

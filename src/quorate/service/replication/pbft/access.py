@@ -1,7 +1,8 @@
 """Which user a client of a Byzantine cluster acts for, and what it may do.
 
 A client's name has its ticket (see `client_name`), so the check of an operation depends only on
-that operation and on the store. Every correct replica comes to the same result.
+that operation, on the store, and on the hash of root's token in the stamp of its batch. Every
+correct replica comes to the same result, also when it replays its log under other settings.
 """
 
 from __future__ import annotations
@@ -13,7 +14,6 @@ from quorate.kernel import NodeId
 from quorate.service.api import messages
 from quorate.service.api.errors import Unauthenticated
 from quorate.service.api.pbft.credentials import token_hash_in
-from quorate.service.config import Config
 from quorate.service.store.rights import Rights
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
@@ -25,15 +25,24 @@ RequestT = TypeVar("RequestT", bound=messages.Request)
 
 
 class AccessControl:
-    """Checks the requests of clients against the users in a store, if the cluster has [auth]."""
+    """Checks the requests of clients against the users in a store.
 
-    def __init__(self, config: Config, machine: StateMachine) -> None:
-        self._cluster = config.cluster
-        self._auth = config.auth
+    `root_hash` is the setting `root_token_hash`; "" if the cluster has no [auth].
+    """
+
+    def __init__(self, cluster: str, root_hash: str, machine: StateMachine) -> None:
+        self._cluster = cluster
+        self._root_hash = root_hash
         self._machine = machine
         self._token_hash = functools.lru_cache(CACHED_TICKETS_MAX)(self.verify_ticket)
         self._rights: dict[str, Rights] = {}  # by user
         self._rights_version = 0
+
+    def under(self, root_hash: str) -> AccessControl:
+        """The checks for a batch that was ordered with this setting."""
+        if root_hash == self._root_hash:
+            return self
+        return AccessControl(self._cluster, root_hash, self._machine)
 
     def verify_ticket(self, client: NodeId) -> str:
         """The hash of the token for which a client acts, or ""."""
@@ -41,9 +50,9 @@ class AccessControl:
 
     def is_new_root(self, client: NodeId) -> bool:
         """Whether a client has the token of the configuration, which the store has not seen."""
-        if self._auth is None or self._auth.root_token_hash in self._machine.users.root_hashes:
+        if not self._root_hash or self._root_hash in self._machine.users.root_hashes:
             return False
-        return self._token_hash(client) == self._auth.root_token_hash
+        return self._token_hash(client) == self._root_hash
 
     def adopt_root(self, client: NodeId) -> None:
         """Put root's token into the store if this is its first use. Only for ordered operations."""
@@ -52,7 +61,7 @@ class AccessControl:
 
     def is_stranger(self, client: NodeId) -> bool:
         """Whether a client lacks the valid token that it needs, as far as this replica knows."""
-        if self._auth is None or self.is_new_root(client):
+        if not self._root_hash or self.is_new_root(client):
             return False
         try:
             self._user_of(client, self._machine.now_ms / 1000)
@@ -74,7 +83,7 @@ class AccessControl:
             Unauthenticated: If the client has no valid token.
             PermissionDenied: If its user lacks a right.
         """
-        if self._auth is None:
+        if not self._root_hash:
             return request, None
         user = self._user_of(client, now_s)
         rights = self._rights_of(user)

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from msgspec.structs import replace
+
 from quorate.kernel import Actor, Map, Message, NodeId, Output
 from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick, ViewStart
 from quorate.protocols.pbft.replica import Replica, TimedReplica
@@ -45,7 +47,7 @@ class PbftBackend(Backend):
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
         self._users_version = 0  # of which the handler knows
-        self.access = AccessControl(config, self.machine)
+        self.access = AccessControl(config.cluster, _root_hash(config), self.machine)
         self.checkpoints = Checkpoints(
             config, self.node, self.machine, self.events, self._on_installed
         )
@@ -64,9 +66,10 @@ class PbftBackend(Backend):
     @staticmethod
     def initial_state(config: Config) -> Actor:
         first = Snapshot(service=bytes.fromhex(config.first_state))
+        clock = replace(agreed_clock(config), settings=_root_hash(config))
         return TimedReplica(
             config.node,
-            replica_group(config),
+            replace(replica_group(config), clock=clock),
             view_start=ViewStart(0, digest(first)),
             checkpoints=Map({0: first}),
         )
@@ -172,3 +175,8 @@ class PbftBackend(Backend):
         self.feeds.reset()
         self.ticker.schedule()
         self.on_users_changed()
+
+
+def _root_hash(config: Config) -> str:
+    """The one setting that changes what an operation does, and so is agreed on with each batch."""
+    return "" if config.auth is None else config.auth.root_token_hash

@@ -60,6 +60,7 @@ class Executor:
     ) -> None:
         self.machine = machine
         self.access = access
+        self._agreed_access = access  # that of the latest batch
         self._offer_backup = offer_backup
         self.statistics = statistics
 
@@ -67,6 +68,7 @@ class Executor:
         """Execute operations at the time that was agreed for them, and return their results."""
         if batch.stamp is not None:
             self.machine.store_id = self.machine.store_id or _first_store_id(batch, batch.stamp)
+            self._agreed_access = self.access.under(batch.stamp.settings)
             self.advance_time(batch.stamp)
         return tuple([b"" if it.op == TICK else self.execute(it) for it in batch.operations])
 
@@ -80,7 +82,7 @@ class Executor:
         requests = _decode_requests(operation.op)
         if requests is None:
             return encode_body([Refused.of_frame(InvalidArgument("not a list of requests"))])
-        self.access.adopt_root(operation.client)
+        self._agreed_access.adopt_root(operation.client)
         answers = []
         room = ANSWER_BYTES_MAX
         budget = Budget()
@@ -113,12 +115,15 @@ class Executor:
 
     def admit_watch(self, client: NodeId, watch: messages.Watch) -> None:
         """Raise RequestFailed unless a client may have this watch, in the store as it is now."""
+        self._admit_watch(self.access, client, watch)
+
+    def _admit_watch(self, access: AccessControl, client: NodeId, watch: messages.Watch) -> None:
         messages.validate_bound(max(len(watch.start), len(watch.end)))
-        self.access.authorize(client, watch, self.machine.now_ms / 1000)
+        access.authorize(client, watch, self.machine.now_ms / 1000)
 
     def _begin_watch(self, client: NodeId, watch: messages.Watch) -> messages.Changes:
         machine = self.machine
-        self.admit_watch(client, watch)
+        self._admit_watch(self._agreed_access, client, watch)
         if watch.since != messages.NO_REVISION:
             if watch.store_id not in (0, machine.store_id) or watch.since > machine.revision:
                 raise Compacted(f"revision {watch.since} is of another store than this one")
@@ -136,15 +141,15 @@ class Executor:
             if isinstance(request, messages.Watch):
                 return self._begin_watch(client, request)
             if isinstance(request, messages.ReadSnapshot):
-                self.access.authorize(client, request, self.machine.now_ms / 1000)
+                self._agreed_access.authorize(client, request, self.machine.now_ms / 1000)
                 budget.charge(ENTRY_WORK)  # hashing may take as long as all else together
                 return self._offer_backup(client)
             request.validate()
             now_s = self.machine.now_ms / 1000
             if isinstance(request, messages.Query):
-                query, _ = self.access.authorize(client, request, now_s)
+                query, _ = self._agreed_access.authorize(client, request, now_s)
                 return self.read(query, budget)
-            _, caller = self.access.authorize(client, request, now_s)
+            _, caller = self._agreed_access.authorize(client, request, now_s)
             return self._write(client, request, budget, caller)
         except RequestFailed as error:
             return Refused.of(request, error)
