@@ -25,7 +25,6 @@ from quorate.protocols.pbft.messages import (
     ViewChangeBody,
     ViewStart,
 )
-from quorate.protocols.pbft.replica import VIEW_MS
 from quorate.protocols.pbft.state import NULL, Snapshot, Vote, batch_digest, digest
 
 GENESIS = (0, digest(Snapshot()))
@@ -140,11 +139,11 @@ def test_the_next_primary_gets_a_timeout_that_doubles_each_time() -> None:
     table.say("r3", "r2", leaving("r3"))
     assert ("r2", "view") not in table.timers
     table.say("r4", "r2", leaving("r4"))
-    assert table.timers["r2", "view"] == (2 * VIEW_MS[0], 2 * VIEW_MS[1])
+    assert table.timers["r2", "view"] == (1_000, 1_000)
     table.ring("r2", "view")
     for node in ("r3", "r4"):
         table.say(node, "r2", leaving(node, 2))
-    assert table.timers["r2", "view"] == (4 * VIEW_MS[0], 4 * VIEW_MS[1])
+    assert table.timers["r2", "view"] == (2_000, 2_000)
 
 
 def test_a_replica_in_a_later_view_counts_as_having_left() -> None:

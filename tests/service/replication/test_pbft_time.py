@@ -14,10 +14,11 @@ import pytest
 from quorate import AsyncClient
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.messages import Ordered
-from quorate.protocols.pbft.replica import VIEW_MS, Replica
+from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.state import Operation, Stamp
 from quorate.runtime import run
 from quorate.service.api.messages import Command, OpenSession, Put, Write, encode_body
+from quorate.service.api.pbft.credentials import TIMEOUT_DELAYS
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.config import Clocks
@@ -36,7 +37,7 @@ TTL_S = 2.0
 SKEW_S = Clocks().max_skew
 DELAY_S = Clocks().max_delay
 MARGIN_S = 3 * SKEW_S + DELAY_S
-LATEST_S = TTL_S + 7 * SKEW_S + 6 * DELAY_S + VIEW_MS[0] / 1000
+LATEST_S = TTL_S + 7 * SKEW_S + 6 * DELAY_S + TIMEOUT_DELAYS * DELAY_S
 """The bound for a single lease. With several, a tick may have to wait for an earlier one."""
 SLACK_S = 0.3
 HOUR_S = 3_600.0
@@ -119,7 +120,7 @@ def test_a_primary_that_starves_one_client_is_replaced() -> None:
         return waited_s
 
     retry_s = 0.4
-    bound_s = retry_s + 4 * DELAY_S + VIEW_MS[0] / 1000 + SLACK_S
+    bound_s = retry_s + 4 * DELAY_S + TIMEOUT_DELAYS * DELAY_S + SLACK_S
     assert 4 * DELAY_S < simulated(wait_s, "starves a client") < bound_s
     with mock.patch.object(Replica, "is_starving", always(False)):
         assert simulated(wait_s, "starves a client") >= 4

@@ -44,6 +44,7 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     tentative: bool = False  # replicas reply before a request is committed
     reads: bool = False  # read-only operations are not ordered
     forwards: bool = False  # replicas that were left out get decisions; `reads` need that
+    timeout_ms: int = 500  # of a primary that makes no progress, at first
     paced: bool = False  # a primary that is slow is replaced
     clock: Clock | None = None  # batches have an agreed time; this needs a `TimedReplica`
 

@@ -69,9 +69,9 @@ from quorate.protocols.pbft.state import (
     digest,
 )
 
-VIEW_MS = (500, 500)
 STATUS_MS = (150, 250)
-PACE_MS = (1_000, 1_000)
+PERIOD_TIMEOUTS = 2
+"""The period in which the pace of the primary is measured, in timeouts."""
 DOUBLINGS_MAX = 6
 """How often the timeout of the primary doubles, at most."""
 LAG_PERIODS = 2
@@ -188,7 +188,7 @@ class Replica(Actor):
         if self.leaving:
             self.view_changes = self.view_changes.put(self.me, self.leaving)
         if self.group.paced:
-            ctx.set_timer("pace", PACE_MS)
+            self.start_period(ctx)
 
     def on_timer(self, ctx: Context, timer: str) -> None:
         if timer == "status":
@@ -213,8 +213,8 @@ class Replica(Actor):
         """Start the timeout of the primary, which doubles with each view that made no progress."""
         if not self.timer_running and (self.leaving or self.pending):
             self.timer_running = True
-            longer = 2 ** min(self.attempts, DOUBLINGS_MAX)
-            ctx.set_timer("view", (VIEW_MS[0] * longer, VIEW_MS[1] * longer))
+            timeout_ms = self.group.timeout_ms * 2 ** min(self.attempts, DOUBLINGS_MAX)
+            ctx.set_timer("view", (timeout_ms, timeout_ms))
 
     # Requests and pre-prepares (sections 4.1 and 4.2; batches: section 5.1.4).
 
@@ -1068,13 +1068,17 @@ class Replica(Actor):
     # the actual throughput. Where nothing at all is executed, the timeout of the primary decides,
     # which grows until it exceeds the delays that there are.
 
+    def start_period(self, ctx: Context) -> None:
+        period_ms = PERIOD_TIMEOUTS * self.group.timeout_ms
+        ctx.set_timer("pace", (period_ms, period_ms))
+
     def check_pace(self, ctx: Context) -> None:
         """End a period, and leave the view if the primary was too slow."""
         done = self.state.count - self.count_before_period
         busy = self.was_pending and bool(self.pending)
         self.count_before_period = self.state.count
         self.was_pending = bool(self.pending)
-        ctx.set_timer("pace", PACE_MS)
+        self.start_period(ctx)
         if self.leaving:
             return
         if busy and 0 < done < self.required:

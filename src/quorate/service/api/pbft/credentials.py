@@ -32,6 +32,8 @@ CHECKPOINT_INTERVAL = 256
 """How many sequence numbers lie between two checkpoints."""
 WINDOW = 512
 """How far sequence numbers may run ahead of the last stable checkpoint."""
+TIMEOUT_DELAYS = 2
+"""How long the backups wait for a primary that makes no progress, in units of `max_delay`."""
 
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
@@ -55,6 +57,7 @@ def replica_group(members: Members) -> Group:
         served=True,
         reads=members.fast_reads,
         forwards=True,
+        timeout_ms=TIMEOUT_DELAYS * agreed_clock(members).delay_ms,
         paced=True,
         clock=agreed_clock(members),
     )
