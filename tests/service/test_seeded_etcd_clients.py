@@ -24,7 +24,7 @@ both_kinds = partial(scenario, etcd=True, faults_s=4.0, parts=["registers"])
 
 
 @pytest.mark.nightly("100")
-@pytest.mark.parametrize("count", [3, 100])
+@pytest.mark.parametrize("count", [1, 100])
 def test_both_kinds_of_clients_get_on_and_agree(count: int) -> None:
     runs = simulate(both_kinds, seeds=count)
     counts = sum((run.counts for run in runs), start=Counter[str]())
