@@ -27,6 +27,7 @@ from quorate import InvalidArgument
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage, StorageError, UsageError
 from quorate.protocols import multi_paxos
+from quorate.protocols.pbft.messages import Read, group_of
 from quorate.runtime import wal_segment
 from quorate.runtime.handshake import Cluster, Link
 from quorate.runtime.message_codec import MessageCodec
@@ -38,6 +39,7 @@ from quorate.service.admin.provisioning import replicas_on, with_keys
 from quorate.service.admin.restore import write_data_directory
 from quorate.service.admin.salvage import salvage
 from quorate.service.api import messages, roster, values
+from quorate.service.api.pbft.feeds import Push
 from quorate.service.api.signatures import public_key
 from quorate.service.api.users import Role, User
 from quorate.service.client.recipes.jobs.roster import Registration
@@ -45,12 +47,16 @@ from quorate.service.client.recipes.jobs.state import Definition, JobState
 from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome, RunRecord
 from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
+from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.config import Members, Tls, load_config
 from quorate.service.connection_string import ConnectionString
 from quorate.service.etcd import grpc, schema
 from quorate.service.etcd_url import EtcdUrl
-from quorate.service.replication.pbft.execution import _decode_requests
+from quorate.service.replication.pbft.access import AccessControl
+from quorate.service.replication.pbft.execution import Executor, _decode_requests
+from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.snapshots import SnapshotStore
+from quorate.service.replication.statistics import Statistics
 from quorate.service.server import native
 from quorate.service.server.etcd import dispatch, json_messages
 from quorate.service.server.replica import initial_state
@@ -206,6 +212,36 @@ def answer(data: bytes, _: Path) -> None:
 @fuzzed("service/replication/pbft/execution.py", lambda _: [pack(REQUESTS[:2])])
 def pbft_operation(data: bytes, _: Path) -> None:
     _decode_requests(data)
+
+
+@fuzzed("service/replication/pbft/reads.py", lambda _: [pack(REQUESTS[1:2])])
+def pbft_read(data: bytes, _: Path) -> None:
+    store = StateMachine()
+    store.store_id = 1
+    executor = Executor(store, AccessControl(config_of(), store), mock.Mock(), Statistics())
+    FastReads(executor, bool).reply("client", Read(1, data))
+
+
+def feed_frames(_: Path) -> list[bytes]:
+    events: list[Any] = [(b"key", (b"value", 2, 2, 1, 0), 2, None)]
+    changes = messages.Changes(1, 2, False, events, False, 1)
+    return [*map(pack, (changes, messages.Progress(2, 1), ANSWERS[2]))]
+
+
+@fuzzed("service/client/rpc/pbft/watches.py", feed_frames)
+def pbft_feed(data: bytes, _: Path) -> None:
+    async def main() -> None:
+        group = group_of(4, signed=False, interval=1, window=1, views=0, resends=True)
+        tell = mock.Mock()
+        delivered: list[messages.Changes] = []
+        watches = QuorumWatches(group, mock.Mock(), tell, delivered.append)
+        watches.begin(messages.Watch(id=1, start=b"", end=b"", since=1))
+        watches.on_answer(messages.Changes(1, 1, False, [], True, 1))
+        liar, subscription = tell.call_args.args
+        watches.on_message(liar, Push(subscription.feed, 0, framed(data) + data))
+        assert not [page for page in delivered if page.events]
+
+    asyncio.run(main())
 
 
 # Peers.
