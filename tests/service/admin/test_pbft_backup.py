@@ -9,7 +9,7 @@ from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient, Client, LocalCluster, Unauthenticated
+from quorate import AsyncClient, Client, LocalCluster, PermissionDenied, Unauthenticated
 from quorate._util.progress import no_progress
 from quorate.cli import run as quorate
 from quorate.protocols import pbft
@@ -18,13 +18,22 @@ from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.pbft_backup import copy_store
 from quorate.service.admin.restore import restore_pbft
-from quorate.service.api.messages import OpenSession, Put
+from quorate.service.api.messages import (
+    AddToken,
+    AdoptRootToken,
+    OpenSession,
+    Put,
+    SetRole,
+    SetUser,
+)
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.tokens import new_token
+from quorate.service.api.tokens import hash_token, new_token
+from quorate.service.api.users import Role, User
 from quorate.service.client.rpc.pbft.link import PbftConnector
 from quorate.service.config import load_config
 from quorate.service.replication.pbft import pieces, state_tree
 from quorate.service.replication.pbft.fetcher import Fetcher
+from quorate.service.server.auth import Principal
 from quorate.service.server.folder_daemon import kill_server
 from quorate.service.server.replica import Server
 from quorate.service.store.log_entry import new_origin
@@ -85,6 +94,11 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
     store = StateMachine()
     store.store_id = new_origin()
     write(store, 1, OpenSession(), Put(b"colour", b"green"), Put(b"brief", b"", ttl_ms=3_600_000))
+    former_root, app = new_token(), new_token()
+    store.users.apply(AdoptRootToken(hash_token(former_root)))
+    store.users.apply(SetRole(Role("reader", read=(b"colour",))))
+    store.users.apply(SetUser(User("app", ("reader",))))
+    store.users.apply(AddToken(hash=hash_token(app), user="app", expires=None))
     save_store(store, "former", tmp_path / "first")
     folder = tmp_path / "cluster"
 
@@ -105,7 +119,13 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
                     )
                 await back_up(connection, tmp_path / "second", PATIENT_S)
                 token = connection.credentials.token
-                stranger = connection.reveal().replace(token, new_token())
+                async with AsyncClient(
+                    connection.reveal().replace(token, app), timeout=PATIENT_S
+                ) as user:
+                    assert await user.get("colour") is not None
+                    with pytest.raises(PermissionDenied):
+                        await user.get("new")
+                stranger = connection.reveal().replace(token, former_root)
                 with pytest.raises(Unauthenticated):
                     await back_up(stranger, tmp_path / "third", PATIENT_S)
             finally:
@@ -113,7 +133,10 @@ def test_a_backup_of_a_paxos_store_becomes_a_secure_byzantine_cluster(tmp_path: 
                     await server.stop()
 
     run(body())
-    assert read_backup(tmp_path / "second")[0].keys == 3
+    info, saved = read_backup(tmp_path / "second")
+    assert info.keys == 3
+    # A replica of a Paxos cluster, to which the token is sent, finds the same user.
+    assert saved.users.user_of(Principal.of(token=app).token_hash, 0) == "app"
 
 
 def test_a_byzantine_cluster_needs_four_hosts(
