@@ -11,6 +11,7 @@ import pytest
 
 from quorate.cli.commands import EXTRAS
 from quorate.cli.hang_detector import watch
+from service.cluster import free_port
 
 
 def loaded_by(*arguments: str) -> tuple[int, str, set[str]]:
@@ -94,3 +95,29 @@ def test_simulation_processes_can_start_on_windows(monkeypatch: pytest.MonkeyPat
     for name in ("SIGVTALRM", "ITIMER_VIRTUAL", "setitimer"):
         monkeypatch.delattr(signal, name)
     watch()
+
+
+def test_a_cluster_without_users_and_a_client_with_a_token_need_no_cryptography() -> None:
+    code = """
+import sys; sys.modules["cryptography"] = None
+import asyncio, tempfile
+from msgspec.structs import replace
+from quorate import AsyncClient
+from quorate.service.admin.provisioning import replicas_on, with_keys
+from quorate.service.config import Members
+from quorate.service.server.replica import Server
+
+async def main(endpoint, directory):
+    [config] = with_keys(Members(cluster="c", replicas=replicas_on([endpoint]))).configs
+    server = Server(replace(config, directory=directory), print)
+    await server.start()
+    async with AsyncClient(f"quorate://qrt_{64 * '0'}@{endpoint}/c", timeout=60) as client:
+        await client.put("key", "")
+    await server.stop()
+
+with tempfile.TemporaryDirectory() as directory:
+    asyncio.run(main(sys.argv[1], directory))
+"""
+    command = [sys.executable, "-c", code, f"127.0.0.1:{free_port()}"]
+    ran = subprocess.run(command, capture_output=True, text=True)
+    assert ran.returncode == 0, ran.stderr

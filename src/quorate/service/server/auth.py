@@ -18,6 +18,7 @@ import msgspec
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, ServiceError, Unauthenticated, error_for
+from quorate.service.api.signatures import require_cryptography
 from quorate.service.api.tokens import hash_token
 from quorate.service.api.users import ROOT_USER, Identity
 from quorate.service.config import Auth
@@ -89,6 +90,7 @@ class Authenticator:
     """
 
     def __init__(self, backend: Backend, auth: Auth) -> None:
+        require_cryptography()  # now, and not with the first token
         self._backend = backend
         self._machine = backend.machine
         self._root_hash = auth.root_token_hash

@@ -35,6 +35,7 @@ class Handler:
     Attributes:
         cluster: The name of the cluster.
         node: The name of this replica.
+        has_users: Whether credentials matter.
     """
 
     def __init__(self, backend: Backend, report: Callable[[bool], messages.Report]) -> None:
@@ -45,6 +46,7 @@ class Handler:
         self._report = report
         self._is_byzantine = backend.config.protocol == "pbft"  # clients ask several replicas
         auth = backend.config.auth
+        self.has_users = auth is not None
         self._auth = None if auth is None else Authenticator(backend, auth)
         self._tasks = TaskSet()
 

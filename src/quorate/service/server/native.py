@@ -183,7 +183,9 @@ class Connection(asyncio.Protocol):
     def _identify(self, hello: messages.Hello | None = None) -> Principal:
         """Collect the client's credentials. The handler decides what they are worth."""
         hello = hello or messages.Hello()
-        if self._keys is None and hello.voucher is not None:  # the certificate is the replica's
+        if not self._handler.has_users:  # nor does it need the library that hashes tokens
+            self._principal = Principal(address=self.host)
+        elif self._keys is None and hello.voucher is not None:  # the certificate is the replica's
             self._principal = self._handler.vouched_for(hello.voucher, self.host)
         elif self._keys is None:
             name = "" if self._transport is None else common_name(self._transport)
