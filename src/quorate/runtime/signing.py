@@ -108,6 +108,8 @@ class Authenticator:
         tags = dict(zip(proof.receivers, proof.tags, strict=False))
         if len(tags) != len(proof.receivers) or len(proof.tags) != len(tags):
             raise BadMessage(BAD_TAG)
+        if any(len(tag) > TAG_BYTES for tag in proof.tags):  # it would be passed on unchecked
+            raise BadMessage(BAD_TAG)
         mine = tags.get(self._me)
         if mine is not None and not (
             mine and hmac.compare_digest(mine, self._tag(proof.sender, body, self._me))

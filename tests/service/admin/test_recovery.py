@@ -19,6 +19,8 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient, Client, PermissionDenied, TlsError, Unavailable
 from quorate.cli import run as quorate
+from quorate.kernel import Authenticated
+from quorate.protocols.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
 from quorate.service.admin import recovery
 from quorate.service.admin.examination import examine
 from quorate.service.admin.provisioning import replicas_on, with_keys
@@ -93,6 +95,60 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed
         findings, reports = await examine(list(where.endpoints), credentials=where.credentials)
         assert findings == []
         assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}
+
+    result_of(scenario)
+
+
+async def recover(world: World, cluster: SimulatedCluster, node: str, *, wiped: bool) -> None:
+    steps = await announce_new_key(cluster, node)
+    if wiped:
+        world.host(node).disk.empty()
+    world.host(node).restart()
+    await steps.wait_until_back(60)
+    await asyncio.sleep(1)
+
+
+@pytest.mark.nightly("n3 n4 n1 n2-False", "n3 n4 n1 n2-True")
+@pytest.mark.parametrize("signed", [False, True])
+@pytest.mark.parametrize("nodes", ["n3", "n3 n4 n1 n2"])
+def test_a_wiped_replica_joins_a_view_that_began_under_old_keys(nodes: str, signed: bool) -> None:
+    async def scenario(world: World) -> None:
+        cluster = SimulatedCluster(world, root_token=new_token(), signed=signed)
+        async with AsyncClient(cluster.connection(), timeout=60) as client:
+            await client.put("key", "")
+            world.host("n1").crash()
+            await client.put("key", "")
+            world.host("n1").restart()
+            for node in nodes.split():
+                await recover(world, cluster, node, wiped=True)
+                await client.put("key", "")
+                await asyncio.sleep(1)
+                statuses = [cluster.backend(name).status() for name in NAMES]
+                assert len({(it.leader, it.ballot, it.decided) for it in statuses}) == 1, statuses
+                if node != "n2":  # only a primary that is wiped has to be replaced
+                    assert statuses[0].ballot == "1"
+
+    result_of(scenario)
+
+
+@pytest.mark.usefixtures("small_window")
+def test_what_a_replica_has_claimed_under_its_old_key_does_not_silence_it() -> None:
+    async def scenario(world: World) -> None:
+        cluster = SimulatedCluster(world, root_token=new_token())
+        await asyncio.sleep(1)
+        transport = cluster.servers["n4"].node.transport
+        for node in NAMES[:3]:
+            for number in range(3):
+                transport.send(node, "n4", node, Checkpoint((1 << 40) + 4 * number, b""))
+            body = ViewChangeBody(1 << 40, 0, ((0, b""),), (), ())
+            transport.send(node, "n4", node, ViewChange(Authenticated("n4", body, NAMES)))
+        transport.flush()
+        await asyncio.sleep(0.1)
+        await recover(world, cluster, "n4", wiped=False)
+        world.host("n1").crash()  # now the new view and each checkpoint need n4
+        async with AsyncClient(cluster.connection(), timeout=10) as client:
+            for _ in range(10):
+                await client.put("key", "")
 
     result_of(scenario)
 
@@ -262,7 +318,9 @@ def test_init_users_doctor_and_recover_on_real_processes(
     monkeypatch: pytest.MonkeyPatch,
     checked: str,
 ) -> None:
-    if checked == "keys":  # the check of the state takes a thousand requests
+    if checked == "keys":
+        # This case says nothing about the check of the state, which takes a thousand requests. The
+        # gate has that on simulated hosts, in the first test of this module.
         monkeypatch.setattr(
             recovery.Recovery, "pass_recovery_point", mock.AsyncMock(return_value=0)
         )
@@ -278,6 +336,7 @@ def test_init_users_doctor_and_recover_on_real_processes(
     hosts = [f"127.0.0.1:{port + number}" for number in range(4)]
     root = command("init", *hosts, "--protocol", "pbft", "--dir", str(directory))["connection"]
     where = ConnectionString.parse(root)
+    assert load_members(directory / "cluster.toml").signed
     loot = tmp_path / "loot"
     loot.mkdir()
     for file in directory.glob("n2.*"):
@@ -299,6 +358,7 @@ def test_init_users_doctor_and_recover_on_real_processes(
             assert "faulty" not in capsys.readouterr().out
             recovered = command("recover", "n2", "--dir", str(directory))
             assert (recovered["epoch"], recovered["unaware"]) == (2, [])
+            assert checked == "keys" or recovered["checkpoint"] > 2 * credentials.WINDOW
             assert app.compare_and_set("app/key", "before", "after")
         assert load_config(directory / "n2.toml").secret != load_config(loot / "n2.toml").secret
         asyncio.run(check_that_loot_is_useless(loot, directory, where))

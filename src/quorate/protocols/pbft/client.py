@@ -87,7 +87,9 @@ class Client(Actor):
         same = {n: reply for n, reply in self.replies.items() if reply.result == m.result}
         if self.is_enough(same):
             ctx.output(Accepted(self.me, m.timestamp, m.result))
-            self.view = min(reply.view for reply in same.values())
+            # A liar must not choose the replica that gets the next request.
+            views = sorted(reply.view for reply in same.values())
+            self.view = views[-self.group.strong.faults - 1 :][0]
             self.finish(ctx, m.timestamp, m.result)
 
     def on_read_reply(self, ctx: Context, src: NodeId, m: ReadReply) -> None:

@@ -171,6 +171,12 @@ class Tick(Message, frozen=True):
     """Host → replica: the agreed time has to advance, even if no client has a request."""
 
 
+class Rekeyed(Message, frozen=True):
+    """Host → replica: another replica has a new key. Its old one may have been an attacker's."""
+
+    node: NodeId
+
+
 class Request(Message, frozen=True):
     """Client → replica: an operation to execute once."""
 
@@ -260,6 +266,13 @@ class NewView(Message, frozen=True):
 
     view: int
     votes: tuple[ViewChange, ...]
+    view_start: ViewStart
+
+
+class ViewStarted(Message, frozen=True):
+    """Replica → replica that is behind: it has verified that this view begins in this way."""
+
+    view: int
     view_start: ViewStart
 
 

@@ -43,6 +43,7 @@ from quorate.protocols.pbft.messages import (
     Queried,
     Read,
     ReadReply,
+    Rekeyed,
     Reply,
     Request,
     Restored,
@@ -54,6 +55,7 @@ from quorate.protocols.pbft.messages import (
     ViewChangeAck,
     ViewChangeBody,
     ViewStart,
+    ViewStarted,
 )
 from quorate.protocols.pbft.new_view import ViewChangeBodies, choose, is_well_formed
 from quorate.protocols.pbft.state import (
@@ -80,6 +82,10 @@ RESTORING_PERIODS = 6
 """For how many statuses a host may go on restoring a checkpoint although there is a later one."""
 PIPELINE = 4
 """The most batches that a primary has ordered and not yet executed."""
+OPERATION_BYTES_MAX = 4 << 20
+"""The largest request. One that fits into no pre-prepare would depose every primary."""
+TIMESTAMP_MAX = 1 << 62
+"""A recovered replica counts its ticks on from the last one, which an attacker may have sent."""
 READERS_MAX = 1_000
 """The most reads that wait. Further ones are ordered."""
 
@@ -139,6 +145,7 @@ class Replica(Actor):
     view_changes: Map[NodeId, ViewChange] = Map()  # the latest one of each replica
     acks: Map[tuple[NodeId, NodeId], Vote] = Map()  # by author and replica
     new_view: Stable[NewView | None] = None  # of this view, or of one that has yet to start
+    started: Map[NodeId, ViewStarted] = Map()  # the latest one of each replica
 
     @property
     def others(self) -> tuple[NodeId, ...]:
@@ -219,6 +226,14 @@ class Replica(Actor):
     # Requests and pre-prepares (sections 4.1 and 4.2; batches: section 5.1.4).
 
     def is_authentic(self, sealed: Sealed) -> bool:
+        """Return whether a request is from the client that it names, and of a bounded size."""
+        if len(sealed.content.op) > OPERATION_BYTES_MAX or sealed.content.timestamp > TIMESTAMP_MAX:
+            return False
+        # MACs may convince only some replicas, so a group with signatures takes none.
+        if not isinstance(sealed, Signed) and (
+            self.group.signed or not {*sealed.receivers} <= {*self.group.nodes}
+        ):
+            return False
         return sealed.author == sealed.content.client and sealed.convinces(self.me)
 
     def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
@@ -852,6 +867,34 @@ class Replica(Actor):
             if self.leads:
                 self.propose(ctx)
 
+    # New keys (section 7). They void the proofs in a new view, so a replica that has missed it
+    # takes the word of f + 1 others instead.
+
+    def on_view_started(self, ctx: Context, src: NodeId, m: ViewStarted) -> None:
+        if src not in self.group.nodes or not self.group.served:
+            return ctx.ignore("not a replica")
+        lowest = self.view if self.leaving else self.view + 1
+        if m.view < lowest or self.group.primary(m.view) == self.me:
+            return ctx.ignore("not a later view, or one in which it has forgotten its proposals")
+        self.started = self.started.put(src, m)
+        if self.group.weak.won(frozenset(n for n, each in self.started.items() if each == m)):
+            self.view = m.view
+            self.new_view = None
+            self.enter_view(ctx, m.view_start)
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        """Forget what a replica has said. Claims about a far future would outrank all new ones."""
+        if src != self.me:
+            return ctx.ignore("not from its host")
+        self.claims = self.claims.drop([m.node])
+        self.view_changes = self.view_changes.drop([m.node])
+        self.started = self.started.drop([m.node])
+        self.acks = self.acks.drop([key for key in self.acks if m.node in key])
+        self.prepares = self.prepares.drop([key for key in self.prepares if key[1] == m.node])
+        self.commits = self.commits.drop([key for key in self.commits if key[1] == m.node])
+        self.pending = self.pending.drop([m.node])  # a tick, which nobody can verify any more
+        self.arrivals = self.arrivals.drop([m.node])
+
     # Retransmission: a waiting replica reports its status, and others resend what it may have
     # missed. With a host it always reports: after an absence, it cannot know that others went on.
 
@@ -937,6 +980,8 @@ class Replica(Actor):
                 ctx.send(to, self.leaving)
             elif self.leads and self.new_view is not None:
                 ctx.send(to, self.new_view)
+            if self.group.served and not self.leaving:
+                ctx.send(to, ViewStarted(self.view, self.view_start))
         if status.view != self.view or status.waits or self.leaving:
             for _, change in self.view_changes.sorted():
                 if change.sealed.content.view in (status.view, self.view):

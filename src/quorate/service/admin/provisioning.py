@@ -93,6 +93,7 @@ def init_cluster(
     members = Members(
         cluster=checked_name(name or f"quorate-{secrets.token_hex(4)}"),
         protocol=protocol,
+        signed=protocol == "pbft",  # with MACs, any client can depose the primary
         insecure=insecure,
         replicas=replicas_on(hosts),
     )

@@ -7,7 +7,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from quorate.errors import UsageError
-from quorate.runtime.transport import Transport
+from quorate.protocols.pbft.messages import Rekeyed
+from quorate.runtime import Node
 from quorate.service.api import messages, roster
 from quorate.service.api.pbft.credentials import Keyring
 from quorate.service.config import Config, Members, load_members, save_config
@@ -24,7 +25,7 @@ class ReplicaKeys:
 
     Args:
         config: The configuration of this replica.
-        transport: Its links, on which rosters arrive.
+        node: Its node, on whose links rosters arrive.
         events: Is told of new keys.
         on_replaced: Called with an error once this replica's own key has been replaced.
     """
@@ -32,15 +33,17 @@ class ReplicaKeys:
     def __init__(
         self,
         config: Config,
-        transport: Transport,
+        node: Node,
         events: EventLog,
         on_replaced: Callable[[UsageError], None],
     ) -> None:
         self._config = config
+        self._node = node
+        self._public_keys = config.keys()
         self._events = events
         self._on_replaced = on_replaced
         self._file = Path(config.directory) / ROSTER_FILE
-        self._keyring = Keyring(config.public(), transport, self._on_new_roster)
+        self._keyring = Keyring(config.public(), node.transport, self._on_new_roster)
 
     @property
     def epoch(self) -> int:
@@ -66,6 +69,11 @@ class ReplicaKeys:
 
     def _on_new_roster(self, latest: Members) -> None:
         self._events.record(messages.EventKind.MEMBERS, f"uses the keys of epoch {latest.epoch}")
+        former = self._public_keys
+        self._public_keys = latest.keys()
+        for node, key in self._public_keys.items():
+            if key != former.get(node) and node != self._config.node:
+                self._node.submit(self._config.node, Rekeyed(node))
         try:
             save_config(latest, self._file)
         except OSError as error:  # after a restart, it learns them again from any correct replica

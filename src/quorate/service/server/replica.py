@@ -116,7 +116,7 @@ class Server:
         if config.protocol == "pbft":
             from quorate.service.server import keys  # it loads the protocol
 
-            self.keys = keys.ReplicaKeys(config, self.node.transport, self.backend.events, on_stop)
+            self.keys = keys.ReplicaKeys(config, self.node, self.backend.events, on_stop)
         self.handler = Handler(self.backend, self.report)
         self.connections = Connections(
             min(config.limits.connections, spare_files - guests),

@@ -9,6 +9,7 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Sequence
+from itertools import islice
 
 from msgspec.structs import replace
 
@@ -19,6 +20,8 @@ TEXT_LENGTH_MAX = 300
 EVENTS_MAX = 25
 """The most events of one replica, so that it cannot crowd out those of the others."""
 FILES_MAX = 3
+ENTRIES_MAX = 64
+"""The most checkpoints of one replica, and the most kinds of messages."""
 SECONDS_MAX = 1e10
 
 
@@ -60,6 +63,13 @@ def sanitized(report: Report, roster: Members) -> Report:
             for event in report.events[-EVENTS_MAX:]
         ],
         catching_up=transfer,
+        max_skew=roster.clocks.max_skew,
+        sent={printable(kind): it for kind, it in islice(report.sent.items(), ENTRIES_MAX)},
+        checkpoints={
+            node: {seq: printable(it) for seq, it in islice(digests.items(), ENTRIES_MAX)}
+            for node, digests in report.checkpoints.items()
+            if node in roster.replicas
+        },
     )
 
 

@@ -61,7 +61,9 @@ class PbftBackend(Backend):
             on_due=lambda: self.submit(Tick()),
         )
         self.reads = FastReads(self.executor, self.ticker.has_due_lease)
-        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch)
+        self.feeds = Feeds(
+            self.node, self.machine, self.executor.admit_watch, lambda: self.submit(Tick())
+        )
 
     @staticmethod
     def initial_state(config: Config) -> Actor:

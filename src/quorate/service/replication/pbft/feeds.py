@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -23,8 +24,10 @@ from quorate.service.store.state_machine import StateMachine
 
 WATCHES_MAX = 100_000
 """The most watches of one client."""
+EARLY_WATCHES_MAX = 1_000
+"""The most that wait for a later revision. Each batch costs time for each of them."""
 SWEEP_S = 5.0
-"""How often the feeds of clients that have gone are dropped."""
+"""How often the feeds of clients that have gone are dropped, and expired tokens noticed."""
 
 
 class Feed:
@@ -86,15 +89,21 @@ class Feeds:
         node: The node, to which clients are linked.
         machine: The store.
         admit: Raises RequestFailed unless the client with this name may have the watch.
+        tick: Has the agreed time advanced.
     """
 
     def __init__(
-        self, node: Node, machine: StateMachine, admit: Callable[[NodeId, messages.Watch], None]
+        self,
+        node: Node,
+        machine: StateMachine,
+        admit: Callable[[NodeId, messages.Watch], None],
+        tick: Callable[[], None],
     ) -> None:
         self.watchers = Watchers(machine)
         self._node = node
         self._machine = machine
         self._admit = admit
+        self._tick = tick
         self._feeds: dict[NodeId, Feed] = {}
         self._with_early: dict[Feed, None] = {}
         self._users_digest = machine.users.digest  # when all watches were last admitted
@@ -170,14 +179,16 @@ class Feeds:
         request = subscription.request
         feed.drop(request.id)
         self.watchers.remove(feed, request.id)
-        if isinstance(request, messages.Unwatch):
+        if isinstance(request, messages.Unwatch) or not self._check(feed, request):
             return
-        if len(feed.watches) + len(feed.early) >= WATCHES_MAX:
+        is_early = self._is_early(request)
+        is_full = len(feed.watches) + len(feed.early) >= WATCHES_MAX
+        if is_full or (is_early and len(feed.early) >= EARLY_WATCHES_MAX):
             feed.send(messages.Refused.of(request, Overloaded("the client has too many watches")))
-        elif self._is_early(request):
+        elif is_early:
             feed.early[request.id] = subscription
             self._with_early[feed] = None
-        elif self._check(feed, request):
+        else:
             feed.watches[request.id] = request
             self.watchers.add(feed, request, snapshot=subscription.snapshot)
 
@@ -217,4 +228,7 @@ class Feeds:
         self._sweep_timer = None
         for client in sorted(self._feeds.keys() - self._node.transport.linked):
             self._close(client)
+        expiry_s = self._machine.users.next_expiry(self._machine.now_ms / 1000)
+        if self.watchers.count and expiry_s <= time.time():
+            self._tick()  # the store's time stands still while nothing is ordered
         self._schedule_sweep()

@@ -23,7 +23,14 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols.pbft.messages import Group
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.api.pbft.feeds import WINDOW_BYTES, FeedLost, Push, Received, Subscribe
+from quorate.service.api.pbft.feeds import (
+    PUSH_BYTES,
+    WINDOW_BYTES,
+    FeedLost,
+    Push,
+    Received,
+    Subscribe,
+)
 from quorate.service.client.rpc.pbft.tally import Account, Tally
 
 CHECK_S = 1.0
@@ -70,6 +77,8 @@ class _Feed:
         """The frames that a push completes. Raises BadMessage after a gap, or if one is invalid."""
         if push.offset != self._offset:
             raise BadMessage("a gap in a feed")
+        if len(push.data) > PUSH_BYTES:  # all its frames would be in memory at once
+            raise BadMessage("a push that is too long")
         self._offset += len(push.data)
         try:
             return [_decode(body) for body in self._reader.feed(push.data)]
