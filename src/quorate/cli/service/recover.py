@@ -62,10 +62,11 @@ async def _recover(
         terminal.warn(f"{', '.join(unaware)} did not answer, and may still accept the old key.")
     else:
         terminal.warn(f"All other replicas refuse the old key of {node}.")
-    terminal.warn(f"Copy {_files_of(directory, node)} to its host, and restart it there.")
+    files = _files_of(directory, node)
+    terminal.warn(f"Unless `quorate up` runs it, copy {files} to its host, and restart it there.")
     deadline = time.monotonic() + timeout_s
     await steps.wait_until_back(timeout_s)
-    terminal.warn(f"{node} runs with its new key. Checking its state.")
+    terminal.warn(f"{node} runs with its new key. Checking its state, with a thousand requests.")
     checkpoint = await steps.pass_recovery_point(deadline - time.monotonic())
     if unaware:
         unaware = sorted(await steps.announce())

@@ -60,6 +60,11 @@ class OperatorFiles:
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
+        if not (directory / CLUSTER_FILE).exists():
+            raise UsageError(
+                f"there is no {directory / CLUSTER_FILE}: with --dir, name the directory that "
+                "`quorate init` or `quorate up` has written"
+            )
         self.roster = load_members(directory / CLUSTER_FILE)
         if self.roster.protocol != "pbft":
             raise Unsupported(
