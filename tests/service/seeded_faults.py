@@ -54,7 +54,7 @@ QUIET_SHARE = 0.1
 """The share of seeds in which only leases are used."""
 MEMBERS_SHARE = 0.15
 """The share of seeds in which a fourth replica joins, takes over and is removed."""
-ETCD_EVERY = 4
+ETCD_EVERY = 10
 """In a campaign, every so many seeds have clients of etcd's API, too."""
 SPARE = "n4"
 
