@@ -136,7 +136,7 @@ def as_traitor(replica: Actor, name: str, replicas: tuple[NodeId, ...]) -> Actor
     from quorate.protocols import pbft
     from quorate.workbench.adversary import strategy_of, with_strategy
 
-    traitor: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True)
+    traitor: Any = with_strategy(replica, strategy_of(name), replicas, hosted=True, alike=replicas)
     if isinstance(traitor.twin, pbft.Replica):
         # A twin has no store behind it, so it counts operations instead of executing them.
         group = msgspec.structs.replace(traitor.twin.group, served=False)
