@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 import msgspec
@@ -26,7 +27,12 @@ from quorate.protocols.pbft.messages import (
 from quorate.protocols.pbft.replica import PIPELINE, TimedReplica
 from quorate.protocols.pbft.state import Operation, Sealed, Stamp, batch_digest
 from quorate.workbench.modelcheck import check
-from quorate.workbench.mutants.pbft_clock_worlds import early_expiry, neglect
+from quorate.workbench.mutants.pbft_clock_worlds import (
+    early_expiry,
+    false_appeal,
+    neglect,
+    unfairness,
+)
 
 CLOCK = Clock(skew_ms=100, delay_ms=300)
 GROUP = msgspec.structs.replace(group_of(4, True, 8, 8, 0, True), clock=CLOCK)
@@ -153,6 +159,39 @@ def test_serving_others_is_progress_only_for_a_while(waited_ms: int, is_progress
     assert any(type(effect) is SetTimer for effect in effects) == is_progress
 
 
+@pytest.mark.parametrize(
+    ("waited_ms", "has_tick", "is_progress"),
+    [(6_000, False, True), (6_001, False, False), (1_201, True, False)],
+)
+def test_serving_a_queue_is_progress_for_longer_unless_a_tick_is_in_it(
+    waited_ms: int, has_tick: bool, is_progress: bool
+) -> None:
+    table = TimedCast()
+    for client in ("c1", "c2"):
+        table.say(client, "r2", Request(sealed(client)))
+    if has_tick:
+        table.say("r2", "r2", Tick())
+    table.now_ms += waited_ms
+    first = proposal(CLOCK.stamp(table.now_ms))
+    table.say("r1", "r2", first)
+    table.say("r3", "r2", Prepare(0, 1, first.digest))
+    table.say("r3", "r2", Commit(0, 1, first.digest))
+    effects = table.say("r1", "r2", Commit(0, 1, first.digest))
+    assert table.outputs(Performed)
+    assert any(type(effect) is SetTimer for effect in effects) == is_progress
+
+
+def test_a_tick_goes_to_the_head_of_the_queue() -> None:
+    table = TimedCast()
+    for number in range(PIPELINE + 3):
+        table.say(f"c{number}", "r1", Request(sealed(f"c{number}")))
+    table.now_ms += 1
+    table.say("r1", "r1", Tick())
+    table.run()
+    served = [done.client for name, done in table.outputs(Performed) if name == "r2"]
+    assert served.index("r1") == PIPELINE
+
+
 def test_a_backup_forwards_a_request_again_before_it_suspects_the_primary() -> None:
     table = TimedCast()
     table.say("c1", "r2", Request(sealed()))
@@ -174,9 +213,9 @@ def test_a_replica_that_is_behind_does_not_suspect_the_primary(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("world", [early_expiry(), neglect()], ids=["early_expiry", "neglect"])
-def test_the_rules_hold_in_all_states(world: World) -> None:
-    result = check(world)
+@pytest.mark.parametrize("world", [early_expiry, neglect, unfairness, false_appeal])
+def test_the_rules_hold_in_all_states(world: Callable[[], World]) -> None:
+    result = check(world())
     assert (result.exit_code, result.stop_reason) == (0, None)
 
 

@@ -16,12 +16,15 @@ import functools
 import hashlib
 from collections.abc import Callable, Mapping
 
+import msgspec
+
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 
 KEY_BYTES = 32
 NAME_LENGTH_MAX = 256
 CACHED_SECRETS_MAX = 4096
+CACHED_SIGNATURES_MAX = 4096
 _PRIME = 2**255 - 19
 
 
@@ -69,6 +72,7 @@ class Keys:
         scalar = hashlib.sha512(private).digest()[:KEY_BYTES]
         self._exchange_key = X25519PrivateKey.from_private_bytes(scalar)
         self.shared_with = functools.lru_cache(CACHED_SECRETS_MAX)(self._shared_secret)
+        self._valid: set[bytes] = set()  # digests of signatures that were verified, with their keys
         self.announcement = b""
         self.on_announcement: Callable[[bytes], None] = lambda _: None
 
@@ -106,10 +110,18 @@ class Keys:
         from cryptography.exceptions import InvalidSignature
         from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
+        key = self._key_of(node)
+        # Messages are repeated just when a node is busy, and hashing is far cheaper than verifying.
+        seen = hashlib.blake2b(msgspec.msgpack.encode((key, signature, body))).digest()
+        if seen in self._valid:
+            return True
         try:
-            Ed25519PublicKey.from_public_bytes(self._key_of(node)).verify(signature, body)
+            Ed25519PublicKey.from_public_bytes(key).verify(signature, body)
         except (InvalidSignature, ValueError):
             return False
+        if len(self._valid) >= CACHED_SIGNATURES_MAX:
+            self._valid.clear()
+        self._valid.add(seen)
         return True
 
     def _shared_secret(self, node: NodeId) -> bytes:

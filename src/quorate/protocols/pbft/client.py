@@ -75,7 +75,8 @@ class Client(Actor):
     def send_request(self, ctx: Context, operation: Operation, to: tuple[NodeId, ...]) -> None:
         self.is_reading = False
         ctx.output(Requested(operation.client, operation.timestamp, operation.op))
-        ctx.broadcast(to, Request(self.group.seal(ctx, operation)))
+        seal = self.group.seal_appeal if to == self.group.nodes else self.group.seal
+        ctx.broadcast(to, Request(seal(ctx, operation)))
         if self.group.resends:
             ctx.set_timer("retry", RETRY_MS)
 

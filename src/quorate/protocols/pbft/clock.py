@@ -17,6 +17,7 @@ TICK = b""
 """The operation that a replica requests only so that the agreed time advances."""
 PHASES = 4
 """The message delays from a backup that forwards a request to its execution there."""
+QUEUE_PATIENCES = 5
 
 
 class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
@@ -48,8 +49,15 @@ class Clock(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
 
     @property
     def patience_ms(self) -> int:
-        """How long a request may wait while the primary serves others."""
+        """How long a tick may wait while the primary serves others, and by how much a request
+        may be overtaken."""
         return PHASES * self.delay_ms
+
+    @property
+    def queue_ms(self) -> int:
+        """How long a request may wait behind others that are as old. A faulty primary can make such
+        a queue, so it needs a limit, too."""
+        return QUEUE_PATIENCES * self.patience_ms
 
     def stamp(self, now_ms: int) -> Stamp:
         """The stamp of a primary whose clock shows `now_ms`."""

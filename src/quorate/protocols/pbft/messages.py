@@ -47,6 +47,7 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     timeout_ms: int = 500  # of a primary that makes no progress, at first
     paced: bool = False  # a primary that is slow is replaced
     clock: Clock | None = None  # batches have an agreed time; this needs a `TimedReplica`
+    signs_appeals: bool = False  # despite MACs, the requests that backups time are signed
 
     @property
     def nodes(self) -> tuple[NodeId, ...]:
@@ -59,6 +60,13 @@ class Group(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
     def seal(self, ctx: Context, content: C) -> Signed[C] | Authenticated[C]:
         """Sign content, or authenticate it to every replica."""
         return ctx.sign(content) if self.signed else ctx.authenticate(content, self.nodes)
+
+    def seal_appeal(self, ctx: Context, operation: Operation) -> Sealed:
+        """Seal a request for the backups, which replace the primary unless it orders the request.
+
+        A MAC does not tell a backup that the primary can verify the request, too.
+        """
+        return ctx.sign(operation) if self.signs_appeals else self.seal(ctx, operation)
 
 
 def group_of(

@@ -245,12 +245,16 @@ class Replica(Actor):
             if operation.timestamp < answer.timestamp:
                 return ctx.ignore("the client has moved on")
             return self.reply(ctx, answer)
-        if not self.add_pending(ctx, m.sealed):
+        if (self.leads or self.may_time(m.sealed)) and not self.add_pending(ctx, m.sealed):
             return ctx.ignore("already pending")
         if self.leads:
             self.propose(ctx)
         elif src == operation.client:
             ctx.send(self.group.primary(self.view), m)
+
+    def may_time(self, sealed: Sealed) -> bool:
+        """Return whether a backup may blame the primary for not ordering a request."""
+        return isinstance(sealed, Signed) or not self.group.signs_appeals
 
     def add_pending(self, ctx: Context, sealed: Sealed) -> bool:
         """Keep a request pending until it is executed; return False if it is not new."""
@@ -258,6 +262,8 @@ class Replica(Actor):
         known = self.pending.get(operation.client)
         if known is not None and known.content.timestamp >= operation.timestamp:
             self.accuse(ctx, known, sealed)
+            if known.content == operation and self.may_time(sealed) and not self.may_time(known):
+                self.pending = self.pending.put(operation.client, sealed)  # to outlast the view
             return False
         if operation.timestamp > self.state.answer(operation.client).timestamp:
             self.pending = self.pending.put(operation.client, sealed)
@@ -343,8 +349,8 @@ class Replica(Actor):
             ctx.broadcast(self.others, Prepare(self.view, seq, digest))
         self.advance(ctx, seq)
 
-    # Time (see `clock`). A tick is a request like any other, so the same two rules make a primary
-    # advance the time: no request may wait for long, and no stamp be older than its requests.
+    # Time (see `clock`). A tick is a request, so two rules about requests make a primary
+    # advance the time: no tick may wait for long, and no stamp be older than its requests.
 
     def now_ms(self, ctx: Context) -> int:
         """This replica's clock."""
@@ -372,11 +378,15 @@ class Replica(Actor):
         return self.arrivals[operation.client]
 
     def queue(self) -> list[Sealed]:
-        """The pending requests; with a clock, in the order of their arrival."""
+        """The pending requests; with a clock, ticks first and the others in order of arrival."""
         clients = sorted(self.pending)
         if self.group.clock:
-            clients.sort(key=self.arrivals.__getitem__)
+            clients.sort(key=lambda it: (not self.awaits_tick(it), self.arrivals[it]))
         return [self.pending[client] for client in clients]
+
+    def awaits_tick(self, client: NodeId) -> bool:
+        """Return whether the pending request of a client is the tick of a replica."""
+        return client in self.group.nodes and self.pending[client].content.op == TICK
 
     def waited_ms(self, ctx: Context) -> int:
         """How long the oldest pending request has waited in this view."""
@@ -384,9 +394,24 @@ class Replica(Actor):
             return 0
         return self.now_ms(ctx) - max(min(self.arrivals.values()), self.entered_ms)
 
-    def is_starving(self, ctx: Context) -> bool:
-        """Return whether a request has waited so long that executing others is no progress."""
-        return self.group.clock is not None and self.waited_ms(ctx) > self.group.clock.patience_ms
+    def first_arrival_ms(self, ctx: Context, clients: list[NodeId]) -> int:
+        """When the first of these clients' pending requests came; without any, the present."""
+        if self.group.clock is None:
+            return 0
+        return min(map(self.arrivals.__getitem__, clients), default=self.now_ms(ctx))
+
+    def is_starving(self, ctx: Context, served_ms: int) -> bool:
+        """Return whether it is no progress to execute a request that arrived at `served_ms`: it has
+        overtaken a much older one, or a tick has waited for long. Others may queue for longer."""
+        clock = self.group.clock
+        if clock is None:
+            return False
+        now_ms = self.now_ms(ctx)
+        return self.waited_ms(ctx) > clock.queue_ms or any(
+            (now_ms if self.awaits_tick(client) else served_ms) - max(since_ms, self.entered_ms)
+            > clock.patience_ms
+            for client, since_ms in self.arrivals.items()
+        )
 
     def remind_primary(self, ctx: Context) -> None:
         """Forward the oldest request again, so that one lost message costs no view change."""
@@ -402,7 +427,7 @@ class Replica(Actor):
         if src != self.me or self.me in self.pending:
             return ctx.ignore("not a new tick of its host")
         timestamp = self.state.answer(self.me).timestamp + 1
-        request = Request(self.group.seal(ctx, Operation(self.me, timestamp, TICK)))
+        request = Request(self.group.seal_appeal(ctx, Operation(self.me, timestamp, TICK)))
         self.on_request(ctx, self.me, request)
 
     # Prepares and commits.
@@ -531,13 +556,17 @@ class Replica(Actor):
             for client, sealed in self.pending.items()
             if sealed.content.timestamp <= last.get(client, 0)
         ]
-        self.pending = self.pending.drop(answered)
-        self.arrivals = self.arrivals.drop(answered)
+        served_ms = self.first_arrival_ms(ctx, answered)
+        self.drop_pending(answered)
         if self.group.forwards and self.leaving:
             return  # the progress of a view that it has left says nothing about the next one
-        if done and not self.is_starving(ctx):
+        if done and not self.is_starving(ctx, served_ms):
             self.attempts = 0
             self.restart_timer(ctx)
+
+    def drop_pending(self, clients: list[NodeId]) -> None:
+        self.pending = self.pending.drop(clients)
+        self.arrivals = self.arrivals.drop(clients)
 
     # Checkpoints (section 4.3): the log is truncated once a quorum has the state.
 
@@ -847,6 +876,7 @@ class Replica(Actor):
         if self.group.clock:
             self.entered_ms = self.now_ms(ctx)
         self.unverified = Map()
+        self.drop_pending([client for client, it in self.pending.items() if not self.may_time(it)])
         self.restart_timer(ctx)
         self.vote_for_view_start(ctx)
         self.fetch(ctx)

@@ -41,7 +41,16 @@ from quorate.protocols.pbft.state import (
     digest,
 )
 from quorate.workbench import mutants
-from quorate.workbench.mutants.pbft_clock_worlds import CLOCK, Waiter, early_expiry, neglect
+from quorate.workbench.mutants.pbft_clock_worlds import (
+    CLOCK,
+    Advocate,
+    Backup,
+    Waiter,
+    early_expiry,
+    false_appeal,
+    neglect,
+    unfairness,
+)
 from quorate.workbench.mutants.pbft_read_worlds import Patient, isolation, stale_reads, versions
 from quorate.workbench.mutants.pbft_state_worlds import Hosted, greed, misled, overtaken
 
@@ -337,8 +346,24 @@ class ExpectsNoTick(Waiter):
 class TimesAnyRequest(Waiter):
     """Any request that is executed restarts the timeout, however long another has waited."""
 
-    def is_starving(self, ctx: Context) -> bool:
+    def is_starving(self, ctx: Context, served_ms: int) -> bool:
         return False
+
+
+@mutants.mutant(breaks="no request is overtaken for long", world=unfairness)
+class TimesOnlyTicks(Advocate):
+    """Requests may overtake each other at will, as long as no tick waits."""
+
+    def is_starving(self, ctx: Context, served_ms: int) -> bool:
+        return Replica.is_starving(self, ctx, 0)
+
+
+@mutants.mutant(breaks="no backup waits for a correct primary in vain", world=false_appeal)
+class TimesMacs(Backup):
+    """A backup times a request that the primary may be unable to verify."""
+
+    def may_time(self, sealed: Sealed) -> bool:
+        return True
 
 
 # The state of a host.

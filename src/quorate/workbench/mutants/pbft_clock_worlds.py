@@ -12,6 +12,7 @@ from itertools import product
 import msgspec
 
 from quorate.kernel import (
+    Authenticated,
     Clocks,
     Context,
     Message,
@@ -23,8 +24,9 @@ from quorate.kernel import (
     at_rest,
     sometimes,
 )
+from quorate.protocols.pbft.client import Client
 from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.messages import Commit, PrePrepare, Tick, group_of
+from quorate.protocols.pbft.messages import Commit, PrePrepare, Request, Tick, group_of
 from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.protocols.pbft.state import Operation, Stamp, batch_digest
 
@@ -84,6 +86,24 @@ class Waiter(TimedReplica):
         ctx.output(Suspected())
 
 
+class Advocate(Waiter):
+    """Begins with the request of a client, and hears from the primary only later."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        self.on_request(ctx, "c1", Request(Signed("c1", Operation("c1", 1, b"a"))))
+
+    def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        if ctx.at_ms:
+            Replica.on_pre_prepare(self, ctx, src, m)
+
+
+class Backup(Replica):
+    """Has no timeouts, so that a request that it times in vain stays pending."""
+
+    def start_timer(self, ctx: Context) -> None:
+        pass
+
+
 no_early_expiry = always(
     "no lease ends early",
     lambda view: all(ended.at_ms >= TTL_MS for _, ended in view.outputs(Expired)),
@@ -92,6 +112,12 @@ some_expiry = sometimes("a lease ends", lambda view: bool(view.outputs(Expired))
 no_starvation = always(
     "no request starves",
     lambda view: all(trusted.at_ms <= CLOCK.patience_ms for _, trusted in view.outputs(Trusted)),
+)
+no_overtaking = always("no request is overtaken for long", lambda view: not view.outputs(Trusted))
+no_false_blame = at_rest(
+    "no backup waits for a correct primary in vain",
+    lambda view: not any(replica.pending for replica in view.roles(Replica)),
+    reads_actors=True,
 )
 some_progress = sometimes("another client is served", lambda view: bool(view.outputs(Trusted)))
 time_passes = at_rest(
@@ -125,6 +151,31 @@ def neglect() -> World:
         byzantine={"r1": _proposals(1, map(CLOCK.stamp, (0, late_ms))), "r4": ()},
         clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
         bounds=("view 0 alone", "one sequence number"),
+    )
+
+
+def unfairness() -> World:
+    """A client's request reaches the backups at time 0. The primary never orders it, but may
+    order one that comes much later."""
+    late_ms = CLOCK.patience_ms + 1
+    return World(
+        processes=tuple(Advocate(name, GROUP) for name in GROUP.nodes),
+        properties=(no_overtaking,),
+        byzantine={"r1": _proposals(1, [CLOCK.stamp(late_ms)]), "r4": ()},
+        clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
+        bounds=("view 0 alone", "one sequence number"),
+    )
+
+
+def false_appeal() -> World:
+    """The primary is correct. A client sends r2 a request whose MAC only r2 can verify."""
+    group = msgspec.structs.replace(group_of(4, False, 4, 4, 1, False), signs_appeals=True)
+    request = Request(Authenticated("c1", Operation("c1", 1, b"a"), ("r2",)))
+    return World(
+        processes=(*(Backup(name, group) for name in group.nodes), Client("c1", group, 0)),
+        properties=(no_false_blame,),
+        byzantine={"c1": (("r2", request),)},
+        bounds=("view 0 alone",),
     )
 
 

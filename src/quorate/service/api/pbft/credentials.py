@@ -60,6 +60,7 @@ def replica_group(members: Members) -> Group:
         timeout_ms=TIMEOUT_DELAYS * agreed_clock(members).delay_ms,
         paced=True,
         clock=agreed_clock(members),
+        signs_appeals=True,
     )
 
 
