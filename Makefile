@@ -33,7 +33,7 @@ check: $(READY)
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
-	nightly-soak nightly-commit nightly-etcd
+	nightly-soak nightly-commit nightly-etcd nightly-byzantine
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
@@ -51,6 +51,8 @@ nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs
+nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
+	$(PY) -m benchmarks.campaigns byzantine
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 nightly-commit: $(READY)

@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
-       [jobs]
+       [jobs] [byzantine]
 """
 
 from __future__ import annotations
@@ -24,6 +24,9 @@ EACH = 10_000
 SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
 JOB_SEEDS = 1_000
+LIAR_SEEDS = os.environ.get("QUORATE_BYZANTINE_SEEDS", "0:5000")
+"""The first seed of the service on PBFT, and the one after the last."""
+LIAR_SEEDS_AT_ONCE = 500
 LINES_SEEDS = 20
 COVERAGE_SEEDS = (100, 1_000)
 NO_PROGRESS = ["--set", "unsafe_ms=5000", "--set", "heal_ms=1000"]
@@ -108,11 +111,42 @@ def jobs() -> dict[str, Any]:
     return {"machine": describe_machine(), **row, "guards": removed}
 
 
-def in_parts(script: str, count: int, *arguments: str) -> list[dict[str, Any]]:
+def byzantine() -> dict[str, Any]:
+    """Seeds of the shipped service on PBFT, each with a liar.
+
+    The result is recorded as it grows. A range that begins where it ends continues it.
+    """
+    begin, end = map(int, LIAR_SEEDS.split(":"))
+    if begin:
+        result: dict[str, Any] = json.loads((RESULTS / "byzantine.json").read_text())
+        if (recorded := result["rows"][0]["seeds"]) != begin:
+            raise SystemExit(f"the recorded seeds end at {recorded}: begin there, or at 0")
+    else:
+        [found] = beside_each_other([["tests/service/pbft_guards.py"]])
+        removed = [json.loads(line) for line in found.splitlines()]
+        result = {"machine": describe_machine(), "guards": removed, "rows": []}
+    for first in range(begin, end, LIAR_SEEDS_AT_ONCE):
+        count = min(LIAR_SEEDS_AT_ONCE, end - first)
+        parts = in_parts("tests/service/seeded_liars.py", count, first=first)
+        result["rows"] = [added(result["rows"] + parts)]
+        record("byzantine", result)
+        print(f"the seeds below {first + count} are recorded", file=sys.stderr)
+    if failures := [failure for row in result["rows"] for failure in row["failures"]]:
+        raise SystemExit(f"{len(failures)} seeds have failed")
+    return result
+
+
+def record(name: str, result: dict[str, Any]) -> None:
+    """Write the result of a campaign."""
+    text = json.dumps(result, indent=1, ensure_ascii=False)
+    (RESULTS / f"{name}.json").write_text(text + "\n")
+
+
+def in_parts(script: str, count: int, *arguments: str, first: int = 0) -> list[dict[str, Any]]:
     """Run the seeds of a script on all cores; returns the result of each part."""
     parts = os.cpu_count() or 1
-    bounds = [count * part // parts for part in range(parts + 1)]
-    commands = [[script, str(first), str(end), *arguments] for first, end in pairwise(bounds)]
+    bounds = [first + count * part // parts for part in range(parts + 1)]
+    commands = [[script, str(low), str(end), *arguments] for low, end in pairwise(bounds)]
     return [json.loads(text) for text in beside_each_other(commands)]
 
 
@@ -159,10 +193,10 @@ if __name__ == "__main__":
         "simulated": simulated,
         "guards": guards,
         "jobs": jobs,
+        "byzantine": byzantine,
         "traitors": traitors,
         "ablation": ablation,
         "coverage": coverage,
     }
     for name in sys.argv[1:] or made:
-        text = json.dumps(made[name](), indent=1, ensure_ascii=False)
-        (RESULTS / f"{name}.json").write_text(text + "\n")
+        record(name, made[name]())

@@ -381,7 +381,23 @@ def _faults() -> Parts:
             [(each["guard"], each["broken"], each["seeds"]) for each in guards["rows"]],
         ),
         "machine": found["machine"],
-    } | _jobs()
+    } | (_liars() | _jobs())
+
+
+def _liars() -> Parts:
+    found = load_result("byzantine")
+    [row] = found["rows"]
+    events = ("view changes", "state transfers", "leases", "locks", "fast reads")
+    counts = (row["seeds"], *(row["done"].get(name, 0) for name in events), len(row["failures"]))
+    return {
+        "liars": len(row["lied"]),
+        "lied": sum(row["lied"].values()) / row["seeds"],
+        "liar_seeds": table(("seeds", *events, "violations"), [counts]),
+        "liar_guards": table(
+            ("guard removed", "property violated", "seeds"),
+            [(each["guard"], each["broken"], each["seeds"]) for each in found["guards"]],
+        ),
+    }
 
 
 def _jobs() -> Parts:

@@ -10,7 +10,7 @@ import asyncio
 import contextlib
 import json
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Any, NamedTuple
 from unittest import mock
@@ -32,6 +32,7 @@ from service.seeded_faults import scenario
 from service.workload.setting import Violated
 
 SEEDS = 1_000
+DEFAULTS: dict[str, Any] = {"parts": ("registers", "locks"), "faults_s": 10.0}
 Patch = tuple[Any, str, Callable[[Any], Any]]
 """A class or module, the name of a function in it, and what makes its replacement."""
 
@@ -43,6 +44,7 @@ class Guard(NamedTuple):
     patch: Patch
     faults: dict[str, Any]
     seed: int = 0
+    scenario: Callable[..., Any] = partial(scenario, **DEFAULTS)
 
 
 # Log and disk.
@@ -221,7 +223,6 @@ def returns(result: Any) -> Callable[[Any], Any]:
     return lambda _: lambda *_: result
 
 
-DEFAULTS: dict[str, Any] = {"parts": ("registers", "locks"), "faults_s": 10.0}
 BANK: dict[str, Any] = {"kinds": (), "parts": ("bank",), "faults_s": 2.0, "think_s": 0.05}
 LEASES: dict[str, Any] = {"parts": ("leases",)}
 OUTAGES: dict[str, Any] = {"kinds": ("outages",), "at_once": 3}
@@ -338,7 +339,7 @@ def removed(guard: Guard) -> Iterator[None]:
 
 def run(guard: Guard, seed: int) -> Run[int]:
     """Run one seed of the world in which the guard is needed."""
-    return run_seed(partial(scenario, **DEFAULTS | guard.faults), seed)
+    return run_seed(partial(guard.scenario, **guard.faults), seed)
 
 
 def finds(guard: Guard, seed: int) -> str:
@@ -363,9 +364,14 @@ def search(guard: Guard, seeds: range) -> tuple[int, str]:
     raise LookupError(f"{seeds} show nothing")
 
 
-if __name__ == "__main__":
+def main(guards: Mapping[str, Guard]) -> None:
+    """Print how many seeds it takes to miss each guard that the command line names."""
     most = int(sys.argv[1]) if len(sys.argv) > 1 else SEEDS
-    for name, guard in GUARDS.items():
+    for name, guard in guards.items():
         if len(sys.argv) < 3 or any(word in name for word in sys.argv[2:]):
             seed, promise = search(guard, range(most))
             print(json.dumps({"guard": name, "broken": promise, "seeds": seed + 1}), flush=True)
+
+
+if __name__ == "__main__":
+    main(GUARDS)

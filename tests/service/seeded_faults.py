@@ -18,14 +18,14 @@ import random
 import sys
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import Any
 
 from quorate.service.api.messages import Report
 from quorate.service.config import Members
 from quorate.service.etcd_url import EtcdUrl
-from quorate.testing import FaultKind, World, run_seed
+from quorate.testing import FaultKind, Run, World, run_seed
 from quorate.testing.service import RESTART_S, _replica
 from service.members import ADDRESSES
 from service.simulated import (
@@ -165,24 +165,31 @@ def _check_traffic(reports: Sequence[Report], seconds: float, load: float) -> No
 def campaign(
     first: int, end: int, at_once: int = 1, kinds: str = ",".join(FaultKind)
 ) -> dict[str, Any]:
-    """Run these seeds, and return the results. Failures are also printed to standard error."""
+    """Run these seeds, and return the results."""
     chosen = partial(scenario, kinds=kinds.split(","), at_once=at_once)
+    seeds = range(first, end)
+    return summary(run_seed(partial(chosen, etcd=it % ETCD_EVERY == 0), it) for it in seeds)
+
+
+def summary(runs: Iterable[Run[int]]) -> dict[str, Any]:
+    """The results of some runs, added up. Failures are also printed to standard error."""
+    seeds = 0
     operations = 0
     seconds = 0.0
     counts = Counter[str]()
     failures = []
-    for seed in range(first, end):
-        run = run_seed(partial(chosen, etcd=seed % ETCD_EVERY == 0), seed)
+    for run in runs:
+        seeds += 1
         operations += run.result or 0
         seconds += run.seconds
         counts += run.counts
         if run.error is not None:
             text = " ".join(f"{type(run.error).__name__}: {run.error}".split())[:200]
-            failures.append(f"seed {seed}: {text}")
+            failures.append(f"seed {run.seed}: {text}")
             print(failures[-1], *(f"    {fault.at_s:.2f} s  {fault}" for fault in run.faults),
                   sep="\n", file=sys.stderr, flush=True)  # fmt: skip
     return {
-        "seeds": end - first,
+        "seeds": seeds,
         "operations": operations,
         "virtual_seconds": round(seconds),
         "cpu_seconds": round(time.process_time()),

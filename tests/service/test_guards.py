@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from service.guards import GUARDS, run, search
+from service import guards, pbft_guards
+from service.guards import run, search
 
 SEEDS = 30
+GUARDS = guards.GUARDS | {f"PBFT: {name}": it for name, it in pbft_guards.SEEDED.items()}
 
 
 @pytest.mark.slow

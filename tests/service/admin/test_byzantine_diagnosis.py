@@ -15,11 +15,11 @@ from quorate import AsyncClient
 from quorate.service.admin.examination import examine
 from quorate.service.api.pbft import credentials
 from quorate.service.api.tokens import new_token
-from quorate.service.client.rpc import hearsay
 from quorate.service.dashboard.cluster_view import ClusterView
 from quorate.service.server.metrics import ReplicaCollector
 from quorate.testing import World, run_seed
 from service.liars.operations import LIARS
+from service.pbft_guards import without
 from service.simulated_pbft import SimulatedCluster
 
 
@@ -86,7 +86,7 @@ def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
     assert view["leader"] == "n1"
     assert [replica["lag"] for replica in view["replicas"]] == [0, 0, 0, 0]
     assert {event["node"] for event in view["events"]} == {"n1", "n2", "n3", "n4"}
-    with mock.patch.object(hearsay, "sanitized", lambda report, _: report):
+    with without("reports are sanitized"):
         _, view = observed("reports nonsense")
     assert {event["node"] for event in view["events"]} == {"n3"}
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from pathlib import Path
-from typing import Any
 from unittest import mock
 
 import pytest
@@ -12,7 +11,6 @@ import pytest
 from quorate import AsyncClient, Client, LocalCluster, PermissionDenied, Unauthenticated
 from quorate._util.progress import no_progress
 from quorate.cli import run as quorate
-from quorate.protocols import pbft
 from quorate.runtime import run
 from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import read_backup
@@ -32,7 +30,6 @@ from quorate.service.api.users import Role, User
 from quorate.service.client.rpc.pbft.link import PbftConnector
 from quorate.service.config import load_config
 from quorate.service.replication.pbft import pieces, state_tree
-from quorate.service.replication.pbft.fetcher import Fetcher
 from quorate.service.server.auth import Principal
 from quorate.service.server.folder_daemon import kill_server
 from quorate.service.server.replica import Server
@@ -41,6 +38,7 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, simulate
 from service.cluster import free_port
 from service.liars.state import FORGED, LIARS
+from service.pbft_guards import without
 from service.simulated_pbft import SimulatedCluster
 from service.store.machines import write
 
@@ -67,21 +65,16 @@ def backed_up_values(liar: str) -> set[bytes]:
     return finished.result
 
 
-def _believes_n1(self: pbft.Client, same: dict[str, Any]) -> bool:
-    return "n1" in same
-
-
 @pytest.mark.parametrize(
     ("liar", "guard"),
     [
-        ("offers a false backup", (pbft.Client, "is_enough", _believes_n1)),
-        ("corrupts pieces", (Fetcher, "are_true", lambda *_: True)),
+        ("offers a false backup", "f + 1 replicas name the digest of a backup"),
+        ("corrupts pieces", "each piece of a state is checked"),
     ],
-    ids=["f + 1 name the digest", "pieces are checked"],
 )
-def test_a_liar_gets_nothing_into_a_backup(liar: str, guard: Any) -> None:
+def test_a_liar_gets_nothing_into_a_backup(liar: str, guard: str) -> None:
     assert backed_up_values(liar) == {b"true"}
-    with mock.patch.object(*guard):
+    with without(guard):
         assert FORGED in backed_up_values(liar)
 
 

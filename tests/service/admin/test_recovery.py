@@ -40,6 +40,7 @@ from quorate.testing import World, run_seed
 from service.cluster import free_port
 from service.counting import HANG_S
 from service.liars import operations
+from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster
 
 
@@ -194,7 +195,7 @@ def test_an_earlier_roster_does_not_bring_a_key_back() -> None:
         return keyring.roster.epoch
 
     assert epoch_after_hearing_the_first() == 2
-    with mock.patch.object(Keyring, "is_later", return_value=True):
+    with without("an earlier roster is ignored"):
         assert epoch_after_hearing_the_first() == 1
 
 
@@ -206,7 +207,7 @@ async def running_beside_a_forger(world: World) -> list[str]:
 
 def test_only_the_operator_can_replace_keys() -> None:
     assert result_of(running_beside_a_forger) == ["n1", "n2", "n3"]
-    with mock.patch.object(roster, "is_genuine", return_value=True):
+    with without("only the operator signs a roster"):
         assert result_of(running_beside_a_forger) == []
 
 

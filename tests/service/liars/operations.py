@@ -18,6 +18,8 @@ from quorate.service.api.signatures import public_key
 from quorate.service.client.rpc.pbft.passport import Passport
 from quorate.service.client.rpc.pbft.probe import Probe
 from quorate.service.server.replica import Server
+from service.liars import forgery
+from service.liars.forgery import instead, rewrites
 
 STOLEN = b"stolen"
 """The key that a liar writes in the name of a client."""
@@ -38,17 +40,12 @@ def _overhears(server: Server, hear: Any) -> None:
     transport._receive = overhearing
 
 
-def _rewrites(server: Server, rewrite: Any) -> None:
-    transport = server.node.transport
-    send = transport.send
-    transport.send = lambda peer, src, to, msg: send(peer, src, to, rewrite(msg))  # type: ignore[method-assign]
-
-
 def replays_requests(server: Server) -> None:
     """Send each request of a client to the other replicas again, a while later."""
     node = server.node
 
     def replay(request: Request) -> None:
+        forgery.note_lie()
         for peer in sorted(node.transport.peers):
             node.transport.send(peer, server.config.node, peer, request)
         node.transport.flush()
@@ -69,6 +66,7 @@ def steals_tickets(server: Server) -> None:
         commands: list[messages.Command] = [messages.OpenSession(), messages.Put(STOLEN, b"")]
         write = messages.Write(secrets.randbits(60) + 1, 1, 1, 0, commands)
         async with Probe(passport) as probe:
+            forgery.note_lie()
             await probe.ask([write], lambda answered: len(answered) > 1, 5.0)
 
     def hear(client: NodeId, _: Request) -> None:
@@ -98,22 +96,30 @@ def _shows(server: Server, announcement: bytes) -> None:
     keys = server.node.transport.cluster.keys
     assert keys is not None
     keys.announcement = announcement
-    keys.on_announcement = lambda _: None
+
+    def ignore(theirs: bytes) -> None:
+        instead(theirs, announcement)
+
+    keys.on_announcement = ignore
 
 
 def answers_wrongly(server: Server) -> None:
     """Give clients other results than it has computed."""
-    _rewrites(server, lambda it: replace(it, result=b"\x90") if type(it) is Reply else it)
+    rewrites(server, lambda _, it: replace(it, result=b"\x90") if type(it) is Reply else it)
 
 
 def announces_wrong_checkpoints(server: Server) -> None:
     """Tell the other replicas of checkpoints that it does not have."""
     wrong = bytes(KEY_BYTES)
-    _rewrites(server, lambda it: replace(it, digest=wrong) if type(it) is Checkpoint else it)
+    rewrites(server, lambda _, it: replace(it, digest=wrong) if type(it) is Checkpoint else it)
 
 
 def _reports(server: Server, forge: Any) -> None:
-    server.handler._report = lambda for_admin: forge(server.report(for_admin))
+    def forged(for_admin: bool) -> Any:
+        report = server.report(for_admin)
+        return instead(report, forge(report))
+
+    server.handler._report = forged
 
 
 def reports_nonsense(server: Server) -> None:

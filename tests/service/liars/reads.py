@@ -18,28 +18,15 @@ from quorate.protocols.pbft.messages import (
     Reply,
 )
 from quorate.service.api import messages
-from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.server.replica import Server
+from service.liars.forgery import backend_of, instead, rewrites
 
 FAR_AHEAD = 1_000_000
 
 
-def _forges(server: Server, forge: Callable[[NodeId, Message], Message | None]) -> None:
-    """Let `forge` decide what a peer gets in place of each message; None for nothing."""
-    transport = server.node.transport
-    send = transport.send
-
-    def send_forged(peer: NodeId, src: NodeId, to: NodeId, msg: Message) -> None:
-        if (forged := forge(peer, msg)) is not None:
-            send(peer, src, to, forged)
-
-    transport.send = send_forged  # type: ignore[method-assign]
-
-
 def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
     """Let `forge` replace the item of each key in the replies to reads that are not ordered."""
-    backend = server.backend
-    assert isinstance(backend, PbftBackend)
+    backend = backend_of(server)
     honest = backend.reads.reply
 
     def forged(query: messages.Query, answer: messages.Answer) -> messages.Answer:
@@ -47,7 +34,7 @@ def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
             forge(read.key, result) if type(read) is messages.Get else result
             for read, result in zip(query.reads, answer.results, strict=True)
         ]
-        return replace(answer, results=results)
+        return instead(answer, replace(answer, results=results))
 
     def reply(client: NodeId, read: Read) -> ReadReply:
         true = honest(client, read)
@@ -79,12 +66,12 @@ def reads_at_false_revisions(server: Server) -> None:
             return replace(message, version=message.version + FAR_AHEAD)
         return message
 
-    _forges(server, forge)
+    rewrites(server, forge)
 
 
 def ignores_reads(server: Server) -> None:
     """Answer no read that is not ordered."""
-    _forges(server, lambda peer, message: None if type(message) is ReadReply else message)
+    rewrites(server, lambda peer, message: None if type(message) is ReadReply else message)
 
 
 def isolates_a_replica(server: Server) -> None:
@@ -95,7 +82,7 @@ def isolates_a_replica(server: Server) -> None:
         is_for_victim = peer == victim and isinstance(message, PrePrepare | Commit | Decision)
         return None if is_for_victim or isinstance(message, Reply | ReadReply) else message
 
-    _forges(server, forge)
+    rewrites(server, forge)
 
 
 def forwards_false_decisions(server: Server) -> None:
@@ -107,7 +94,7 @@ def forwards_false_decisions(server: Server) -> None:
             return Decision(message.seq, ())
         return None if isinstance(message, Reply | ReadReply) else message
 
-    _forges(server, forge)
+    rewrites(server, forge)
 
 
 LIARS: dict[str, Callable[[Server], None]] = {

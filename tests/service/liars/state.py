@@ -13,21 +13,15 @@ from quorate.protocols.pbft.messages import Checkpoint, Fetch, Reply, State, Sta
 from quorate.service.api import messages
 from quorate.service.api.pbft.pieces import FetchPieces, Pieces
 from quorate.service.replication.pbft import fetcher, merkle, state_tree
-from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.replication.pbft.merkle import Branch, Record
 from quorate.service.replication.pbft.state_tree import Table
 from quorate.service.server.replica import Server
+from service.liars import forgery
+from service.liars.forgery import Send, backend_of, instead, pass_through
 
 FORGED = b"forged"
 GREED = 20
 """How many requests a greedy replica sends in place of one."""
-
-Send = Callable[[Any], None]
-
-
-def _backend(server: Server) -> PbftBackend:
-    assert isinstance(server.backend, PbftBackend)
-    return server.backend
 
 
 def _forges(server: Server, kinds: tuple[type, ...], forge: Callable[[Any, Send], None]) -> None:
@@ -37,7 +31,7 @@ def _forges(server: Server, kinds: tuple[type, ...], forge: Callable[[Any, Send]
 
     def send_forged(peer: NodeId, src: NodeId, to: NodeId, message: Any) -> None:
         if type(message) in kinds:
-            forge(message, lambda forged: send(peer, src, to, forged))
+            pass_through(forge, message, lambda forged: send(peer, src, to, forged))
         else:
             send(peer, src, to, message)
 
@@ -83,7 +77,7 @@ def sends_endless_pieces(server: Server) -> None:
 
 def sends_stale_pieces(server: Server) -> None:
     """Answers from the first checkpoint that it took."""
-    checkpoints = _backend(server).checkpoints
+    checkpoints = backend_of(server).checkpoints
     make_durable = checkpoints.make_durable
     read = checkpoints.server.read
     taken: list[Branch] = []
@@ -93,7 +87,7 @@ def sends_stale_pieces(server: Server) -> None:
         return await make_durable(tree)
 
     checkpoints.make_durable = remember  # type: ignore[method-assign]
-    checkpoints.server.read = lambda tree, paths: read((*taken, tree)[0], paths)  # type: ignore[method-assign]
+    checkpoints.server.read = lambda tree, paths: read(instead(tree, (*taken, tree)[0]), paths)  # type: ignore[method-assign]
 
 
 def withholds_pieces(server: Server) -> None:
@@ -118,7 +112,7 @@ def _forged_tree(tree: Branch) -> Branch:
 
 def claims_a_false_state(server: Server) -> None:
     """Announces checkpoints in which each value is forged, and serves them to those who ask."""
-    backend = _backend(server)
+    backend = backend_of(server)
     archive = backend.checkpoints._archive
     find = archive.find
     forged: dict[bytes, Branch] = {}
@@ -140,7 +134,7 @@ def claims_a_false_state(server: Server) -> None:
 
 def offers_a_false_backup(server: Server) -> None:
     """Names the digest of a store with forged values, at once, and serves that store."""
-    backend = _backend(server)
+    backend = backend_of(server)
     checkpoints = backend.checkpoints
 
     def offer(client: NodeId) -> messages.SnapshotPart:
@@ -160,7 +154,7 @@ def offers_a_false_backup(server: Server) -> None:
 
 def fetches_greedily(server: Server) -> None:
     """Asks for the items of its latest checkpoint again after each answer and each status."""
-    backend = _backend(server)
+    backend = backend_of(server)
     checkpoints = backend.checkpoints
     on_message = checkpoints.on_message
 
@@ -169,6 +163,7 @@ def fetches_greedily(server: Server) -> None:
         paths = [bytes([Table.ITEMS])]
         while (node := merkle.node_at(tree, paths[0])) is not None and node.children:
             paths = [paths[0] + bytes([index]) for index in range(len(node.children))]
+        forgery.note_lie()
         server.node.tell(peer, FetchPieces(0, tree.digest, tuple(paths)))
 
     def ask_again(peer: NodeId, message: FetchPieces | Pieces) -> None:

@@ -11,8 +11,8 @@ from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.replica import TimedReplica
 from quorate.protocols.pbft.state import Sealed, Stamp
 from quorate.service.api.pbft.credentials import agreed_clock
-from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.server.replica import Server
+from service.liars.forgery import backend_of, instead
 
 HOUR_MS = 3_600_000
 INSIDE_MS = 50
@@ -38,11 +38,11 @@ def _stamps(server: Server, time_ms: Callable[[int, bool], int], early_ms: int =
         def new_stamp(self, ctx: Context) -> Stamp:
             is_tick = all(sealed.content.op == TICK for sealed in self.pending.values())
             assert self.group.clock is not None
-            return self.group.clock.stamp(time_ms(self.now_ms(ctx), is_tick))
+            now_ms = self.now_ms(ctx)
+            return self.group.clock.stamp(instead(now_ms, time_ms(now_ms, is_tick)))
 
     _becomes(server, Bending)
-    assert isinstance(server.backend, PbftBackend)
-    ticker = server.backend.ticker
+    ticker = backend_of(server).ticker
     late_ms = ticker._late_ms
     ticker._late_ms = lambda: late_ms() + early_ms  # type: ignore[method-assign]
 
@@ -77,22 +77,24 @@ def no_ticks(server: Server) -> None:
     class Timeless(Clinging):
         def queue(self) -> list[Sealed]:
             queue = Clinging.queue(self)
-            return [it for it in queue if it.content.op != TICK] if self.leads else queue
+            if not self.leads:
+                return queue
+            return instead(queue, [it for it in queue if it.content.op != TICK])
 
     _becomes(server, Timeless)
 
 
 def starves(server: Server) -> None:
-    """Serves its first client once, and then only the others."""
+    """Serves the first client that writes once, and then only the others."""
     first: dict[str, str] = {}
 
     class Unfair(Clinging):
         def queue(self) -> list[Sealed]:
             queue = Clinging.queue(self)
-            if not (self.leads and self.state.latest):
+            if not (self.leads and server.backend.machine.revision):
                 return queue
-            starved = first.setdefault("client", self.state.latest[0].client)
-            return [sealed for sealed in queue if sealed.content.client != starved]
+            starved = first.setdefault("client", self.state.latest[-1].client)
+            return instead(queue, [it for it in queue if it.content.client != starved])
 
     _becomes(server, Unfair)
 

@@ -12,28 +12,24 @@ from quorate.kernel import NodeId
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
 from quorate.service.api.messages import Changes, Progress, Refused, RequestKind
-from quorate.service.replication.pbft.backend import PbftBackend
 from quorate.service.replication.pbft.feeds import Feed
 from quorate.service.server.replica import Server
+from service.liars.forgery import Send, backend_of, pass_through
 
 FAR_AHEAD = 1_000_000
 FLOOD_PAGES = 8
 DELAY_S = 20.0
 
-Send = Callable[[Any], None]
-
 
 def _forges(server: Server, forge: Callable[[Any, Send], None]) -> None:
     """Let `forge` decide what is sent in place of each frame of each feed."""
-    backend = server.backend
-    assert isinstance(backend, PbftBackend)
-    feeds = backend.feeds
+    feeds = backend_of(server).feeds
     open_feed = feeds._open
 
     def open_forged(client: NodeId, id: int) -> None:
         open_feed(client, id)
         feed = feeds._feeds[client]
-        feed.send = lambda frame: forge(frame, lambda it: Feed.send(feed, it))  # type: ignore[method-assign, assignment]
+        feed.send = lambda frame: pass_through(forge, frame, lambda it: Feed.send(feed, it))  # type: ignore[method-assign, assignment]
 
     feeds._open = open_forged  # type: ignore[method-assign]
 

@@ -3,22 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient
 from quorate.kernel import Receive, Send
-from quorate.protocols.pbft.forwarding import Decisions
 from quorate.protocols.pbft.messages import Read, ReadReply
-from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.replica import Replica
-from quorate.service.api.errors import OutcomeUnknown, Unavailable
-from quorate.service.replication.pbft.reads import FastReads
+from quorate.service.api.errors import Unavailable
 from quorate.testing import World
 from quorate.workbench.mutants.pbft_read_worlds import GROUP
 from service.liars.reads import LIARS
+from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
 
 
@@ -87,38 +84,19 @@ async def read_while_n4_is_stale(
     assert await value_of(client, "k") == b"new"
 
 
-def always(*_: object) -> bool:
-    return True
+@pytest.mark.parametrize("liar", [liar for liar in LIARS if liar != "reads_stale"])
+def test_a_client_reads_its_own_writes_under_a_lying_primary(liar: str) -> None:
+    beside_cluster(read_own_writes, liars={"n1": LIARS[liar]})
 
 
-def weak_quorum(self: Reading, group: Any, agreeing: frozenset[str]) -> bool:
-    return bool(group.weak.won(agreeing))
+def test_a_liar_and_a_stale_replica_are_too_few_for_a_read() -> None:
+    liars = {"n1": LIARS["reads_stale"]}
+    beside_cluster(read_while_n4_is_stale, liars=liars)
+    with without("a read needs 2f + 1 equal replies"), pytest.raises(AssertionError):
+        beside_cluster(read_while_n4_is_stale, liars=liars)
 
 
-GUARDS: dict[str, tuple[type, str, Any]] = {
-    "reads_stale": (Reading, "is_quorum", weak_quorum),
-    "reads_falsely": (Reading, "is_quorum", always),
-    "reads_at_false_revisions": (Reading, "is_true", always),
-    "isolates_a_replica": (Replica, "ask_if_stalled", always),
-    "forwards_false_decisions": (Decisions, "is_convincing", always),
-}
-
-
-@pytest.mark.parametrize("liar", LIARS)
-def test_a_lying_primary_succeeds_only_without_its_guard(
-    liar: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    work = read_while_n4_is_stale if liar == "reads_stale" else read_own_writes
-    beside_cluster(work, liars={"n1": LIARS[liar]})
-    if liar in GUARDS:
-        monkeypatch.setattr(*GUARDS[liar])
-        with pytest.raises((AssertionError, OutcomeUnknown, Unavailable)):
-            beside_cluster(work, liars={"n1": LIARS[liar]})
-
-
-def test_an_expired_key_is_not_read_while_nothing_can_be_ordered(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_an_expired_key_is_not_read_while_nothing_can_be_ordered() -> None:
     async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
         await client.put("k", "v", ttl=1)
         await asyncio.sleep(0.1)
@@ -129,8 +107,10 @@ def test_an_expired_key_is_not_read_while_nothing_can_be_ordered(
             await client.get("k", timeout=0.5)
 
     beside_cluster(work)
-    monkeypatch.setattr(FastReads, "is_current", always)
-    with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):
+    with (
+        without("a read is ordered while a lease is due"),
+        pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"),
+    ):
         beside_cluster(work)
 
 

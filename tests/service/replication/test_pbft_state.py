@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -18,12 +19,10 @@ from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
 from quorate.service.replication.pbft import pieces, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
-from quorate.service.replication.pbft.checkpoints import Checkpoints
-from quorate.service.replication.pbft.fetcher import Fetcher
-from quorate.service.replication.pbft.pieces import PieceServer
 from quorate.testing import World, run_seed
 from service.cluster import free_port
 from service.liars.state import FORGED, LIARS
+from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster
 from service.store.machines import store_of
 
@@ -194,11 +193,8 @@ def test_acknowledged_writes_survive_when_all_replicas_lose_power(seed: int) -> 
 
 @pytest.mark.nightly
 def test_they_do_not_unless_checkpoints_are_written() -> None:
-    async def skip(self: Checkpoints, tree: object) -> tuple[int, int]:
-        return 0, 0
-
     with (
-        mock.patch.object(Checkpoints, "make_durable", skip),
+        without("checkpoints are written"),
         pytest.raises(Unavailable),
     ):
         play(outages)
@@ -267,30 +263,6 @@ async def emptied(scene: Scene) -> None:
     await scene.caught_up("n4")
 
 
-def _believes_any_claim(self: Replica, claim: tuple[int, bytes]) -> bool:
-    return self.state.seq < claim[0] and self.claimants(claim) == {"n1"}
-
-
-@pytest.mark.parametrize(
-    ("liar", "guard", "failure"),
-    [
-        ("corrupts pieces", (Fetcher, "are_true", lambda *_: True), Diverged),
-        ("trickles pieces", (Fetcher, "choose_source", lambda _: "n1"), TimeoutError),
-        ("claims a false state", (Replica, "lacks", _believes_any_claim), Diverged),
-    ],
-    ids=["pieces are checked", "sources change", "f + 1 vouch for the digest"],
-)
-def test_without_its_guard_a_liar_succeeds(liar: str, guard: Any, failure: type[Exception]) -> None:
-    async def script(scene: Scene) -> None:
-        await scene.fill()
-        await scene.pass_checkpoints()
-        with mock.patch.object(*guard):
-            await emptied(scene)
-
-    with pytest.raises(failure):
-        play(script, n1=liar)
-
-
 @pytest.mark.parametrize("guarded", [True, False])
 def test_a_greedy_replica_gets_the_store_only_a_few_times(guarded: bool) -> None:
     async def script(scene: Scene) -> float:
@@ -299,10 +271,9 @@ def test_a_greedy_replica_gets_the_store_only_a_few_times(guarded: bool) -> None
         await asyncio.sleep(1)
         return scene.cluster.backend("n1").checkpoints.server.sent_bytes / 200_000
 
-    may_send = PieceServer.may_send if guarded else lambda *_: True
     with (
         mock.patch.object(pieces, "BUDGET_BYTES_MIN", 0),
-        mock.patch.object(PieceServer, "may_send", may_send),
+        nullcontext() if guarded else without("a replica gets the store only a few times"),
     ):
         copies = play(script, n4="fetches greedily")
     assert 1 < copies < 5 if guarded else copies > 20
@@ -318,7 +289,7 @@ def test_a_greedy_replica_gets_only_its_allowance_of_the_log(guarded: bool) -> N
         await asyncio.sleep(1)
         return sent["PrePrepare"] - before
 
-    with mock.patch.object(Replica, "may_send", Replica.may_send if guarded else lambda *_: True):
+    with nullcontext() if guarded else without("a replica gets only its allowance of the log"):
         resent = play(script, n4="asks for the log greedily")
     assert 0 < resent < 50 if guarded else resent > 100
 

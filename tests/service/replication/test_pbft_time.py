@@ -11,23 +11,21 @@ from unittest import mock
 
 import pytest
 
-from quorate import AsyncClient
-from quorate.protocols.pbft.clock import Clock
-from quorate.protocols.pbft.messages import Ordered
-from quorate.protocols.pbft.replica import Replica
-from quorate.protocols.pbft.state import Operation, Stamp
+from quorate import AsyncClient, ServiceError
+from quorate.kernel import Context
+from quorate.protocols.pbft.messages import Group, Ordered
+from quorate.protocols.pbft.state import Operation, Sealed, Stamp
 from quorate.runtime import run
 from quorate.service.api.messages import Command, OpenSession, Put, Write, encode_body
 from quorate.service.api.pbft.credentials import TIMEOUT_DELAYS
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.config import Clocks
-from quorate.service.replication.pbft.execution import Executor
-from quorate.service.replication.pbft.ticker import Ticker
 from quorate.service.store import sessions
 from quorate.testing import World, run_seed
 from service.cluster import replicas
 from service.liars.time import LIARS
+from service.pbft_guards import without
 from service.replication.test_pbft import backend_in
 from service.simulated_pbft import NAMES, SimulatedCluster
 
@@ -78,28 +76,16 @@ async def lifetime_s(world: World, cluster: SimulatedCluster, client: AsyncClien
 # Liars.
 
 
-def always(answer: object) -> Callable[..., object]:
-    return lambda *_: answer
+ABOUT_LEASES = [liar for liar in LIARS if liar != "starves a client"]
 
 
-GUARDS = {
-    "time ahead": (Clock, "is_ahead", always(False)),
-    "time behind": (Clock, "is_behind", always(False)),
-    "time frozen": (Clock, "is_behind", always(False)),
-    "time at the edges": (Clock, "margin_ms", 0),
-    "no ticks": (Ticker, "grace_ms", always(10**9)),
-}
-
-
-@pytest.mark.parametrize("liar", GUARDS)
-def test_a_lease_ends_in_time_under_a_liar_but_not_without_the_guard(liar: str) -> None:
+@pytest.mark.parametrize("liar", ABOUT_LEASES)
+def test_a_lease_ends_in_time_under_a_liar(liar: str) -> None:
     assert TTL_S <= simulated(lifetime_s, liar) <= LATEST_S
-    with mock.patch.object(*GUARDS[liar]):
-        assert not TTL_S <= simulated(lifetime_s, liar) <= LATEST_S
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("liar", GUARDS)
+@pytest.mark.parametrize("liar", ABOUT_LEASES)
 def test_a_lease_ends_in_time_in_many_seeds(liar: str) -> None:
     for seed in range(1, 30):
         assert TTL_S <= simulated(lifetime_s, liar, seed) <= LATEST_S
@@ -122,8 +108,23 @@ def test_a_primary_that_starves_one_client_is_replaced() -> None:
     retry_s = 0.4
     bound_s = retry_s + 4 * DELAY_S + TIMEOUT_DELAYS * DELAY_S + SLACK_S
     assert 4 * DELAY_S < simulated(wait_s, "starves a client") < bound_s
-    with mock.patch.object(Replica, "is_starving", always(False)):
+    with without("a primary that starves one client is replaced"):
         assert simulated(wait_s, "starves a client") >= 4
+
+
+def test_a_client_cannot_make_one_backup_suspect_the_primary() -> None:
+    def for_n2_only(self: Group, ctx: Context, operation: Operation) -> Sealed:
+        return ctx.authenticate(operation, ("n2",))
+
+    async def work(world: World, cluster: SimulatedCluster, client: AsyncClient) -> list[int]:
+        world.link("scenario", "n1").delay(10, 10)  # its first attempt has the right MACs
+        with mock.patch.object(Group, "seal_appeal", for_n2_only), pytest.raises(ServiceError):
+            await client.put("key", "value", timeout=1.5)
+        return views(cluster)
+
+    assert simulated(work) == [0] * 4
+    with without("a backup times only signed requests"):
+        assert simulated(work) == [0, 1, 0, 0]
 
 
 @pytest.mark.parametrize("liar", ["", "time behind"])
@@ -151,7 +152,7 @@ def test_an_old_request_is_not_executed_again_after_its_session_was_dropped(tmp_
 
     with mock.patch.object(sessions, "SESSIONS_MAX", 1):
         assert revision() == 2
-        with mock.patch.object(Executor, "may_be_replayed", always(False)):
+        with without("a write is refused once its session may be forgotten"):
             assert revision() == 3
 
 

@@ -20,7 +20,7 @@ replicas      in the end, all members are up and in the same state
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Coroutine
+from collections.abc import Awaitable, Callable, Collection, Coroutine, Mapping
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -57,6 +57,8 @@ class Workload:
         has_folders: Whether it can restore a backup as a folder. Simulated hosts cannot.
         parts: Which of PARTS to use. Two clients watch in any case. Clients of etcd's API, if the
             setting has them, use the registers and watch.
+        others: Further clients, by name.
+        without: The names of clients that are left out.
     """
 
     def __init__(
@@ -66,12 +68,14 @@ class Workload:
         *,
         has_folders: bool = False,
         parts: Collection[str] = PARTS,
+        others: Mapping[str, Client] | None = None,
+        without: Collection[str] = (),
     ) -> None:
         self._setting = setting
         self._journal = Journal(setting.counts)
         self._registers = Registers(setting, self._journal)
         watchers = Watchers(setting, self._journal)
-        self._workers: dict[str, Client] = {}
+        self._workers = dict(others or {})
         self._followers: dict[str, Client] = {
             "watcher1": watchers.watch_all,
             "watcher2": watchers.watch_bank,
@@ -95,9 +99,17 @@ class Workload:
         if "backups" in parts:
             backups = Backups(setting, self._journal, backup_file, has_folders)
             self._workers["archivist"] = backups.work
+        for name in without:
+            self._workers.pop(name, None)
+            self._followers.pop(name, None)
 
     async def run(self, spawn: Spawn, faults: Awaitable[object]) -> list[Report]:
         """Run the clients until the faults are over. Returns the final status of the members."""
+        await self.run_clients(spawn, faults)
+        return await spawn("last", partial(replicas.converged, self._setting))
+
+    async def run_clients(self, spawn: Spawn, faults: Awaitable[object]) -> None:
+        """Run the clients until the faults are over, and check what they have seen."""
         following = asyncio.gather(
             *(spawn(name, partial(follow, name)) for name, follow in self._followers.items())
         )
@@ -113,15 +125,19 @@ class Workload:
         except TimeoutError:
             raise Violated("watch", "a watch has not got the last write") from None
         self._journal.check()
-        return await spawn("last", partial(replicas.converged, self._setting))
 
     async def _finish(self) -> None:
         """Write the last key, and read everything. This must succeed: all faults are over."""
         setting = self._setting
+        latest_read = self._journal.latest_read
         async with AsyncClient(setting.user, timeout=2 * setting.wait_max_s) as client:
             try:
                 revision = await client.put(LAST_KEY, "")
                 items = await client.range(revision=revision)
             except ServiceError as error:
                 raise Violated("progress", f"a new client fails: {error}") from error
+        if revision <= latest_read:
+            raise Violated(
+                "snapshot", f"revision {latest_read} was read before {revision} was made"
+            )
         self._journal.read("durability", revision, b"", items)

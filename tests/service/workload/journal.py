@@ -56,6 +56,11 @@ class Journal:
         state = {item.key: _short_item(item) for item in items}
         self._reads[revision].append(_Read(promise, prefix, state))
 
+    @property
+    def latest_read(self) -> int:
+        """The latest revision that a read has named so far."""
+        return max(self._reads, default=0)
+
     def check(self) -> None:
         """Raise Violated unless all observations fit one history."""
         self._check_writes()

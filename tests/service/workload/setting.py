@@ -11,7 +11,9 @@ from dataclasses import dataclass, field
 
 from quorate import AsyncClient, ServiceError
 from quorate.errors import UsageError
+from quorate.service.config import Members
 from quorate.service.etcd_url import EtcdUrl
+from quorate.service.location import Where
 
 
 class Violated(AssertionError):
@@ -44,8 +46,8 @@ class Setting:
         successes: When each client has completed a step.
     """
 
-    user: str
-    admin: str
+    user: Where | Members
+    admin: Where
     now: Callable[[], float]
     counts: Counter[str]
     timeout_s: float

@@ -7,7 +7,7 @@ import contextlib
 import random
 from collections.abc import AsyncIterator
 
-from quorate import AsyncClient, Change, Compacted, Item, Unavailable
+from quorate import AsyncClient, Change, Compacted, Item, PermissionDenied, Unavailable
 from service.workload import bank, leases
 from service.workload.etcd_client import EtcdClient
 from service.workload.journal import Journal, State
@@ -106,6 +106,8 @@ class Watchers:
                     copy.since = None
                 except Unavailable:
                     pass  # no replica is reachable: another client tries
+                except PermissionDenied as error:
+                    raise Violated("watch", f"{copy.name} was refused: {error}") from error
                 finally:
                     reading.cancel()
                     await changes.aclose()

@@ -254,7 +254,8 @@ class Replica(Actor):
 
     def may_time(self, sealed: Sealed) -> bool:
         """Return whether a backup may blame the primary for not ordering a request."""
-        return isinstance(sealed, Signed) or not self.group.signs_appeals
+        is_own_tick = sealed.author == self.me
+        return isinstance(sealed, Signed) or is_own_tick or not self.group.signs_appeals
 
     def add_pending(self, ctx: Context, sealed: Sealed) -> bool:
         """Keep a request pending until it is executed; return False if it is not new."""
@@ -427,7 +428,7 @@ class Replica(Actor):
         if src != self.me or self.me in self.pending:
             return ctx.ignore("not a new tick of its host")
         timestamp = self.state.answer(self.me).timestamp + 1
-        request = Request(self.group.seal_appeal(ctx, Operation(self.me, timestamp, TICK)))
+        request = Request(self.group.seal(ctx, Operation(self.me, timestamp, TICK)))
         self.on_request(ctx, self.me, request)
 
     # Prepares and commits.

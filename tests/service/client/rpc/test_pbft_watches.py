@@ -9,15 +9,13 @@ import pytest
 
 from quorate import AsyncClient, Compacted
 from quorate.service.api import messages
-from quorate.service.api.errors import PermissionDenied
 from quorate.service.api.items import Change
 from quorate.service.client.async_client import channel_of
 from quorate.service.client.rpc.pbft import link, watches
-from quorate.service.client.rpc.pbft.tally import Tally
-from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.testing import World
 from service.liars.watches import LIARS
+from service.pbft_guards import without
 from service.simulated_pbft import NAMES, WAIT_S, SimulatedCluster, Work, beside_cluster
 
 UNCONFIRMED_BYTES = 100_000
@@ -64,24 +62,9 @@ def test_a_watch_sees_the_truth_beside_a_liar(seed: int, liar: str) -> None:
     on_cluster(follow, seed, liar)
 
 
-def believes_refusal(self: QuorumWatches, replica: str, refusal: messages.Refused) -> None:
-    self.on_answer(refusal)
-
-
-GUARDS: dict[str, tuple[type, str, Any]] = {
-    "invents_events": (Tally, "is_agreed", lambda self, replicas: replicas > 0),
-    "claims_false_progress": (Tally, "agreed_revision", lambda self, claims: max(claims)),
-    "delays_events": (Tally, "agreed_revision", lambda self, claims: min(claims)),
-    "floods_with_events": (QuorumWatches, "is_flooding", lambda self, feed: False),
-    "refuses_falsely": (QuorumWatches, "on_refusal_by", believes_refusal),
-}
-
-
-@pytest.mark.parametrize("liar", GUARDS)
-def test_without_its_guard_the_liar_succeeds(liar: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(*GUARDS[liar])
-    with pytest.raises((AssertionError, TimeoutError, PermissionDenied)):
-        on_cluster(follow, list(LIARS).index(liar), liar)
+def test_without_its_guard_a_flood_takes_the_memory_of_the_client() -> None:
+    with without("events that nobody confirms are dropped"), pytest.raises(AssertionError):
+        on_cluster(follow, list(LIARS).index("floods_with_events"), "floods_with_events")
 
 
 async def read_after_changes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
@@ -98,12 +81,9 @@ async def read_after_changes(world: World, cluster: SimulatedCluster, client: As
     assert [change.revision for change in watch.changes] == [revision]
 
 
-def test_a_read_returns_after_watches_have_all_earlier_changes(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_a_read_returns_after_watches_have_all_earlier_changes() -> None:
     on_cluster(read_after_changes, liar="hides_events")
-    monkeypatch.setattr(QuorumWatches, "must_wait", lambda self, answer: False)
-    with pytest.raises(AssertionError):
+    with without("a read waits for the watches"), pytest.raises(AssertionError):
         on_cluster(read_after_changes, liar="hides_events")
 
 
