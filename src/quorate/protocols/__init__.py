@@ -91,11 +91,13 @@ class Protocol(msgspec.Struct, frozen=True):
 
     @property
     def stable(self) -> tuple[str, ...]:
-        """The fields on stable storage, such as "Acceptor.vote"."""
+        """The fields on stable storage, such as "Acceptor.vote". A role that extends another does
+        not repeat its fields."""
         return tuple(
             f"{role.__name__}.{field}"
             for role in self.roles
             for field in (*plan_of(role).stable, *plan_of(role).lazy)
+            if not any(hasattr(base, field) for base in role.__bases__ if base in self.roles)
         )
 
 
