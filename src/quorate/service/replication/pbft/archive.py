@@ -211,7 +211,7 @@ class Archive:
             return later > self._usual_bytes() // 2
 
         began = time.monotonic()
-        header = state_tree.header_of(kept.tree)
+        header = await asyncio.to_thread(state_tree.header_of, kept.tree)  # it has all sessions
         try:
             await self._snapshots.write(header, state_tree.chunks_of(kept.tree), is_urgent)
             replaced = [number for number in self._file_bytes if number <= kept.number]
