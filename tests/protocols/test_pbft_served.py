@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import hashlib
 import random
 from typing import Any
+from unittest import mock
 
 import msgspec
 import pytest
@@ -133,6 +135,18 @@ def test_hosts_execute_in_order_and_clients_get_their_results() -> None:
     again = table.say("c9", "r2", request("c", 3))
     assert replies(again) == [Reply(0, 3, b"3 c")]
     assert table.logs["r2"] == ["a", "b", "c"]
+
+
+def test_a_replica_cannot_have_a_result_sent_to_a_client_again() -> None:
+    assert replies(after("a").say("r4", "r2", request("a", 1))) == []
+
+
+def test_claims_do_not_make_a_replica_hash_its_checkpoints_again() -> None:
+    table = after("a", "b", "c")
+    table.say("r4", "r2", Checkpoint(100, b"false"))
+    with mock.patch.object(hashlib, "blake2b", wraps=hashlib.blake2b) as hashed:
+        table.say("r4", "r2", Checkpoint(200, b"false"))
+    assert hashed.call_count == 0
 
 
 def test_a_request_waits_until_the_host_has_executed_the_previous_one() -> None:

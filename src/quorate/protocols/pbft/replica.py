@@ -69,6 +69,7 @@ from quorate.protocols.pbft.state import (
     batch_digest,
     batch_of,
     digest,
+    own_digest,
 )
 
 STATUS_MS = (150, 250)
@@ -244,6 +245,8 @@ class Replica(Actor):
         if operation.timestamp <= answer.timestamp:
             if operation.timestamp < answer.timestamp:
                 return ctx.ignore("the client has moved on")
+            if self.group.served and src != operation.client:  # a result may be large
+                return ctx.ignore("only the client can have its result sent again")
             return self.reply(ctx, answer)
         if (self.leads or self.may_time(m.sealed)) and not self.add_pending(ctx, m.sealed):
             return ctx.ignore("already pending")
@@ -575,7 +578,7 @@ class Replica(Actor):
         if self.state.seq % self.group.interval:
             return
         self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        ctx.broadcast(self.others, Checkpoint(self.state.seq, digest(self.state)))
+        ctx.broadcast(self.others, Checkpoint(self.state.seq, own_digest(self.state)))
         self.stabilize(ctx)
 
     def on_checkpoint(self, ctx: Context, src: NodeId, m: Checkpoint) -> None:
@@ -596,14 +599,14 @@ class Replica(Actor):
         """The replicas that have this checkpoint."""
         others = frozenset(node for node, claims in self.claims.items() if claim in claims)
         mine = self.checkpoints.get(claim[0])
-        return others | {self.me} if mine is not None and digest(mine) == claim[1] else others
+        return others | {self.me} if mine is not None and own_digest(mine) == claim[1] else others
 
     def stabilize(self, ctx: Context) -> None:
         """Truncate the log at the highest checkpoint that a quorum shares with this replica."""
-        if self.restoring and self.is_stable_without_me((self.state.seq, digest(self.state))):
+        if self.restoring and self.is_stable_without_me((self.state.seq, own_digest(self.state))):
             # Its window moves at once, so that it has the later batches when its host is done.
             self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        own = [(seq, digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()]
+        own = [(seq, own_digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()]
         shared = [claim[0] for claim in own[1:] if self.group.strong.won(self.claimants(claim))]
         seq = max(shared, default=0)
         if seq > self.stable_seq:
@@ -633,7 +636,7 @@ class Replica(Actor):
         """Return whether this replica lacks a checkpoint that f + 1 replicas, or the new view,
         vouch for."""
         mine = self.checkpoints.get(claim[0])
-        is_new = self.state.seq < claim[0] if mine is None else digest(mine) != claim[1]
+        is_new = self.state.seq < claim[0] if mine is None else own_digest(mine) != claim[1]
         starts_view = claim == (self.view_start.seq, self.view_start.checkpoint)
         return is_new and (starts_view or self.group.weak.won(self.claimants(claim)))
 
@@ -647,7 +650,7 @@ class Replica(Actor):
         is_far = claim[0] > max(self.stable_seq, self.state.seq) + self.group.window
         if not self.restoring:
             return is_far or self.lagged >= LAG_PERIODS
-        is_other = claim[0] >= self.state.seq and claim[1] != digest(self.state)
+        is_other = claim[0] >= self.state.seq and claim[1] != own_digest(self.state)
         return is_other and (is_far or self.lagged >= RESTORING_PERIODS)
 
     def fetch(self, ctx: Context) -> None:
@@ -748,7 +751,7 @@ class Replica(Actor):
         return ViewChangeBody(
             self.view,
             self.stable_seq,
-            tuple((seq, digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()),
+            tuple((seq, own_digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()),
             tuple(self.prepared.sorted()),
             tuple((seq, vote) for seq, votes in self.pre_prepared.sorted() for vote in votes),
         )
@@ -983,7 +986,7 @@ class Replica(Actor):
             return ctx.ignore("not a replica")
         for seq, snapshot in self.checkpoints.sorted():
             if seq > m.stable:
-                ctx.send(src, Checkpoint(seq, digest(snapshot)))
+                ctx.send(src, Checkpoint(seq, own_digest(snapshot)))
         for each in m.missing:
             if each in self.batches and self.may_send(src, self.resent_bytes(each)):
                 ctx.send(src, MissingBatch(self.batches[each], self.stamps.get(each)))

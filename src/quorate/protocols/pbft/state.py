@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import hashlib
 
 import msgspec
@@ -139,6 +140,13 @@ class Snapshot(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
             latest[operation.client] = done
             new.append(done)
         return Snapshot(self.seq + 1, count, history, _recent(latest), service), tuple(new)
+
+
+@functools.lru_cache(maxsize=16)
+def own_digest(snapshot: Snapshot) -> bytes:
+    """The digest of one of a replica's own checkpoints. It is cached: a checkpoint may have
+    megabytes of results, and is compared with each claim that a liar cares to send."""
+    return digest(snapshot)
 
 
 def _recent(latest: dict[NodeId, Performed]) -> tuple[Performed, ...]:
