@@ -25,7 +25,7 @@ def test_an_entry_describes_its_protocol() -> None:
     assert paxos.summary.startswith("consensus on a single value")
     names = [message.__name__ for message in paxos.messages]
     assert names == ["Prepare", "Promise", "Accept", "Accepted", "Nack", "Success"]
-    stable = {"Acceptor.promised", "Acceptor.vote", "Proposer.round", "Latecomer.round"}
+    stable = {"Acceptor.promised", "Acceptor.vote", "Proposer.round"}
     assert set(paxos.stable) == stable
 
 

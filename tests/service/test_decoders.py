@@ -218,7 +218,7 @@ def pbft_operation(data: bytes, _: Path) -> None:
 def pbft_read(data: bytes, _: Path) -> None:
     store = StateMachine()
     store.store_id = 1
-    executor = Executor(store, AccessControl(config_of(), store), mock.Mock(), Statistics())
+    executor = Executor(store, AccessControl("cluster", "", store), mock.Mock(), Statistics())
     FastReads(executor, bool).reply("client", Read(1, data))
 
 
