@@ -33,12 +33,15 @@ from quorate.protocols.pbft.messages import (
     Invoke,
     Ordered,
     PrePrepare,
+    Rekeyed,
     Reply,
     Request,
     Restored,
     State,
     StateNeeded,
     Status,
+    ViewStart,
+    ViewStarted,
 )
 from quorate.protocols.pbft.replica import LAG_PERIODS, Replica
 from quorate.protocols.pbft.state import (
@@ -391,3 +394,27 @@ def test_a_request_with_a_long_result_is_executed_once_too() -> None:
 def test_the_rules_for_the_state_of_a_host_hold_in_all_states(world: World) -> None:
     result = check(world)
     assert (result.exit_code, result.stop_reason) == (0, None)
+
+
+def test_a_replica_enters_a_view_on_the_word_of_f_plus_one_others() -> None:
+    table = Hosts()
+    started = ViewStarted(1, ViewStart())
+    assert table.say("c1", "r3", started) == (Ignore("not a replica"),)
+    table.say("r4", "r3", ViewStarted(1, ViewStart(digests=(b"false",))))
+    table.say("r1", "r3", started)
+    assert table.actors["r3"].view == 0
+    table.say("r2", "r3", started)
+    assert (table.actors["r3"].view, table.actors["r3"].view_start) == (1, ViewStart())
+    for backup_or_primary in ("r3", "r2"):
+        assert table.say("r1", backup_or_primary, started) == (
+            Ignore("not a later view, or one in which it has forgotten its proposals"),
+        )
+
+
+def test_only_its_host_makes_a_replica_forget_what_another_has_said() -> None:
+    table = Hosts()
+    table.say("r4", "r1", Checkpoint(1 << 40, b"false"))
+    assert table.say("r2", "r1", Rekeyed("r4")) == (Ignore("not from its host"),)
+    assert "r4" in table.actors["r1"].claims
+    table.say("r1", "r1", Rekeyed("r4"))
+    assert "r4" not in table.actors["r1"].claims
