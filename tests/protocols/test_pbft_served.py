@@ -141,7 +141,8 @@ def test_hosts_execute_in_order_and_clients_get_their_results() -> None:
 
 
 def test_a_replica_cannot_have_a_result_sent_to_a_client_again() -> None:
-    assert replies(after("a").say("r4", "r2", request("a", 1))) == []
+    effects = after("a").say("r4", "r2", request("a", 1))
+    assert effects == (Ignore("only the client can have its result sent again"),)
 
 
 def test_claims_do_not_make_a_replica_hash_its_checkpoints_again() -> None:
