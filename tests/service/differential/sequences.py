@@ -76,8 +76,7 @@ class _Generator:
         self._is_old = is_old
         self._keys = self._random.sample(KEYS, self._random.randint(2, len(KEYS)))
         self._leases: list[int | Granted] = []
-        # etcd crashes if a transaction deletes a range without an end, and then puts one of those
-        # keys with `ignore_value` or `ignore_lease`. So a transaction has one or the other.
+        # A transaction uses only one of these: etcd 3.7.5 does not answer some that use both.
         self._may_ignore = True
         self._may_delete_all = True
 

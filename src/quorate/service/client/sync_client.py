@@ -54,7 +54,7 @@ class Client:
 
             - the connection string from `quorate init`, or the path of a file that has it;
             - addresses on loopback, as a list or separated by commas: `"host1,host2:7001"`;
-            - the path of a `cluster.toml`, which a PBFT cluster requires;
+            - the path of a cluster's `cluster.toml`;
             - the path of a folder, such as `"./state"`. This needs no cluster: a process on this
               machine is started on demand, and serves all clients that use the folder;
             - an etcd cluster, such as `"etcd://host1,host2,host3"`, with the extra `quorate[etcd]`;
@@ -564,7 +564,7 @@ class Client:
             Unavailable: If no leader was reached in time. Nothing was written.
             OutcomeUnknown: If the write was sent, but its result did not come in time.
             InvalidArgument: If a limit is negative or too high.
-            Unsupported: On a PBFT cluster, whose limits are fixed.
+            Unsupported: On etcd, which has limits of its own.
 
         Example:
             >>> client.set_limits(quota_bytes=2**30)
@@ -730,7 +730,6 @@ class Client:
                 the store's history, or the store was replaced.
             Unavailable: From the iterator, if no leader answers at first within the client's
                 timeout. Later it waits for as long as an outage lasts.
-            Unsupported: From the iterator, on a PBFT cluster.
             ValueError: If `since` is negative.
 
         Example:
@@ -764,7 +763,6 @@ class Client:
 
         Raises:
             Unavailable: If no leader answered in time.
-            Unsupported: On a PBFT cluster.
             TypeError: If `kind` has no fields, or a required field has no key.
             msgspec.ValidationError: If a value does not fit its field.
 

@@ -1,4 +1,4 @@
-"""The way to a Byzantine cluster: the client believes an answer that f + 1 replicas give.
+"""The way to a Byzantine cluster: the client believes only what enough replicas answer alike.
 
 It runs the client role of PBFT on links to all replicas. Its name is the public key of a key pair
 that it generates. It trusts only the public keys in the cluster's roster; see `Passport`.
