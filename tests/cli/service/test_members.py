@@ -54,7 +54,7 @@ def test_data_are_set_aside_only_if_the_other_members_do_not_need_them(
     log.parent.mkdir()
     log.touch()
 
-    async def status(endpoint: str, **_options: object) -> Report:
+    async def status(endpoint: str, *_: object, **_options: object) -> Report:
         node = endpoint.partition(":")[0]
         if node not in roles:
             raise Unavailable("it is down")
@@ -189,7 +189,7 @@ def test_the_status_of_a_cluster_does_not_depend_on_the_replica_that_is_asked(
     endpoints = {"n1": "host1:7001", "n2": "host2:7001", "n3": "host3:7001"}
     asked = []
 
-    async def status(endpoint: str, **_options: object) -> Report:
+    async def status(endpoint: str, *_: object, **_options: object) -> Report:
         asked.append(endpoint)
         node = f"n{endpoint[4]}"
         if node == "n3":
