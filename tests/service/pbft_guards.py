@@ -45,7 +45,7 @@ def by_test(patch: Patch) -> Guard:
     return Guard(patch, {})
 
 
-def instead(replacement: Any) -> Any:
+def replaced_by(replacement: Any) -> Any:
     return lambda _: replacement
 
 
@@ -84,7 +84,7 @@ GUARDS = {
         (Clock, "is_behind", returns(False)), "time behind", **LEASES
     ),
     "leases end a margin late": by_seed(
-        (Clock, "margin_ms", instead(0)), "time at the edges", **LEASES
+        (Clock, "margin_ms", replaced_by(0)), "time at the edges", **LEASES
     ),
     "backups ask for a tick that is overdue": by_seed(
         (Ticker, "grace_ms", returns(10**9)), "no ticks", seed=1, **LEASES
@@ -100,7 +100,7 @@ GUARDS = {
     "a read needs more than one reply": by_seed(
         (Reading, "is_quorum", returns(True)), "reads_falsely", **READS
     ),
-    "a read needs 2f + 1 equal replies": by_test((Reading, "is_quorum", instead(weak_quorum))),
+    "a read needs 2f + 1 equal replies": by_test((Reading, "is_quorum", replaced_by(weak_quorum))),
     "the revision of a read is one that a correct replica has": by_seed(
         (Reading, "is_true", returns(True)), "reads_at_false_revisions",
         **CALM, parts=("bank",)
@@ -114,18 +114,19 @@ GUARDS = {
     ),
     # Watches.
     "a change needs f + 1 reports": by_seed(
-        (Tally, "is_agreed", instead(lambda _, count: count > 0)), "invents_events", **REGISTERS
+        (Tally, "is_agreed", replaced_by(lambda _, count: count > 0)), "invents_events", **REGISTERS
     ),
     "one replica cannot move a watch ahead": by_seed(
-        (Tally, "agreed_revision", instead(lambda _, claims: max(claims))),
+        (Tally, "agreed_revision", replaced_by(lambda _, claims: max(claims))),
         "claims_false_progress", seed=2, **REGISTERS
     ),
     "one replica cannot hold a watch back": by_seed(
-        (Tally, "agreed_revision", instead(lambda _, claims: min(claims))),
+        (Tally, "agreed_revision", replaced_by(lambda _, claims: min(claims))),
         "delays_events", **REGISTERS
     ),
     "only an ordered answer ends a watch": by_seed(
-        (QuorumWatches, "on_refusal_by", instead(believes_refusal)), "refuses_falsely", **REGISTERS
+        (QuorumWatches, "on_refusal_by", replaced_by(believes_refusal)),
+        "refuses_falsely", **REGISTERS
     ),
     "events that nobody confirms are dropped": by_test(
         (QuorumWatches, "is_flooding", returns(False))
@@ -139,14 +140,14 @@ GUARDS = {
         (Fetcher, "choose_source", returns("n1")), "withholds pieces", **RETURN
     ),
     "f + 1 replicas vouch for a state": by_seed(
-        (Replica, "lacks", instead(believes_the_claim_of_n1)), "claims a false state",
+        (Replica, "lacks", replaced_by(believes_the_claim_of_n1)), "claims a false state",
         seed=3, **RETURN
     ),
     "f + 1 replicas name the digest of a backup": by_seed(
-        (pbft.Client, "is_enough", instead(believes_n1)), "offers a false backup",
+        (pbft.Client, "is_enough", replaced_by(believes_n1)), "offers a false backup",
         **CALM, parts=("backups", "registers"), busy_s=3.0
     ),
-    "checkpoints are written": by_test((Checkpoints, "make_durable", instead(writes_nothing))),
+    "checkpoints are written": by_test((Checkpoints, "make_durable", replaced_by(writes_nothing))),
     "a replica gets the store only a few times": by_test((PieceServer, "may_send", returns(True))),
     "a replica gets only its allowance of the log": by_test((Replica, "may_send", returns(True))),
     # Credentials.
@@ -163,7 +164,7 @@ GUARDS = {
     "strangers get few requests ordered": by_test(
         (Transport, "_may_hear_stranger", returns(True))
     ),
-    "reports are sanitized": by_test((hearsay, "sanitized", instead(lambda report, _: report))),
+    "reports are sanitized": by_test((hearsay, "sanitized", replaced_by(lambda report, _: report))),
 }  # fmt: skip
 
 SEEDED = {name: guard for name, guard in GUARDS.items() if guard.faults}
