@@ -58,6 +58,11 @@ class Decisions(msgspec.Struct, frozen=True, gc=False):
         """Return whether one of these replicas is correct."""
         return weak.won(reporters)
 
+    def without(self, node: NodeId) -> Self:
+        """Forget the reports of a replica."""
+        reported = [key for key in self.reports if key[1] == node]
+        return replace(self, reports=self.reports.drop(reported))
+
     def asked_by(self, src: NodeId, executed: int) -> Self:
         """Note that a replica wants the decisions after the one that it has `executed`."""
         return replace(self, askers=self.askers.put(src, executed + FORWARDED_MAX))

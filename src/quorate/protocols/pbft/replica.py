@@ -907,22 +907,37 @@ class Replica(Actor):
     def on_view_started(self, ctx: Context, src: NodeId, m: ViewStarted) -> None:
         if src not in self.group.nodes or not self.group.served:
             return ctx.ignore("not a replica")
-        lowest = self.view if self.leaving else self.view + 1
-        if m.view < lowest or self.group.primary(m.view) == self.me:
+        if not self.may_join(m.view):
             return ctx.ignore("not a later view, or one in which it has forgotten its proposals")
         self.started = self.started.put(src, m)
-        if self.group.weak.won(frozenset(n for n, each in self.started.items() if each == m)):
+        if self.is_confirmed(m):
             self.view = m.view
             self.new_view = None
             self.enter_view(ctx, m.view_start)
 
+    def may_join(self, view: int) -> bool:
+        """Return whether a view is yet to start here, with this replica as a backup."""
+        lowest = self.view if self.leaving else self.view + 1
+        return view >= lowest and self.group.primary(view) != self.me
+
+    def is_confirmed(self, m: ViewStarted) -> bool:
+        """Return whether a correct replica has entered the view with this very start. The first
+        to do so has verified it, so it includes every batch that was committed before."""
+        return self.group.weak.won(frozenset(n for n, each in self.started.items() if each == m))
+
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
-        """Forget what a replica has said. Claims about a far future would outrank all new ones."""
+        """Forget what a replica has said. Its lies would add up with those of the next faulty
+        replica, and claims about a far future would outrank all new ones."""
         if src != self.me:
             return ctx.ignore("not from its host")
         self.claims = self.claims.drop([m.node])
         self.view_changes = self.view_changes.drop([m.node])
         self.started = self.started.drop([m.node])
+        self.decisions = self.decisions.without(m.node)
+        proposed = [seq for seq, (primary, _) in self.unverified.items() if primary == m.node]
+        self.unverified = self.unverified.drop(proposed)
+        if self.new_view and (self.leaving or self.new_view.view != self.view):
+            self.new_view = None  # it is still unverified, and may rest on the old key
         self.acks = self.acks.drop([key for key in self.acks if m.node in key])
         self.prepares = self.prepares.drop([key for key in self.prepares if key[1] == m.node])
         self.commits = self.commits.drop([key for key in self.commits if key[1] == m.node])

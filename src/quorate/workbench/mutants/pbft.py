@@ -22,11 +22,15 @@ from quorate.protocols.pbft.messages import (
     Group,
     Prepare,
     PrePrepare,
+    Read,
+    Rekeyed,
     Reply,
+    Request,
     Tick,
     ViewChange,
     ViewChangeBody,
     ViewStart,
+    ViewStarted,
 )
 from quorate.protocols.pbft.new_view import ViewChangeBodies, checkpoint
 from quorate.protocols.pbft.reading import Reading
@@ -45,14 +49,37 @@ from quorate.workbench.mutants.pbft_clock_worlds import (
     CLOCK,
     Advocate,
     Backup,
+    Busy,
+    Dater,
+    Queuer,
     Waiter,
     early_expiry,
     false_appeal,
     neglect,
+    queueing,
+    rush,
+    straggler,
+    tampering,
     unfairness,
 )
+from quorate.workbench.mutants.pbft_key_worlds import (
+    Latecomer,
+    Target,
+    Voter,
+    amnesia,
+    missed_view,
+    succession,
+    usurpation,
+)
 from quorate.workbench.mutants.pbft_read_worlds import Patient, isolation, stale_reads, versions
-from quorate.workbench.mutants.pbft_state_worlds import Hosted, greed, misled, overtaken
+from quorate.workbench.mutants.pbft_request_worlds import (
+    Repeater,
+    Sender,
+    echo,
+    misdirection,
+    partial_mac,
+)
+from quorate.workbench.mutants.pbft_state_worlds import Hosted, early_read, greed, misled, overtaken
 
 GENESIS = (0, digest(Snapshot()))
 A, B, C2 = (
@@ -366,6 +393,59 @@ class TimesMacs(Backup):
         return True
 
 
+@mutants.mutant(breaks="no queue is endless", world=queueing, late_ms=CLOCK.queue_ms + 1)
+class WaitsInAnyQueue(Clock, frozen=True):
+    """A request may wait for any time behind others that are as old."""
+
+    @property
+    def queue_ms(self) -> int:
+        return 1 << 62
+
+
+@mutants.mutant(breaks="serving a queue in order is progress", world=queueing)
+class BlamesForQueues(Queuer):
+    """A backup counts a long wait against the primary, although nothing was overtaken."""
+
+    def is_starving(self, ctx: Context, served_ms: int) -> bool:
+        return Replica.is_starving(self, ctx, self.now_ms(ctx))
+
+
+@mutants.mutant(breaks="no tick queues behind requests", world=rush)
+class QueuesTicks(Busy):
+    """A primary orders ticks like other requests."""
+
+    def awaits_tick(self, client: NodeId) -> bool:
+        return False
+
+
+@mutants.mutant(breaks="a replica that is behind keeps its view", world=straggler)
+class BlamesFromBehind(Waiter):
+    """A replica suspects the primary although it is itself behind the others."""
+
+    def is_catching_up(self) -> bool:
+        return False
+
+
+@mutants.mutant(breaks="a batch has one time", world=tampering)
+class TrustsStamps(Dater):
+    """A backup does not check that the digest of a batch covers its stamp."""
+
+    def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
+        if m.stamp and self.accepted(m.seq) is None and self.is_timely(ctx, m):
+            self.batches = self.batches.put(m.digest, m.batch)
+            self.stamps = self.stamps.put(m.digest, m.stamp)
+            self.vote(ctx, m.seq, m.digest)
+
+
+@mutants.mutant(breaks="a batch has the settings of the correct replicas", world=tampering)
+class TakesAnySettings(Clock, frozen=True):
+    """A backup accepts a stamp that names other settings than its own."""
+
+    def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
+        own = msgspec.structs.replace(stamp, settings=self.settings)
+        return Clock.accepts(self, own, arrived_ms, now_ms)
+
+
 # The state of a host.
 
 
@@ -415,3 +495,171 @@ class AnswersEveryStatus(Hosted):
 
     def may_send(self, to: NodeId, size_bytes: int) -> bool:
         return True
+
+
+@mutants.mutant(breaks="each read finds the state of the last batch", world=early_read)
+class ReadsWhileRestoring(Hosted):
+    """A replica gives its host a read before the host has the state."""
+
+    def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
+        if self.read_barrier() <= self.state.seq:
+            self.answer_read(ctx, src, m)
+
+
+# Requests and replies.
+
+
+@mutants.mutant(
+    breaks="a correct primary takes no request that it cannot have executed", world=partial_mac
+)
+class TakesMacs(Backup):
+    """A group with signatures also takes requests with MACs."""
+
+    def is_authentic(self, sealed: Sealed) -> bool:
+        return sealed.author == sealed.content.client and sealed.convinces(self.me)
+
+
+@mutants.mutant(breaks="requests go to the primary", world=misdirection)
+class BelievesOneView(Sender):
+    """A client turns to the primary of the highest view that any reply names."""
+
+    def finish(self, ctx: Context, timestamp: int, result: bytes) -> None:
+        self.view = max(reply.view for reply in self.replies.values())
+        Client.finish(self, ctx, timestamp, result)
+
+
+@mutants.mutant(breaks="only its client has a result sent again", world=echo)
+class RepeatsForAnyone(Repeater):
+    """A replica sends a result again for each copy of the request, whoever has sent that."""
+
+    def on_request(self, ctx: Context, src: NodeId, m: Request) -> None:
+        self.asker = src
+        Replica.on_request(self, ctx, m.sealed.author, m)
+
+
+# Views that a replica has missed, and new keys.
+
+contradicts = partial(mutants.mutant, breaks="no vote contradicts a committed batch")
+is_deceived = partial(mutants.mutant, breaks="lies under an old key do not count", world=succession)
+
+
+@contradicts(world=missed_view)
+class BelievesOneStart(Latecomer):
+    """A replica enters a view that a single other one claims to have entered."""
+
+    def is_confirmed(self, m: ViewStarted) -> bool:
+        return True
+
+
+@contradicts(world=missed_view)
+class ComparesNoStart(Latecomer):
+    """A replica enters a view that f + 1 others have entered, although they name different
+    starts."""
+
+    def is_confirmed(self, m: ViewStarted) -> bool:
+        entered = frozenset(node for node, each in self.started.items() if each.view == m.view)
+        return self.group.weak.won(entered)
+
+
+@contradicts(world=missed_view)
+class SkipsTheStart(Latecomer):
+    """A replica enters a view without the batches that it has started with."""
+
+    def enter_view(self, ctx: Context, view_start: ViewStart) -> None:
+        Replica.enter_view(self, ctx, self.view_start)
+
+
+@mutants.mutant(breaks="no vote in a view that was left", world=missed_view)
+class JoinsEarlierViews(Latecomer):
+    """A replica returns to a view that it has left, because f + 1 others are in it."""
+
+    def may_join(self, view: int) -> bool:
+        return self.group.primary(view) != self.me
+
+
+@contradicts(world=amnesia)
+class JoinsAsPrimary(Voter):
+    """A replica leads a view that it knows only from others, and so proposes a second time."""
+
+    def may_join(self, view: int) -> bool:
+        return view >= (self.view if self.leaving else self.view + 1)
+
+
+@is_deceived()
+class KeepsOldStarts(Target):
+    """A replica still counts the start of a view that was named under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.started
+        Target.on_rekeyed(self, ctx, src, m)
+        self.started = kept
+
+
+@is_deceived()
+class KeepsOldClaims(Target):
+    """A replica still counts the checkpoints that were claimed under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.claims
+        Target.on_rekeyed(self, ctx, src, m)
+        self.claims = kept
+
+
+@is_deceived()
+class KeepsOldReports(Target):
+    """A replica still counts the decisions that were forwarded under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.decisions
+        Target.on_rekeyed(self, ctx, src, m)
+        self.decisions = kept
+
+
+@is_deceived()
+class KeepsOldProposals(Target):
+    """A replica still counts an unverified pre-prepare that was sent under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.unverified
+        Target.on_rekeyed(self, ctx, src, m)
+        self.unverified = kept
+
+
+@is_deceived()
+class KeepsOldCommits(Target):
+    """A replica still counts the commits that were sent under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.commits
+        Target.on_rekeyed(self, ctx, src, m)
+        self.commits = kept
+
+
+@is_deceived(world=usurpation)
+class KeepsOldViewChanges(Target):
+    """A replica still counts a view change that was sent under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.view_changes
+        Target.on_rekeyed(self, ctx, src, m)
+        self.view_changes = kept
+
+
+@is_deceived(world=usurpation)
+class KeepsOldAcks(Target):
+    """A replica still counts the acknowledgements that were sent under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.acks
+        Target.on_rekeyed(self, ctx, src, m)
+        self.acks = kept
+
+
+@is_deceived(world=usurpation)
+class KeepsOldNewView(Target):
+    """A replica still counts an unverified new view that was sent under a replaced key."""
+
+    def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
+        kept = self.new_view
+        Target.on_rekeyed(self, ctx, src, m)
+        self.new_view = kept

@@ -15,6 +15,7 @@ from quorate.kernel import (
     Authenticated,
     Clocks,
     Context,
+    Map,
     Message,
     NodeId,
     Output,
@@ -24,11 +25,12 @@ from quorate.kernel import (
     at_rest,
     sometimes,
 )
+from quorate.properties.replication import Committed, request_committed
 from quorate.protocols.pbft.client import Client
-from quorate.protocols.pbft.clock import Clock
+from quorate.protocols.pbft.clock import TICK, Clock
 from quorate.protocols.pbft.messages import Commit, PrePrepare, Request, Tick, group_of
-from quorate.protocols.pbft.replica import Replica, TimedReplica
-from quorate.protocols.pbft.state import Operation, Stamp, batch_digest
+from quorate.protocols.pbft.replica import Claims, Replica, TimedReplica
+from quorate.protocols.pbft.state import BATCH_MAX, Batch, Operation, Stamp, batch_digest
 
 CLOCK = Clock(skew_ms=1, delay_ms=1)
 TTL_MS = 1
@@ -50,6 +52,18 @@ class Trusted(Output, frozen=True):
 
 class Suspected(Output, frozen=True):
     """This replica would leave the view."""
+
+
+class Dated(Output, frozen=True):
+    """This replica executes the first batch with this stamp."""
+
+    stamp: Stamp
+
+
+class Proposed(Output, frozen=True):
+    """This primary has proposed a batch while a tick was pending."""
+
+    has_tick: bool
 
 
 class Lessor(TimedReplica):
@@ -97,6 +111,34 @@ class Advocate(Waiter):
             Replica.on_pre_prepare(self, ctx, src, m)
 
 
+class Queuer(Advocate):
+    """Also begins with the request that the primary will order."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        Advocate.on_start(self, ctx, recovered)
+        self.on_request(ctx, "r1", Request(Signed("r1", Operation("r1", 1, b"a"))))
+
+
+class Dater(Lessor):
+    """Reports the stamp that it executes a batch with."""
+
+    def execute_batch(self, ctx: Context, chosen: bytes) -> None:
+        ctx.output(Dated(self.stamps[chosen]))
+        Replica.execute_batch(self, ctx, chosen)
+
+
+class Busy(Waiter):
+    """A primary that begins with a full batch of requests, and then requests a tick."""
+
+    def on_start(self, ctx: Context, recovered: bool) -> None:
+        for client in (f"c{i}" for i in range(BATCH_MAX)):
+            self.add_pending(ctx, Signed(client, Operation(client, 1, b"a")))
+        Waiter.on_start(self, ctx, recovered)
+
+    def pre_prepare(self, ctx: Context, seq: int, batch: Batch, stamp: Stamp | None = None) -> None:
+        ctx.output(Proposed(any(sealed.content.op == TICK for sealed in batch)))
+
+
 class Backup(Replica):
     """Has no timeouts, so that a request that it times in vain stays pending."""
 
@@ -123,6 +165,26 @@ some_progress = sometimes("another client is served", lambda view: bool(view.out
 time_passes = at_rest(
     "a primary that stops the time is suspected",
     lambda view: {node for node, _ in view.outputs(Suspected)} == AHEAD_MS.keys(),
+)
+short_queue = always("no queue is endless", lambda view: not view.outputs(Trusted))
+queue_tolerated = always(
+    "serving a queue in order is progress",
+    lambda view: len(view.outputs(Committed)) == len(view.outputs(Trusted)),
+)
+ticks_first = always(
+    "no tick queues behind requests",
+    lambda view: all(it.has_tick for _, it in view.outputs(Proposed)),
+)
+some_proposal = sometimes("a batch is proposed", lambda view: bool(view.outputs(Proposed)))
+no_blame_from_behind = always(
+    "a replica that is behind keeps its view", lambda view: not view.outputs(Suspected)
+)
+one_stamp = always(
+    "a batch has one time", lambda view: len({it.stamp for _, it in view.outputs(Dated)}) < 2
+)
+true_settings = always(
+    "a batch has the settings of the correct replicas",
+    lambda view: all(it.stamp.settings == CLOCK.settings for _, it in view.outputs(Dated)),
 )
 
 
@@ -163,6 +225,59 @@ def unfairness() -> World:
         properties=(no_overtaking,),
         byzantine={"r1": _proposals(1, [CLOCK.stamp(late_ms)]), "r4": ()},
         clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
+        bounds=("view 0 alone", "one sequence number"),
+    )
+
+
+def queueing(late_ms: int = CLOCK.queue_ms) -> World:
+    """Two requests reach the backups at time 0. The primary orders one of them at `late_ms`."""
+    return World(
+        processes=tuple(Queuer(name, GROUP) for name in GROUP.nodes),
+        properties=(
+            short_queue if late_ms > CLOCK.queue_ms else queue_tolerated,
+            request_committed,
+        ),
+        byzantine={"r1": _proposals(1, [CLOCK.stamp(late_ms)]), "r4": ()},
+        clocks=Clocks(tick_ms=late_ms, ticks=1, drift_ppm=0),
+        bounds=("view 0 alone", "one sequence number"),
+    )
+
+
+def rush() -> World:
+    """The correct primary has more requests than fit into a batch, and the last one is a tick."""
+    return World(
+        processes=tuple(Busy(name, GROUP) for name in GROUP.nodes),
+        properties=(ticks_first, some_proposal),
+        byzantine=dict.fromkeys(GROUP.nodes[1:], ()),
+        clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
+        bounds=("one sequence number",),
+    )
+
+
+def straggler() -> World:
+    """r2 requests a tick, but lacks a checkpoint that the others have, and so executes nothing."""
+    others = "r1", "r3", "r4"
+    claims: Map[NodeId, Claims] = Map.fromkeys(others, ((GROUP.interval, b"state"),))
+    return World(
+        processes=tuple(Waiter(name, GROUP, claims=claims) for name in GROUP.nodes),
+        properties=(no_blame_from_behind,),
+        byzantine=dict.fromkeys(others, ()),
+        clocks=Clocks(tick_ms=GROUP.timeout_ms, ticks=2, drift_ppm=0),
+        bounds=("view 0 alone",),
+    )
+
+
+def tampering() -> World:
+    """The primary proposes a batch with a true stamp, or with other settings. It also offers r3
+    the digest of the first with another time."""
+    stamps = CLOCK.stamp(0), Stamp(0, CLOCK.margin_ms, "other")
+    batch = (Signed("r1", Operation("r1", 1, b"a")),)
+    swapped = PrePrepare(0, 1, batch_digest(batch, stamps[0]), batch, CLOCK.stamp(1))
+    return World(
+        processes=tuple(Dater(name, GROUP) for name in GROUP.nodes),
+        properties=(one_stamp, true_settings, request_committed),
+        byzantine={"r1": (*_proposals(1, stamps), ("r3", swapped)), "r4": ()},
+        clocks=Clocks(tick_ms=1, ticks=0, drift_ppm=0),
         bounds=("view 0 alone", "one sequence number"),
     )
 

@@ -13,13 +13,14 @@ from quorate.protocols.pbft import allowance
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     PrePrepare,
+    Read,
     Restored,
     State,
     StateNeeded,
     Status,
     group_of,
 )
-from quorate.protocols.pbft.replica import Replica
+from quorate.protocols.pbft.replica import Claims, Replica
 from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest
 
 GROUP = msgspec.structs.replace(group_of(4, True, 1, 1, 1, False), served=True)
@@ -36,6 +37,13 @@ class Arrived(Message, frozen=True):
 
 class Applied(Output, frozen=True):
     """The host is given batch `seq` while it has this state."""
+
+    seq: int
+    store: bytes
+
+
+class Consulted(Output, frozen=True):
+    """The host is given a read after batch `seq` while it has this state."""
 
     seq: int
     store: bytes
@@ -82,6 +90,9 @@ class Hosted(Replica):
         ctx.output(Applied(self.state.seq + 1, self.store))
         Replica.execute_batch(self, ctx, chosen)
 
+    def answer_read(self, ctx: Context, client: NodeId, read: Read) -> None:
+        ctx.output(Consulted(self.state.seq, self.store))
+
     def stabilize(self, ctx: Context) -> None:
         former = self.stable_seq
         Replica.stabilize(self, ctx)
@@ -104,6 +115,13 @@ true_states = always(
 right_order = always(
     "each batch finds the state before it",
     lambda view: all(TRUE_STATES[it.seq - 1] == it.store for _, it in view.outputs(Applied)),
+)
+fresh_reads = always(
+    "each read finds the state of the last batch",
+    lambda view: all(TRUE_STATES.get(it.seq, b"") == it.store for _, it in view.outputs(Consulted)),
+)
+late_read = sometimes(
+    "a restored state is read", lambda view: any(it.seq for _, it in view.outputs(Consulted))
 )
 safe_truncation = always(
     "f + 1 correct replicas have each stable checkpoint",
@@ -154,6 +172,19 @@ def overtaken() -> World:
         properties=(right_order, no_blame, caught_up),
         byzantine={"r1": _to_r4(PrePrepare(0, 5, name, batch)), "r2": _to_r4(*states), "r3": ()},
         bounds=("view 0 alone", "two checkpoints"),
+    )
+
+
+def early_read() -> World:
+    """r4 has heard of checkpoint 2, and has yet to get the state. A read arrives at any time."""
+    group = msgspec.structs.replace(GROUP, reads=True)
+    state = State(Snapshot(2, service=TRUE_STATES[2]))
+    claims: Map[NodeId, Claims] = Map.fromkeys(group.nodes[:3], (state.claim,))
+    return World(
+        processes=tuple(Hosted(name, group, claims=claims) for name in group.nodes),
+        properties=(fresh_reads, late_read),
+        byzantine={"r1": _to_r4(Read(1)), "r2": _to_r4(state), "r3": ()},
+        bounds=("view 0 alone", "one checkpoint"),
     )
 
 
