@@ -60,7 +60,7 @@ def start_service(
     return endpoints
 
 
-async def _replica(host: Host, members: Members, etcd: bool) -> None:
+async def _replica(host: Host, members: Members, etcd: bool = False) -> None:
     """Run a replica, which exits when it cannot continue, as `quorate serve` does."""
     config = members.of(host.name, "a secret of all replicas")
     config = msgspec.structs.replace(config, directory=str(host.directory / "data"))
