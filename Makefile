@@ -52,7 +52,7 @@ nightly-campaigns: $(READY)
 nightly-seeds: $(READY)
 	$(PY) -m benchmarks.campaigns simulated guards jobs
 nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run that was stopped
-	$(PY) -m benchmarks.campaigns byzantine
+	$(PY) -m benchmarks.campaigns liars
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 nightly-commit: $(READY)

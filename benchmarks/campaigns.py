@@ -1,7 +1,7 @@
 """Runs many seeds of all protocols and mutants, and of the service; writes benchmarks/results/.
 
 Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
-       [jobs] [byzantine]
+       [jobs] [liars]
 """
 
 from __future__ import annotations
@@ -111,14 +111,14 @@ def jobs() -> dict[str, Any]:
     return {"machine": describe_machine(), **row, "guards": removed}
 
 
-def byzantine() -> dict[str, Any]:
+def liars() -> dict[str, Any]:
     """Seeds of the shipped service on PBFT, each with a liar.
 
     The result is recorded as it grows. A range that begins where it ends continues it.
     """
     begin, end = map(int, LIAR_SEEDS.split(":"))
     if begin:
-        result: dict[str, Any] = json.loads((RESULTS / "byzantine.json").read_text())
+        result: dict[str, Any] = json.loads((RESULTS / "liars.json").read_text())
         if (recorded := result["rows"][0]["seeds"]) != begin:
             raise SystemExit(f"the recorded seeds end at {recorded}: begin there, or at 0")
     else:
@@ -129,7 +129,7 @@ def byzantine() -> dict[str, Any]:
         count = min(LIAR_SEEDS_AT_ONCE, end - first)
         parts = in_parts("tests/service/seeded_liars.py", count, first=first)
         result["rows"] = [added(result["rows"] + parts)]
-        record("byzantine", result)
+        record("liars", result)
         print(f"the seeds below {first + count} are recorded", file=sys.stderr)
     if failures := [failure for row in result["rows"] for failure in row["failures"]]:
         raise SystemExit(f"{len(failures)} seeds have failed")
@@ -193,7 +193,7 @@ if __name__ == "__main__":
         "simulated": simulated,
         "guards": guards,
         "jobs": jobs,
-        "byzantine": byzantine,
+        "liars": liars,
         "traitors": traitors,
         "ablation": ablation,
         "coverage": coverage,

@@ -33,6 +33,7 @@ def pages() -> dict[str, str]:
         "service-under-faults": _faults(),
         "atomic-commit": _atomic_commit(),
         "byzantine": _study("byzantine", "benchmarks.speed.byzantine_replicas", "ByzantineFigures"),
+        "catch-up": _study("catch-up", "benchmarks.speed.catch_up", "CatchUpFigures"),
         "checkers": _checkers(),
         "what-seeds-find": _campaigns(),
         "cost": _cost(),
@@ -385,7 +386,7 @@ def _faults() -> Parts:
 
 
 def _liars() -> Parts:
-    found = load_result("byzantine")
+    found = load_result("liars")
     [row] = found["rows"]
     events = ("view changes", "state transfers", "leases", "locks", "fast reads")
     counts = (row["seeds"], *(row["done"].get(name, 0) for name in events), len(row["failures"]))
