@@ -121,17 +121,15 @@ class Leases:
         chosen_id: int = 0,
     ) -> int:
         """Begin a lease, and return its id. A `chosen_id` must not be in use."""
-        id = chosen_id or self._new_id(store_id)
+        id = chosen_id or (self.last_id or store_id) + 1
+        if not chosen_id:
+            while id in self._leases:  # a client has chosen it
+                id += 1
+            self.last_id = id
         self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner, chosen_id != 0)
         self._by_expiry.add((now_ms + ttl_ms, id))
         self.memory_bytes += LEASE_BYTES
         return id
-
-    def _new_id(self, store_id: int) -> int:
-        self.last_id = (self.last_id or store_id) + 1
-        while self.last_id in self._leases:  # a client has chosen it
-            self.last_id += 1
-        return self.last_id
 
     def keep_alive(self, id: int, now_ms: int) -> None:
         """Renew a live lease for its full duration."""
