@@ -189,13 +189,6 @@ def delivers_fragments(take: Any) -> Any:
     return mutant
 
 
-def skips_what_is_gone(changes_since: Any) -> Any:
-    def mutant(self: Any, request: messages.Watch, since: int) -> Any:
-        return changes_since(self, request, max(since, self._machine.keyspace.history.compacted))
-
-    return mutant
-
-
 def begins_now(add: Any) -> Any:
     def mutant(self: Any, requester: Any, watch: messages.Watch) -> None:
         since = watch.since if watch.since < 0 else self._machine.revision
@@ -312,7 +305,7 @@ GUARDS = {
         (watching.Watch, "take", delivers_fragments), OUTAGES | {"parts": ("bank",)}
     ),
     "a watch is told when its changes are gone": Guard(
-        (watchers.Watchers, "_changes_since", skips_what_is_gone),
+        (watchers.Watchers, "_is_compacted", returns(False)),
         {"kinds": ("unreachable",), "parts": ("registers",), "think_s": 0.05}, seed=3
     ),
     "a quiet watch is told how far it has come": Guard(

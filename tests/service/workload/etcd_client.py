@@ -97,9 +97,9 @@ class EtcdClient:
     async def _connect(self) -> None:
         if self._connection is None:
             try:
-                async with asyncio.timeout(self._setting.timeout_s):
-                    endpoint = random.choice(self._url.endpoints)
-                    self._connection = await Connection.open(self._url, endpoint)
+                endpoint = random.choice(self._url.endpoints)
+                timeout_s = self._setting.timeout_s
+                self._connection = await Connection.open(self._url, endpoint, timeout_s)
             except OSError as error:
                 raise Unavailable(f"cannot connect: {error!r}") from error
 

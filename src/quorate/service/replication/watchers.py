@@ -249,7 +249,7 @@ class Watchers:
             if watch.revision == messages.NO_REVISION:
                 watch.revision = self._notified
                 watch.needs_snapshot = True
-            if watch.revision < self._machine.keyspace.history.known_since:
+            if self._is_compacted(watch.revision):
                 self._refuse(watch, f"the changes after revision {watch.revision} are compacted")
                 return
             if watch.needs_snapshot:
@@ -277,6 +277,10 @@ class Watchers:
             store_id = self._machine.store_id
             notice = messages.Changes(request.id, watch.revision, False, [], True, store_id)
             watch.requester.send(notice)
+
+    def _is_compacted(self, revision: int) -> bool:
+        """Whether some of the changes after a revision are no longer known."""
+        return revision < self._machine.keyspace.history.known_since
 
     def _changes_since(self, request: messages.Watch, since: int) -> list[Change]:
         """The changes to a watch's range after a revision that is not compacted."""
