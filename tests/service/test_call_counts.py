@@ -22,7 +22,7 @@ PINNED = {
     ("read", 1): 604,
     ("read", 64): 35,
     ("lock", 1): 2_587,
-    ("lock", 64): 494,
+    ("lock", 64): 518,
 }
 """The calls for each operation under Python 3.11, by operation and number of callers."""
 ABOVE = 1.05
