@@ -61,10 +61,13 @@ def test_tcommit(n: int) -> None:
 # TwoPhase: the world `tla` of the protocol itself. TLC also generates steps that change nothing.
 
 
-@pytest.mark.nightly(
+@pytest.mark.parametrize(
     ("n", "distinct", "depth"),
-    [(3, 288, 11), (5, 8832, 17), pytest.param(8, 1745408, 26, marks=pytest.mark.nightly)],
-    "5-8832-17",
+    [
+        (3, 288, 11),
+        (5, 8_832, 17),
+        pytest.param(8, 1_745_408, 26, marks=pytest.mark.nightly),
+    ],
 )
 def test_two_phase_commit(n: int, distinct: int, depth: int) -> None:
     result = check(build_world("two_phase_commit", "tla", {"participants": n}))
