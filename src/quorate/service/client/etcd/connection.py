@@ -19,6 +19,7 @@ import h2.settings
 from quorate._util import tls
 from quorate._util.net import connect_tcp
 from quorate.service.api.errors import TlsError
+from quorate.service.client.rpc.trust import load_certificates
 from quorate.service.config import address
 from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
 from quorate.service.etcd.schema import Method
@@ -284,15 +285,7 @@ def _context(url: EtcdUrl) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.minimum_version = ssl.TLSVersion.TLSv1_2  # etcd 3.4 has nothing newer
     context.set_alpn_protocols(["h2"])
-    file = url.ca
-    try:
-        if file:
-            context.load_verify_locations(file)
-        else:
-            context.load_default_certs()
-        if file := url.cert:
-            context.load_cert_chain(file, url.key or None, password="")
-    except OSError as error:
-        why = "it lacks a certificate or its key" if isinstance(error, ssl.SSLError) else error
-        raise TlsError(f"cannot use {file}: {why}") from error
+    if not url.ca:
+        context.load_default_certs()
+    load_certificates(context, url.ca, url.cert, url.key)
     return context

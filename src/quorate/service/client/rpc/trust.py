@@ -7,6 +7,7 @@ one that has this fingerprint, and then makes an ordinary, verified handshake.
 from __future__ import annotations
 
 import ssl
+from collections.abc import Iterable
 
 from quorate._util import tls
 from quorate.service.api.errors import TlsError
@@ -40,18 +41,27 @@ def learn_authorities(credentials: Credentials, offered: list[bytes], endpoint: 
 def client_context(credentials: Credentials) -> ssl.SSLContext:
     """A context for one connection, so that renewed files take effect. Raises TlsError."""
     context = tls.new_context(server_side=False)
-    file = credentials.ca_file
+    pinned = [_authorities[pin] for pin in _authorities.keys() & credentials.ca]
+    load_certificates(context, credentials.ca_file, credentials.cert, credentials.key, pinned)
+    return context
+
+
+def load_certificates(
+    context: ssl.SSLContext, ca_file: str, cert: str, key: str, cas: Iterable[bytes] = ()
+) -> None:
+    """Have a context trust the CAs in `ca_file` and `cas`, and present the certificate in the file
+    `cert`. Each name of a file may be empty. Raises TlsError."""
+    file = ca_file
     try:
         if file:
             context.load_verify_locations(file)
-        for pin in _authorities.keys() & credentials.ca:
-            context.load_verify_locations(cadata=_authorities[pin])
-        if file := credentials.cert:
-            context.load_cert_chain(file, credentials.key or None, password="")
+        for ca in cas:
+            context.load_verify_locations(cadata=ca)
+        if file := cert:
+            context.load_cert_chain(file, key or None, password="")
     except OSError as error:
         why = "it lacks a certificate or its key" if isinstance(error, ssl.SSLError) else error
         raise TlsError(f"cannot use {file or 'the CA'}: {why}") from error
-    return context
 
 
 def expected_name(credentials: Credentials, host: str) -> str:
