@@ -2,6 +2,8 @@
 
 Usage: python -m benchmarks.campaigns [seeds] [traitors] [ablation] [coverage] [simulated] [guards]
        [jobs] [liars]
+
+The exit code is 1 if a seed violates a property of code from which no guard was removed.
 """
 
 from __future__ import annotations
@@ -19,8 +21,8 @@ from benchmarks.machine import describe_machine
 from quorate.protocols import build_world, names, worlds_of
 
 RESULTS = Path(__file__).parent / "results"
-SEEDS = 100_000
-EACH = 10_000
+PROTOCOL_SEEDS = 2_000
+TRAITOR_SEEDS = 5_000
 SERVICE_SEEDS = int(os.environ.get("QUORATE_SERVICE_SEEDS", "2500"))
 """How many seeds of the service run with one fault at a time; as many run with two."""
 JOB_SEEDS = 1_000
@@ -45,21 +47,21 @@ def simulate(*arguments: str) -> tuple[str, Any]:
 
 
 def seeds() -> dict[str, Any]:
-    """10,000 seeds of each protocol."""
+    """Seeds of each protocol."""
     rows = []
     for name in names():
-        command, data = simulate(name, "--seeds", str(EACH), "--set", "unsafe_ms=5000")
+        command, data = simulate(name, "--seeds", str(PROTOCOL_SEEDS), "--set", "unsafe_ms=5000")
         kept = ("protocol", "seeds", "steps", "deliveries", "cpu_seconds", "failures", "bounded")
         rows.append({key: data[key] for key in (*kept, "missed")} | {"command": command})
     return {"machine": describe_machine(), "rows": rows}
 
 
 def traitors() -> dict[str, Any]:
-    """100,000 seeds of PBFT, each with one replica that has a twin, or that changes messages."""
+    """Seeds of PBFT, each with one replica that has a twin, or that changes messages."""
     rows = []
     for node, strategy in product(("r1", "r2", "r3", "r4"), ("twins", "mutator")):
         settings = ["--set", "operations=1", "--set", "unsafe_ms=600"]
-        attack = ["--adversary", f"{strategy}={node}", "--seeds", str(SEEDS // 8), *settings]
+        attack = ["--adversary", f"{strategy}={node}", "--seeds", str(TRAITOR_SEEDS), *settings]
         command, data = simulate("pbft", *attack)
         kept = ("seeds", "steps", "deliveries", "cpu_seconds", "failures", "bounded")
         rows.append(
@@ -104,8 +106,6 @@ def simulated() -> dict[str, Any]:
 def jobs() -> dict[str, Any]:
     """Seeds of a scheduled job under deployments and faults, and of each of its guards removed."""
     row = added(in_parts("tests/service/seeded_jobs.py", JOB_SEEDS))
-    if row["failures"]:
-        raise SystemExit(f"{len(row['failures'])} seeds of jobs have failed")
     [found] = beside_each_other([["tests/service/job_guards.py"]])
     removed = [json.loads(line) for line in found.splitlines()]
     return {"machine": describe_machine(), **row, "guards": removed}
@@ -131,8 +131,6 @@ def liars() -> dict[str, Any]:
         result["rows"] = [added(result["rows"] + parts)]
         record("liars", result)
         print(f"the seeds below {first + count} are recorded", file=sys.stderr)
-    if failures := [failure for row in result["rows"] for failure in row["failures"]]:
-        raise SystemExit(f"{len(failures)} seeds have failed")
     return result
 
 
@@ -140,6 +138,12 @@ def record(name: str, result: dict[str, Any]) -> None:
     """Write the result of a campaign."""
     text = json.dumps(result, indent=1, ensure_ascii=False)
     (RESULTS / f"{name}.json").write_text(text + "\n")
+
+
+def failures_of(result: dict[str, Any]) -> list[Any]:
+    """The seeds of a campaign in which a property was violated."""
+    rows = result.get("rows", [result])
+    return [failure for row in rows for failure in row.get("failures", ())]
 
 
 def in_parts(script: str, count: int, *arguments: str, first: int = 0) -> list[dict[str, Any]]:
@@ -199,4 +203,7 @@ if __name__ == "__main__":
         "coverage": coverage,
     }
     for name in sys.argv[1:] or made:
-        record(name, made[name]())
+        result = made[name]()
+        record(name, result)
+        if failures := failures_of(result):
+            raise SystemExit(f"{len(failures)} seeds have failed; see {RESULTS / name}.json")

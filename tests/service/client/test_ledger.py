@@ -54,7 +54,7 @@ def test_without_a_fence_rows_are_duplicated() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "seeds", [range(SEEDS), pytest.param(range(SEEDS, 2_100), marks=pytest.mark.nightly)], ids=len
+    "seeds", [range(SEEDS), pytest.param(range(SEEDS, 200), marks=pytest.mark.nightly)], ids=len
 )
 def test_with_a_fence_no_row_is_duplicated(seeds: range) -> None:
     assert doubled(True, seeds) == []

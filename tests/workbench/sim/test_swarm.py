@@ -12,8 +12,7 @@ from quorate.workbench.sim import Task, campaign, executor_for
 SHORT = {"unsafe_ms": 5_000}
 SOME, MANY = 10, 20
 """How many seeds each world runs. All together must take only a few minutes."""
-WORLDS = [
-    *(Task(protocol=name, fault_settings=SHORT) for name in names()),
+VARIANTS = [
     Task(protocol="ben_or", settings={"nodes": 5, "ones": 2}, fault_settings=SHORT),
     Task(protocol="chandra_toueg", settings={"nodes": 5}, fault_settings=SHORT),
     Task(protocol="paxos", settings={"proposers": 3, "acceptors": 5}, fault_settings=SHORT),
@@ -22,6 +21,7 @@ WORLDS = [
     Task(protocol="quorum_register", world="weighted", fault_settings=SHORT),
     Task(protocol="two_phase_commit", settings={"participants": 5}, fault_settings=SHORT),
 ]
+WORLDS = [*(Task(protocol=name, fault_settings=SHORT) for name in names()), *VARIANTS]
 
 
 @pytest.mark.slow
@@ -36,8 +36,9 @@ def test_a_few_seeds_hold(task: Task) -> None:
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("task", WORLDS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
+@pytest.mark.parametrize("task", VARIANTS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
 def test_many_more_seeds_hold(task: Task, seeds: Callable[[int], int]) -> None:
+    """`make nightly-campaigns` does the same for the default world of each protocol."""
     with executor_for(jobs=2) as executor:
         result = campaign(task, first=1_000, count=seeds(MANY), executor=executor)
     assert [task.command(run.seed) for run in result.failures] == []
