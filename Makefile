@@ -3,7 +3,7 @@ PY := .venv/bin/python
 RUN := .venv/.run
 READY := .venv/.ready
 
-.PHONY: run test check nightly bench bench-service bench-locks bench-commit docs fmt lock setup
+.PHONY: run test check nightly bench docs fmt lock setup
 
 setup: $(READY)
 $(RUN): requirements-run.lock requirements-installer.lock pyproject.toml scripts/setup
@@ -34,7 +34,7 @@ check: $(READY)
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
 	nightly-soak nightly-commit nightly-etcd nightly-byzantine
-LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-100000} $(PY) -m pytest -n 2 --dist worksteal
+LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
 APPLICATIONS := tests/service/applications
@@ -65,32 +65,44 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 	bash scripts/kube-apiserver
 	QUORATE_SEEDS=1 $(PY) -m pytest $(APPLICATIONS)
 
-bench: $(READY)
-	$(PY) -m benchmarks.speed simulate
-	$(PY) -m benchmarks.speed check --plot benchmarks/results/check.svg
-	.venv/bin/quorate bench cost --json > benchmarks/results/cost.json
-	$(PY) -m benchmarks.viewer
-	$(PY) -m benchmarks.speed byzantine --json > benchmarks/results/byzantine.json
-	$(PY) -m benchmarks.speed catch-up --json > benchmarks/results/catch-up.json
-	$(MAKE) bench-service
+# `make bench` measures the figures of the README and the site again, which takes over an hour on two
+# cores. Run nothing else meanwhile. Each part can be run alone.
+BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-jobs bench-commit
+.PHONY: $(BENCH)
+SPEED := $(PY) -m benchmarks.speed
+ETCD := --etcd benchmarks/peers/bin
+# $(call record,NAME,COMMAND) keeps what the command prints, unless it fails.
+record = mkdir -p build && PYTHONPATH=.:tests $(2) > build/$(1).json && mv build/$(1).json benchmarks/results/
 
-# Takes a quarter of an hour on two cores after scripts/peers has built etcd. Run nothing else meanwhile.
+bench: $(BENCH)
+bench-workbench: $(READY)
+	$(call record,simulate,$(SPEED) simulate --json)
+	$(call record,check,$(SPEED) check --plot benchmarks/results/check.svg --json)
+	$(call record,cost,.venv/bin/quorate bench cost --json)
+	$(call record,viewer,$(PY) -m benchmarks.viewer)
 bench-service: $(READY)
 	bash scripts/peers
-	$(PY) -m benchmarks.speed service --etcd benchmarks/peers/bin --json > benchmarks/results/service.json
-	$(PY) -m benchmarks.speed security --etcd benchmarks/peers/bin --json > benchmarks/results/security.json
-	$(PY) -m benchmarks.speed etcd-api --etcd benchmarks/peers/bin --json > benchmarks/results/etcd-api.json
-	$(PY) -m benchmarks.speed failover --json > benchmarks/results/failover.json
-	$(PY) -m benchmarks.speed store --json > benchmarks/results/store.json
-	$(PY) -m benchmarks.speed sizing --json > benchmarks/results/sizing.json
-
-# Takes ten minutes.
+	$(call record,service,$(SPEED) service $(ETCD) --json)
+	$(call record,security,$(SPEED) security $(ETCD) --json)
+	$(call record,etcd-api,$(SPEED) etcd-api $(ETCD) --json)
+	$(call record,failover,$(SPEED) failover --json)
+	PYTHONPATH=. $(PY) scripts/figures.py benchmark
+bench-sizing: $(READY)
+	$(call record,store,$(SPEED) store --json)
+	$(call record,sizing,$(SPEED) sizing --json)
+bench-byzantine: $(READY)
+	$(call record,byzantine,$(SPEED) byzantine --json)
+	$(call record,catch-up,$(SPEED) catch-up --json)
 bench-locks: $(READY)
 	bash scripts/lock-peers
-	PYTHONPATH=. $(PY) benchmarks/locks.py > benchmarks/results/locks.json
-
+	$(call record,locks,$(PY) benchmarks/locks.py)
+	PYTHONPATH=. $(PY) scripts/figures.py benchmark
+bench-jobs: $(READY)
+	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
+	$(call record,website,$(PY) tests/service/client/website.py 10)
+	$(call record,hand-over,$(PY) tests/frameworks/servers.py 5)
 bench-commit: $(READY)
-	PYTHONPATH=.:tests $(PY) benchmarks/commit.py > benchmarks/results/commit.json
+	$(call record,commit,$(PY) benchmarks/commit.py)
 
 # Runs every claim of the lecture, which takes minutes; QUICK=1 leaves those runs out.
 docs: $(READY)

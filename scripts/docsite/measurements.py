@@ -245,13 +245,7 @@ def _locks() -> Parts:
         "lines to write": "lines",
     }
     ledger = load_result("ledger")
-    kinds = {
-        "seeds": "seeds",
-        "with doubled rows": "seeds_with_doubled_rows",
-        "in processes: pauses": "pauses",
-        "rows": "rows",
-        "doubled": "doubled",
-    }
+    kinds = {"pauses": "pauses", "rows": "rows", "doubled rows": "doubled"}
     fences = [
         ("with a fence" if row["fenced"] else "without", *(row[key] for key in kinds.values()))
         for row in ledger
