@@ -16,6 +16,7 @@ from typing import NamedTuple, cast
 
 import msgspec
 
+from quorate._util.backoff import Backoff
 from quorate._util.net import Address, connect_tcp, set_keepalive
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
@@ -127,7 +128,8 @@ class ConnectionPool:
     async def _keep_dialling(self, peer: NodeId, address: Address) -> None:
         loop = asyncio.get_running_loop()
         shortest_s, longest_s = self.limits.redial_s
-        backoff_s = shortest_s
+        backoff = Backoff(shortest_s, longest_s, jitter=(0.5, 1.5))
+        failures = 0
         while True:
             if self._address is not None and self._me > peer:
                 await asyncio.sleep(random.uniform(*self.limits.dial_back_s))
@@ -145,8 +147,8 @@ class ConnectionPool:
                 await connection.closed
             # If a connection ends soon, the peer may not accept this node.
             lasted = connection.authenticated and loop.time() > proven_at
-            backoff_s = shortest_s if lasted else min(2 * backoff_s, longest_s)
-            await asyncio.sleep(backoff_s * random.uniform(0.5, 1.5))
+            failures = 0 if lasted else failures + 1
+            await asyncio.sleep(backoff.pause_s(failures))
 
     def hang_up(self, peer: NodeId) -> None:
         """Close the connection to `peer`, and stop dialling it."""

@@ -19,6 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, BinaryIO, ClassVar, TypeVar
 
+from quorate._util.backoff import Backoff
 from quorate._util.clock import now, use_boot_clock
 from quorate._util.files import open_file, read_file
 from quorate.errors import UsageError
@@ -39,12 +40,12 @@ BACKOFF_MIN_S = 0.2
 BACKOFF_MAX_S = 30.0
 
 
-class _Backoff:
+class _Restarts:
     """Spaces the restarts of one replica. The pause doubles each time it exits again soon."""
 
     def __init__(self) -> None:
         self._next_at = float("-inf")
-        self._pause_s = BACKOFF_MIN_S
+        self._backoff = Backoff(BACKOFF_MIN_S, BACKOFF_MAX_S, jitter=None)
 
     def allows_restart(self) -> bool:
         """Return whether the pause is over, and if so, begin the next one."""
@@ -52,9 +53,8 @@ class _Backoff:
         if at < self._next_at:
             return False
         if at > self._next_at + BACKOFF_MAX_S:  # it had run for a while
-            self._pause_s = BACKOFF_MIN_S
-        self._next_at = at + self._pause_s
-        self._pause_s = min(2 * self._pause_s, BACKOFF_MAX_S)
+            self._backoff.reset()
+        self._next_at = at + self._backoff.next_pause_s()
         return True
 
 
@@ -91,7 +91,7 @@ class Supervisor:
         self.program = program
         self._record = record
         self._log_offsets: dict[NodeId, int] = {}  # the size of each log at the latest start
-        self._backoffs: dict[NodeId, _Backoff] = {}
+        self._restarts: dict[NodeId, _Restarts] = {}
         for node in self.options:
             self.check_node(node)
         detach = weakref.WeakMethod(self._detach)
@@ -192,7 +192,7 @@ class Supervisor:
             raise UsageError(f"no replica is left: {self.directory} was removed, or emptied")
         restarted = []
         for node in exited:
-            if not self._backoffs.setdefault(node, _Backoff()).allows_restart():
+            if not self._restarts.setdefault(node, _Restarts()).allows_restart():
                 continue
             _reap(self.processes[node])
             try:

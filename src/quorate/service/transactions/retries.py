@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 import functools
 import inspect
-import random
 import time
 from collections.abc import Callable
 from typing import Any
 
+from quorate._util.backoff import Backoff
 from quorate.service.transactions.errors import Aborted, Damaged, InDoubt, Refused
 from quorate.service.transactions.transaction import GlobalTransaction, rules_out_earlier_calls
 
@@ -22,19 +22,18 @@ class _Attempts:
     def __init__(self, limit: int, backoff_s: float, key: str | None) -> None:
         self.key = key
         self._left = limit
-        self._pause_s = backoff_s
+        self._backoff = Backoff(2 * backoff_s, PAUSE_MAX_S, jitter=(0, 1))  # `backoff_s` on average
         self._doubt: InDoubt | None = None
 
     def pause_after(self, error: Exception, transaction: GlobalTransaction) -> float:
-        """Seconds to wait for the next attempt. If there is none, this raises the truth."""
+        """Seconds to wait for the next attempt. If there is none, raises the error of the call."""
         self._left -= 1
         if rules_out_earlier_calls(transaction):
             self._doubt = None
         if isinstance(error, InDoubt):
             self._doubt = error
         if self._left and self._is_worth_retrying(error):
-            self._pause_s = min(2 * self._pause_s, PAUSE_MAX_S)
-            return random.uniform(0, self._pause_s)
+            return self._backoff.next_pause_s()
         if self._doubt in (None, error) or isinstance(error, Damaged):
             raise error
         raise self._doubt from error  # this attempt has failed, but an earlier one may commit

@@ -15,6 +15,7 @@ from functools import partial
 from itertools import cycle
 from typing import Any
 
+from quorate._util.backoff import Backoff
 from quorate.service.api.errors import (
     OutcomeUnknown,
     PermissionDenied,
@@ -25,7 +26,6 @@ from quorate.service.api.errors import (
 )
 from quorate.service.client.etcd import refusals
 from quorate.service.client.etcd.connection import Connection, NotSent, Stream
-from quorate.service.client.rpc.backoff import Backoff
 from quorate.service.client.rpc.connection import CONNECT_ERRORS
 from quorate.service.client.rpc.dispatcher import PING_S, SILENCE_S, TIMED_OUT, WATCH_ONLY_FACTOR
 from quorate.service.etcd import schema

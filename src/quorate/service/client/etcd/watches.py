@@ -8,6 +8,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from quorate._util.backoff import Backoff
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, ServiceError, Unavailable, error_for
 from quorate.service.api.messages import NO_REVISION, Relation, Target
@@ -15,7 +16,6 @@ from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import PAUSE_FIRST_S, PAUSE_MAX_S, until
 from quorate.service.client.etcd.connection import Connection, NotSent, Stream
 from quorate.service.client.etcd.keys import Keys
-from quorate.service.client.rpc.backoff import Backoff
 from quorate.service.client.rpc.watch import Position, Watch
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError

@@ -8,10 +8,10 @@ from collections.abc import AsyncGenerator, Sequence
 from contextvars import Context
 from typing import Any, Protocol
 
+from quorate._util.backoff import Backoff
 from quorate._util.fork import cached_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import IncompatibleVersion, TlsError
-from quorate.service.client.rpc.backoff import Backoff
 from quorate.service.client.rpc.connection import (
     CONNECT_ERRORS,
     Connection,
@@ -240,7 +240,7 @@ class LinkKeeper:
 
     async def _keep_connected(self) -> None:
         clock = asyncio.get_running_loop().time
-        backoff = Backoff(RETRY_S, RETRY_MAX_S, factor=RETRY_FACTOR, jitter=False)
+        backoff = Backoff(RETRY_S, RETRY_MAX_S, factor=RETRY_FACTOR, jitter=None)
         while True:
             await self.wanted.wait()
             link = await self._connect()

@@ -12,12 +12,12 @@ import contextlib
 import inspect
 import logging
 import math
-import random
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from quorate._util.backoff import Backoff
 from quorate.service.client.fencing.database import fence
 from quorate.service.client.recipes.jobs.call import Call, Wrapper, describe
 from quorate.service.client.recipes.jobs.runs import SingletonRun
@@ -184,8 +184,8 @@ class Relay:
             due = NEVER
         else:
             log.warning("outbox %r: message %s will be retried: %s", name, message.id, text)
-            pause_s = min(self._spec.backoff_s * 2 ** min(message.failures, 64), BACKOFF_MAX_S)
-            due = now_ms() + int(pause_s * random.uniform(0.5, 1) * 1000)
+            pause_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).pause_s(message.failures)
+            due = now_ms() + int(pause_s * 1000)
         return Failure(message, text[:ERROR_LENGTH_MAX], due)
 
     async def _record(self, table: MessageTable, results: Results) -> None:

@@ -7,8 +7,8 @@ import logging
 import random
 from collections.abc import Awaitable, Callable
 
+from quorate._util.backoff import Backoff
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
-from quorate.service.client.rpc.backoff import Backoff
 
 log = logging.getLogger("quorate")
 

@@ -16,6 +16,7 @@ from itertools import groupby, islice
 
 import msgspec
 
+from quorate._util.backoff import Backoff
 from quorate.service.api.errors import LockLost
 from quorate.service.client.recipes.jobs.schedule import (
     DAY_S,
@@ -69,8 +70,8 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
 
     def pause_s(self, failures: int) -> float:
         """The backoff after so many failures in a row."""
-        doubled_s = self.backoff_s * 2.0 ** min(failures - 1, 30)
-        return min(doubled_s, max(BACKOFF_MAX_S, self.backoff_s))
+        longest_s = max(BACKOFF_MAX_S, self.backoff_s)
+        return Backoff(self.backoff_s, longest_s, jitter=None).pause_s(failures - 1)
 
     def validate(self) -> None:
         """Raise ValueError if the schedule or the options of a scheduled job make no sense."""
