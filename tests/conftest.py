@@ -6,9 +6,9 @@ import gc
 import os
 import shutil
 import signal
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 from unittest import mock
 
 import pytest
@@ -62,11 +62,28 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def is_nightly(item: pytest.Item) -> bool:
-    """Whether a test is marked `nightly`. With arguments, the mark is for only those cases."""
+    """Whether a test is marked `nightly`. The mark may name the cases that it is for, or with
+    `except_for` those that it is not for."""
     return any(
-        not mark.args or any(item.name.endswith(f"[{case}]") for case in mark.args)
+        (not mark.args or case_of(item) in mark.args)
+        and case_of(item) not in mark.kwargs.get("except_for", ())
         for mark in item.iter_markers("nightly")
     )
+
+
+def case_of(item: pytest.Item) -> str:
+    return item.name.partition("[")[2].removesuffix("]")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_pycollect_makeitem() -> Generator[None, Any, Any]:
+    """Refuse an `except_for` that names no case: `make test` would silently lose the test."""
+    made = yield
+    if isinstance(made, list) and made:
+        for mark in made[0].iter_markers("nightly"):
+            unknown = set(mark.kwargs.get("except_for", ())) - set(map(case_of, made))
+            assert not unknown, f"{made[0].originalname} has no cases {unknown}"
+    return made
 
 
 def pytest_collection_finish() -> None:

@@ -79,6 +79,7 @@ def test_replicas_listen_on_the_exposed_ports_and_write_to_their_own_volumes(
         assert listeners == [("", int(port)) for port in files.instruction("EXPOSE").split()]
 
 
+@pytest.mark.nightly(except_for=["compose"])
 @pytest.mark.slow
 @each_deployment
 def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import importlib
-import os
 import re
 import shutil
 import threading
@@ -104,7 +103,7 @@ def page(site: Path) -> Iterator[Page]:
     assert [url for url in requested if url.startswith("http") and home not in url] == []
 
 
-def test_the_site_is_complete_searchable_and_playable(site: Path, page: Page) -> None:
+def test_the_site_is_complete_and_searchable(site: Path, page: Page) -> None:
     """One test, because each worker of pytest-xdist would build the site again."""
     assert list(dead_links(site)) == []
     assert pages_outside_the_navigation(site) == []
@@ -118,11 +117,14 @@ def test_the_site_is_complete_searchable_and_playable(site: Path, page: Page) ->
     result.click()
     expect(page.locator("h1")).to_contain_text("One worker of many", timeout=TIMEOUT_MS)
 
+
+@pytest.mark.nightly
+def test_the_playground_of_the_site_plays_every_game(site: Path, page: Page) -> None:
+    """Python is slow in a browser. The playground's own tests play against a server."""
     chapter = next(each for each in site.glob("lecture/*.html") if QUICK_CLAIM in anchors(each))
     page.goto(f"lecture/{chapter.name}")
     page.get_by_role("link", name="Open this run in the playground").first.click()
     player = Player(page)
     assert player.red()
-    # Python is slow in a browser. The playground's own tests play every game against a server.
-    for game in GAMES if "QUORATE_SEEDS" in os.environ else GAMES[:1]:
+    for game in GAMES:
         game(player)

@@ -100,6 +100,9 @@ def test_a_member_without_the_token_orders_nothing() -> None:
 TURNOVER = {"members": 2, "speakers": -2, "views": 2, "crashing": 1, "crashes": 1}
 
 
+@pytest.mark.nightly(
+    except_for=["abcast_by_token-settings3-2963-8132", "abcast_by_sequencer-settings0-2209-6038"]
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "settings", "distinct", "transitions"),

@@ -195,6 +195,7 @@ def test_every_behaviour_of_every_single_traitor(
     assert reference(generals, faults, silence) == counts
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_five_generals_with_every_behaviour_of_every_single_traitor() -> None:
     assert tally(5, 1, False) == reference(5, 1, False) == (80, 0, 0)

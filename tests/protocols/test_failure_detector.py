@@ -196,6 +196,7 @@ def test_the_accurate_variant_is_accurate_in_every_schedule() -> None:
     pin("as it was", result, distinct=9_519, transitions=66_421, depth=18)
 
 
+@pytest.mark.nightly
 def test_the_accurate_variant_loses_only_completeness() -> None:
     base = build_world("failure_detector", "accurate")
     assert broken(only(base, strong_accuracy, notification), 50, **SHORT) == {}

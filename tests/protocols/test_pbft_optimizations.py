@@ -285,6 +285,7 @@ class Impatient(Replica):
         Replica.start_timer(self, ctx)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_pbft_makes_progress_exactly_if_delays_are_bounded() -> None:
     assert is_answered(longest_ms=2_000)

@@ -62,6 +62,7 @@ def test_a_client_takes_one_answer_to_each_call() -> None:
     assert client.step(Receive("n1", Answer(1, 1))) == (client, (Ignore("already answered"),))
 
 
+@pytest.mark.nightly("settings0-123840-765417")
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),
     [

@@ -161,6 +161,7 @@ def test_a_join_of_an_earlier_incarnation_is_ignored() -> None:
 # Every schedule of three nodes: two are members at first, and one joins.
 
 
+@pytest.mark.nightly("settings2-27716-130299")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "distinct", "transitions"),

@@ -63,6 +63,7 @@ def test_a_call_ends_with_its_timeout_although_others_may_wait_longer() -> None:
     beside_replicas(ask_while_all_are_paused, seeds=3)
 
 
+@pytest.mark.nightly("requests", "answers")
 @pytest.mark.slow
 @pytest.mark.parametrize("cut", ["both ways", "requests", "answers", "refused"])
 def test_a_client_that_cannot_reach_the_leader_goes_through_another_replica(

@@ -50,6 +50,7 @@ async def longest_gap(world: World, fault: str) -> float:
     return max(after - before for before, after in itertools.pairwise(times))
 
 
+@pytest.mark.nightly("cut off", "slow disk")
 @pytest.mark.parametrize("fault", ["killed", "paused", "cut off", "slow disk"])
 def test_connected_clients_write_again_soon_after_the_leader_fails(fault: str) -> None:
     gaps = [run.result for run in simulate(partial(longest_gap, fault=fault), seeds=3)]

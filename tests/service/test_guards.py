@@ -11,6 +11,12 @@ SEEDS = 30
 GUARDS = guards.GUARDS | {f"PBFT: {name}": it for name, it in pbft_guards.SEEDED.items()}
 
 
+@pytest.mark.nightly(
+    "a new segment of the log takes over what was forced while it was written",
+    "a replica that cannot use what it is told waits before it asks again",
+    "a write that is sent again takes effect once",
+    "a backup keeps the items that change while it is read",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", GUARDS)
 def test_a_seed_detects_a_missing_guard(name: str) -> None:

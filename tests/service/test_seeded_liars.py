@@ -9,17 +9,23 @@ import pytest
 from quorate.testing import simulate
 from service.seeded_liars import LIARS, LIED, scenario
 
-SEEDS = 200  # `make nightly-byzantine` runs 5,000
-PARTS = 10
-"""Each has all the seeds of some liars, so that pytest's workers can share them."""
+SEEDS = 1_000
+"""A liar needs an occasion, so it takes its seeds among these until it has lied in one.
+`make nightly-byzantine` runs all of the first 5,000."""
+PARTS = 2
+"""Each has some of the liars, so that pytest's workers can share them."""
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS))
 def test_the_service_keeps_its_promises_and_every_liar_has_lied(part: int) -> None:
-    names = list(LIARS)
-    liars = names[part::PARTS]
-    seeds = [seed for seed in range(SEEDS) if names[seed % len(names)] in liars]
-    counts = sum((run.counts for run in simulate(scenario, seeds=seeds)), start=Counter[str]())
+    counts = Counter[str]()
+    for first, liar in list(enumerate(LIARS))[part::PARTS]:
+        for seed in range(first, SEEDS, len(LIARS)):
+            (run,) = simulate(scenario, seeds=[seed])
+            counts += run.counts
+            if counts[LIED + liar]:
+                break
+        assert counts[LIED + liar], f"{liar} has never lied"
     expected = ["view changes", "state transfers", "leases", "fast reads", "history holds"]
-    assert [name for name in (*expected, *(LIED + it for it in liars)) if not counts[name]] == []
+    assert [name for name in expected if not counts[name]] == []

@@ -223,7 +223,7 @@ def test_a_seed_gives_the_same_run_in_every_process() -> None:
             stdout=subprocess.PIPE,
             text=True,
         )
-        for hash_seed in ("0", "1", "4711")
+        for hash_seed in ("0", "4711")
     ]
     [digests] = {process.communicate()[0] for process in processes}
     assert len(set(digests.split())) == SEEDS

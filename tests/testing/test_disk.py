@@ -80,6 +80,7 @@ def test_after_a_power_loss_a_replaced_file_is_the_old_or_the_new_one() -> None:
     assert {run(scenario, seed) for seed in range(20)} == {b"old", b"new"}
 
 
+@pytest.mark.nightly
 def test_after_a_power_loss_a_replaced_link_to_a_directory_is_the_old_or_the_new_one() -> None:
     async def scenario(world: World) -> str:
         host = world.host("a")
@@ -108,6 +109,7 @@ def test_a_file_stays_when_its_replacement_is_missing() -> None:
     assert run(scenario) == b"text"
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_a_long_write_may_be_torn_at_a_sector() -> None:
     async def scenario(world: World) -> bytes:

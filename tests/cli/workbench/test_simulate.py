@@ -104,6 +104,7 @@ def test_seeds_are_divided_over_all_protocols(quorate: Quorate) -> None:
     assert "together" in out
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_seeds_can_find_mutants(quorate: Quorate) -> None:
     code, out, _ = quorate("simulate", "reliable_link", "--mutants", "--seeds", 30)

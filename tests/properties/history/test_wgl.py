@@ -147,6 +147,7 @@ def fits(order: Sequence[Operation], model: Model, guessed: Sequence[str] = GUES
     return True
 
 
+@pytest.mark.nightly(except_for=["cas-register", "key-value", "lock"])
 @pytest.mark.parametrize("model", MODELS.values(), ids=list(MODELS))
 @settings(max_examples=200)
 @given(data=st.data())

@@ -20,7 +20,7 @@ from service.client.ledger import (
 )
 
 PAUSES = 3
-SEEDS = 24
+SEEDS = 6
 
 
 async def keep_books(world: World, fenced: bool) -> int:

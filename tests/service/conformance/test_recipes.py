@@ -38,7 +38,6 @@ SHORT_FORM = {
     ("folder", Fault.NONE),
     ("paxos", Fault.KILL),
     ("pbft", Fault.NONE),
-    ("etcd", Fault.KILL),
     ("etcd", Fault.PAUSE),
 }
 MATRIX = [

@@ -126,6 +126,7 @@ def drawn(seed: int) -> Task:
     return attack(" ".join(adversaries), nodes=nodes, signed=signed, interval=interval)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_random_traitors_do_no_harm(seeds: Callable[[int], int]) -> None:
     bad = [command for seed in range(seeds(50)) for command in failures(drawn(seed), [seed])]

@@ -303,6 +303,7 @@ def test_v10_twins_of_f_replicas_are_harmless_but_not_of_f_plus_1(
 # Self-interest.
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_n5_f_selfish_replicas_do_no_harm() -> None:
     def stopped(*selfish: NodeId) -> set[str | None]:

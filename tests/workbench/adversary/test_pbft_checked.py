@@ -51,6 +51,7 @@ def test_one_traitor_does_no_harm_during_a_view_change(
     pin(f"{traitor}, one view change", result, **pinned)
 
 
+@pytest.mark.nightly("r2,r3")
 @pytest.mark.slow
 @pytest.mark.parametrize("traitors", ["r1,r2", "r2,r3"])
 def test_two_traitors_do_harm_during_a_view_change(traitors: str) -> None:
@@ -74,6 +75,7 @@ def is_plot(to: NodeId, m: Message) -> bool:
     return False
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 @pytest.mark.parametrize("lacking", [None, IgnoresVotes, TakesAnyVote])
 def test_the_rules_for_a_new_view_defeat_a_conspiracy(

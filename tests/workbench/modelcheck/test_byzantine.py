@@ -253,6 +253,7 @@ def test_traitors_lie_in_the_simulator_too() -> None:
     assert "IC2: loyal lieutenants obey a loyal commander" in verdicts[3]
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_five_generals_hold_against_any_one_traitor_but_not_against_two() -> None:
     names = ("l1", "l2", "l3", "l4")

@@ -16,7 +16,6 @@ from quorate.workbench.modelcheck import check as search
 from quorate.workbench.mutants import Mutant, find_mutants
 from quorate.workbench.sim import replay
 from quorate.workbench.sim.editable_trace import is_timed
-from samples import one_of_each
 
 pytestmark = pytest.mark.slow
 
@@ -30,14 +29,7 @@ def has_time(world: World) -> bool:
 
 
 WORLDS = [
-    pytest.param(
-        protocol.name,
-        name,
-        network,
-        marks=[]
-        if network is make().network and name == next(iter(protocol.worlds))
-        else [pytest.mark.nightly],
-    )
+    (protocol.name, name, network)
     for protocol in all_protocols()
     for name, make in protocol.worlds.items()
     if has_time(make())
@@ -97,13 +89,22 @@ def outcome(verdict: Verdict, traitors: Collection[str]) -> tuple[str, str, int 
     return verdict.name, verdict.verdict, moves
 
 
+@pytest.mark.nightly(
+    except_for=[
+        "paxos-main-Network.SET",
+        "two_phase_commit-main-Network.SET",
+        "heartbeat-main-Network.SET",
+        "reconfigurable_paxos-main-Network.SET",
+        "byzantine_generals-main-Network.ROUNDS",
+    ]
+)
 @pytest.mark.parametrize(("protocol", "name", "network"), WORLDS)
 def test_both_engines_agree_on_every_protocol(protocol: str, name: str, network: Network) -> None:
     compare(build_world(protocol, name), network=network)
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("mutant", one_of_each(MUTANTS))
+@pytest.mark.parametrize("mutant", MUTANTS, ids=lambda it: f"{it.protocol}-{it.name}")
 def test_both_engines_agree_on_mutants(mutant: Mutant) -> None:
     compare(mutant.world())
 
@@ -120,7 +121,7 @@ CAUGHT = [
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("mutant", one_of_each(CAUGHT))
+@pytest.mark.parametrize("mutant", CAUGHT, ids=lambda it: f"{it.protocol}-{it.name}")
 def test_a_reduced_search_catches_every_mutant(mutant: Mutant) -> None:
     world = mutant.trial()
     violation = search(world, reduce=True).violation

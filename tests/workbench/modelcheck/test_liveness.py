@@ -101,6 +101,7 @@ def test_a_component_is_fair_if_and_only_if_a_fair_run_stays_in_it(graph: Drawn)
         assert components.fair[number] == any(may_stay(graph, states) for states in subsets)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 @settings(max_examples=400)
 @given(drawn_graphs())
@@ -406,6 +407,7 @@ def test_a_protocol_that_depends_on_absolute_rounds_is_refused() -> None:
         check(climbing(1_000, "round"), states_max=100)
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_proposers_of_paxos_can_duel_forever() -> None:
     world = build_world("paxos", "duel")

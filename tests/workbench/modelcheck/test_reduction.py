@@ -54,7 +54,7 @@ def verdicts(result: Result) -> dict[str, str]:
     return {verdict.name: verdict.verdict for verdict in judged}
 
 
-@pytest.mark.nightly("settings1-1-436656-15930")
+@pytest.mark.nightly("settings1-1-436656-15930", "settings0-0-211992-4910")
 @pytest.mark.parametrize(
     ("settings", "crashes", "distinct", "left"),
     [({}, 0, 211_992, 4_910), ({}, 1, 436_656, 15_930), ({"thrifty": True}, 0, 858, 176)],
@@ -136,6 +136,7 @@ def test_a_property_that_reads_actors_sees_every_state() -> None:
     assert verdicts(result) == {"below": "violated"}
 
 
+@pytest.mark.nightly
 def test_endless_invisible_steps_hide_no_violation() -> None:
     said = always("nothing is said", lambda v: not v.emitted)
     world = World(processes=(Adder("a", 0), Adder("b", 1_200, says=True)), properties=(said,))

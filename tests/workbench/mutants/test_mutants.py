@@ -14,11 +14,20 @@ from quorate.workbench.mutants.paxos import FreshValue, rivals
 from quorate.workbench.sim import replay
 from quorate.workbench.sim.fault_options import Scheduler
 from quorate.workbench.studies.mutant_search import Search, search
-from samples import gated, kind_broken, one_of_each
 
 pytestmark = pytest.mark.slow
 
 EVERY = [mutant for name in names() for mutant in find_mutants(name)]
+
+
+def name_of(mutant: Mutant) -> str:
+    return f"{mutant.protocol}-{mutant.name}"
+
+
+def kind_broken(mutant: Mutant) -> Kind | None:
+    """The kind of the property that a mutant breaks, or None if its world has no such property."""
+    kinds = {prop.name: prop.kind for prop in mutant.world().properties}
+    return kinds.get(mutant.breaks)
 
 
 def steps_to(mutant: Mutant) -> str:
@@ -35,20 +44,17 @@ def steps_to(mutant: Mutant) -> str:
 
 
 @pytest.mark.nightly(
-    "paxos_commit",
-    "ben_or",
-    "reconfigurable_paxos",
-    "lease",
-    "quorum_register",
-    "interactive_consistency",
-    "pbft",
-    "views",
-    "master_lease",
-    "bayou",
-    "causal_multicast",
-    "abcast_by_timestamps",
-    "read_one_write_all",
-    "chandy_lamport",
+    except_for=[
+        "two_phase_commit",
+        "presumed_abort",
+        "presumed_commit",
+        "dynamic_paxos_commit",
+        "byzantine_generals",
+        "failure_detector",
+        "heartbeat",
+        "reliable_link",
+        "multi_paxos",
+    ]
 )
 @pytest.mark.parametrize("name", sorted({m.protocol for m in EVERY if m.found_by == "check"}))
 def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
@@ -59,6 +65,7 @@ def test_the_checker_catches_mutants_by_shortest_traces_of_a_known_length(
     golden(f"{name}/mutants.txt", "".join(lines))
 
 
+@pytest.mark.nightly(except_for=["paxos-takes_first_vote", "multi_paxos-ignores_votes"])
 @pytest.mark.parametrize(
     "name",
     [
@@ -127,14 +134,16 @@ SEEDS = 1_000
 
 
 @pytest.mark.nightly(
-    "master_lease-needs_no_lease",
-    "heartbeat-counts_on",
-    "three_phase_commit-commits_over_uncertain",
-    "quorum_register-version_unnamed",
-    "bayou-tentative_too",
-    "heartbeat-says_it_once",
+    except_for=[
+        "heartbeat-expects_once",
+        "lease-keeps_grants",
+        "two_phase_commit-does_not_answer",
+        "three_phase_commit-commits_at_once",
+        "reliable_link-counts_any_ack",
+        "swim-never_refutes",
+    ]
 )
-@pytest.mark.parametrize("mutant", gated(FOUND, lambda mutant: mutant.found_by != "check"))
+@pytest.mark.parametrize("mutant", FOUND, ids=name_of)
 def test_a_thousand_seeds_find_every_mutant(mutant: Mutant) -> None:
     assert any(search(each).seed is not None for each in hunts(mutant, shrinks=False))
 
@@ -144,13 +153,15 @@ SHOWN = [mutant for mutant in FOUND if kind_broken(mutant) is not Kind.SOMETIMES
 
 
 @pytest.mark.nightly(
-    "phi_accrual-learns_nothing",
-    "views-takes_any_number",
-    "master_lease-holds_on",
-    "lease-without_fencing",
-    "chandy_lamport-channels_reorder",
+    except_for=[
+        "reconfigurable_paxos-votes_on_any_disk",
+        "two_phase_commit-coordinator_forgets",
+        "signed_generals-listens_too_long",
+        "bayou-forgets",
+        "heartbeat-takes_silence",
+    ]
 )
-@pytest.mark.parametrize("mutant", one_of_each(SHOWN))
+@pytest.mark.parametrize("mutant", SHOWN, ids=name_of)
 def test_shrunk_traces_are_short(mutant: Mutant) -> None:
     most = LONGER.get((mutant.protocol, mutant.name), STEPS_MAX)
     found = (search(each).shrunk for each in hunts(mutant, shrinks=True))

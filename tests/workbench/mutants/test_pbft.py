@@ -16,7 +16,14 @@ SEEDS = 400
 MUTANTS = [mutant for mutant in find_mutants("pbft") if mutant.found_by == "seeds"]
 
 
-@pytest.mark.nightly("believes_guesses")
+@pytest.mark.nightly(
+    "believes_guesses",
+    "counts_fewer",
+    "takes_unvouched",
+    "forgets_votes",
+    "accepts_another",
+    "forgets_checkpoints",
+)
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
 def test_a_seed_finds_each_mutant(mutant: Mutant) -> None:
     world = mutant.trial()

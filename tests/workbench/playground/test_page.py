@@ -28,6 +28,7 @@ def player(browser: Browser, server: PlaygroundServer) -> Iterator[Player]:
     assert complaints == []
 
 
+@pytest.mark.nightly(except_for=["block_two_phase_commit"])
 @pytest.mark.parametrize("game", GAMES)
 def test_by_clicks_alone(game: Callable[[Player], None], player: Player) -> None:
     game(player)
@@ -58,6 +59,7 @@ def test_texts_from_a_link_are_not_markup(player: Player, server: PlaygroundServ
     assert player.page.locator("#injected").count() == 0
 
 
+@pytest.mark.nightly("1440")
 @pytest.mark.parametrize("width", [360, 1440])
 def test_no_label_of_the_diagram_is_cut_off(player: Player, width: int) -> None:
     player.page.set_viewport_size({"width": width, "height": 900})

@@ -47,6 +47,7 @@ def test_one_and_two_processes_give_the_same_result() -> None:
     assert one.steps > one.deliveries > 0
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_a_campaign_may_stop_at_a_failure_and_stops_at_the_same_one_with_two_processes() -> None:
     one = campaign(MUTANT, first=0, count=200, stop_at_failure=True)
@@ -187,6 +188,7 @@ def test_worker_processes_end_with_their_killed_parent() -> None:
     assert int(output) != parent.pid
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_priorities_depend_on_the_seed_and_end_with_the_faults() -> None:
     task = Task(protocol="multi_paxos", fault_settings={"scheduler": "pct", "unsafe_ms": 3_000})

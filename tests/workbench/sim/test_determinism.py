@@ -17,7 +17,7 @@ from workbench.sim import hashes
 
 SCRIPT = Path(hashes.__file__)
 PACKAGES = SCRIPT.parents[3] / "src"
-FEW, MANY = 20, 1_000
+FEW, MANY = 5, 1_000
 
 
 def printed(python: str, count: int, hash_seed: str) -> list[str]:

@@ -64,6 +64,7 @@ def outcome(result: Any) -> dict[str, Any]:
     return data
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_a_cluster_gives_the_same_result_as_one_process(scheduler: str) -> None:
     end = time.monotonic() + DEADLINE_S

@@ -53,7 +53,7 @@ def _traced(of: World, seed: int, faults: Faults) -> Trace:
     return trace
 
 
-@pytest.mark.nightly("multi_paxos-main-settings2")
+@pytest.mark.nightly("multi_paxos-main-settings2", "paxos-colocated-settings1")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "name", "settings"),

@@ -24,6 +24,18 @@ VARIANTS = [
 WORLDS = [*(Task(protocol=name, fault_settings=SHORT) for name in names()), *VARIANTS]
 
 
+@pytest.mark.nightly(
+    "abcast_by_token-main-{}",
+    "abcast_by_timestamps-main-{}",
+    "views-main-{}",
+    "abcast_by_sequencer-main-{}",
+    "causal_multicast-main-{}",
+    "master_lease-main-{}",
+    "primary_backup-main-{}",
+    "lease-main-{}",
+    "swim-main-{}",
+    "bayou-main-{}",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("task", WORLDS, ids=lambda t: f"{t.protocol}-{t.world}-{t.settings}")
 def test_a_few_seeds_hold(task: Task) -> None:

@@ -352,7 +352,9 @@ def test_the_results_file_is_up_to_date() -> None:
 every_protocol = pytest.mark.parametrize("protocol", all_protocols(), ids=lambda p: p.name)
 
 
-@pytest.mark.nightly("paxos_commit", "interactive_consistency", "interactive_generals")
+@pytest.mark.nightly(
+    except_for=["paxos", "multi_paxos", "two_phase_commit", "pbft", "signed_generals"]
+)
 @pytest.mark.slow
 @every_protocol
 def test_a_protocol_costs_what_its_formula_says_in_every_size(protocol: Protocol) -> None:

@@ -82,6 +82,7 @@ def test_two_phase_commit_blocks(world: str) -> None:
     assert_replays(built, result, "AC5 termination")
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_paxos_whose_proposers_duel_never_decides() -> None:
     world = build_world("paxos", "duel")

@@ -13,61 +13,19 @@ from quorate.workbench.mutants import paxos, swapped, two_phase_commit
 from quorate.workbench.studies.lecture import Finding, claims, evidence, find_claim, verdict_of
 from quorate.workbench.studies.lecture.outline import HEADINGS, SHOWN_BY, WORDS_ALONE
 
-LONG = {
-    "3pc-does-not-block",
-    "a-master-lease",
-    "a-partition-leaves-one-group",
-    "a-room-for-everybody",
-    "accurate-or-live",
-    "bayou-agrees-in-the-end",
-    "coins-instead-of-clocks",
-    "delays-may-not-grow-for-ever",
-    "groupthink",
-    "leaders-race",
-    "leases-and-fencing",
-    "names-or-none",
-    "neither-eager-nor-slow",
-    "no-work-no-answer",
-    "paxos-commit-does-not-block",
-    "paxos-elects-the-primary",
-    "pings-and-heartbeats",
-    "so-is-order-and-commit",
-    "survivors-agree-on-the-new-view",
-    "tune-to-latencies",
-}
-"""Claims that take most of the time. The tests of their protocols show the same in every run."""
-
-FIRST = {claim.section: claim.name for claim in reversed(claims())}
-"""By section of the lecture."""
-
 
 @pytest.mark.nightly(
-    "consensus",
-    "someone-else-can-take-over",
-    "fail-stop-or-byzantine",
-    "data-consistency",
-    "interactive-consistency",
-    "a-log-of-decisions",
-    "compare-notes-and-vote",
-    "bounded-delays",
-    "paxos-is-safe",
-    "bivalent-initial-configurations",
-    "anyone-may-lead",
-    "paxos-is-consistent-and-may-refuse",
+    except_for=[
+        "agents-log-before-they-answer",
+        "ballots-are-unique",
+        "commit-if-unanimous",
+        "four-generals",
+        "three-generals",
+        "two-generals",
+    ]
 )
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(
-            claim.name,
-            marks=[]
-            if claim.name == FIRST[claim.section] and claim.name not in LONG
-            else [pytest.mark.nightly],
-        )
-        for claim in claims()
-    ],
-)
+@pytest.mark.parametrize("name", [claim.name for claim in claims()])
 def test_a_claim_holds(name: str) -> None:
     assert run(["lecture", name]) == 0
 
@@ -83,7 +41,9 @@ class TakesOldestVote(Proposer):
         Proposer.on_promise(self, ctx, src, Promise(m.ballot, oldest))
 
 
-@pytest.mark.nightly("paxos-is-safe-TakesOldestVote")
+@pytest.mark.nightly(
+    except_for=["ballots-are-unique-ReusesBallot", "commit-if-unanimous-DoesNotWait"]
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "broken"),

@@ -197,6 +197,15 @@ QUICK = [
 ]
 
 
+@pytest.mark.nightly(
+    except_for=[
+        "paxos-duelling-leaders",
+        "multi_paxos-leader-crash",
+        "pbft-partition-and-heal",
+        "read_one_write_all-split-brain",
+        "bank-cash-machine",
+    ]
+)
 @pytest.mark.parametrize(("protocol", "name"), QUICK)
 def test_every_act_happens_and_all_properties_hold(protocol: str, name: str) -> None:
     outcome = played(protocol, name)

@@ -16,6 +16,7 @@ ON_RECORD = msgspec.json.decode(
 )
 
 
+@pytest.mark.nightly
 @pytest.mark.slow
 def test_the_recorded_figures_are_up_to_date(monkeypatch: pytest.MonkeyPatch) -> None:
     """This checks a part of the file, which `quorate bench uniformity --json` writes."""

@@ -73,6 +73,13 @@ def run_suite(directory: Path, *arguments: str, **variables: str) -> dict[str, i
     return {outcome: int(count) for count, outcome in counts if not outcome.startswith("warning")}
 
 
+def test_groups_and_locks_of_tooz(cluster: quorate.LocalCluster, tmp_path: Path) -> None:
+    names = "test_join_group", "test_watch_leave_group", "test_get_lock_multiple_coords"
+    tests = [f"{TOOZ}::TestAPI::{name}" for name in names]
+    assert run_suite(tmp_path, *tests, TOOZ_TEST_URL=f"etcd3+{urls(cluster)[0]}") == {"passed": 3}
+
+
+@pytest.mark.nightly
 def test_the_suite_of_tooz(cluster: quorate.LocalCluster, tmp_path: Path) -> None:
     url = f"etcd3+{urls(cluster)[0]}"
     names = f"not ({' or '.join((*TOOZ_SKIPS, TOOZ_EXPIRY))})"

@@ -184,6 +184,7 @@ def paxos(
     )
 
 
+@pytest.mark.nightly
 def test_paxos_with_three_acceptors_and_two_ballots() -> None:
     result, found = explore(paxos(3, 2, MAJORITIES, MAJORITIES), ONE_VALUE, SOME_VALUE)
     assert result.exit_code == 0

@@ -263,7 +263,7 @@ class Model:
 
 
 @pytest.mark.parametrize(
-    "seeds", [range(150), pytest.param(range(150, 3_000), marks=pytest.mark.nightly)], ids=str
+    "seeds", [range(80), pytest.param(range(80, 3_000), marks=pytest.mark.nightly)], ids=str
 )
 def test_verdicts_and_counterexamples_agree_with_brute_force(seeds: range) -> None:
     seen: Counter[tuple[str, str]] = Counter()

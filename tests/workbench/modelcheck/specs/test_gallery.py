@@ -144,7 +144,15 @@ def look(model: Published) -> None:
     pin(f"{model.name}, published for {model.source}", found, **published)
 
 
-@pytest.mark.nightly("Chameneos/Chameneos", "PaxosHowToWinATuringAward/MCVoting1")
+@pytest.mark.nightly(
+    "Chameneos/Chameneos",
+    "PaxosHowToWinATuringAward/MCVoting1",
+    "ReadersWriters/MC",
+    "PaxosHowToWinATuringAward/MCVoting0",
+    "PaxosHowToWinATuringAward/MCPaxosTiny1",
+    "PaxosHowToWinATuringAward/MCPaxosTiny2",
+    "CoffeeCan/CoffeeCan100Beans",
+)
 @pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS, ids=lambda model: model.source)
 def test_a_specification_has_the_published_size(model: Published) -> None:

@@ -124,6 +124,12 @@ FAULTS_OF_MEMBERS: dict[str, tuple[list[Line], Line]] = {
 """The preceding lines, which are allowed, and the line with the fault."""
 
 
+@pytest.mark.nightly(
+    except_for=[
+        "a node applies a change that is not committed",
+        "somebody who was removed stands for election",
+    ]
+)
 @pytest.mark.parametrize("fault", FAULTS_OF_MEMBERS)
 def test_a_fault_in_changing_members_is_noticed_in_its_line(fault: str) -> None:
     before, wrong = FAULTS_OF_MEMBERS[fault]

@@ -26,6 +26,7 @@ def trace_of(verdict: Verdict) -> SpecTrace:
     )
 
 
+@pytest.mark.nightly
 def test_a_walk_reports_only_real_violations_and_finds_each_kind() -> None:
     found: Counter[str] = Counter()
     for seed in range(150):
