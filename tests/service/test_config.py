@@ -11,7 +11,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.pbft.link import PbftConnector
 from quorate.service.client.sync_client import Client
@@ -185,7 +185,7 @@ def test_a_cluster_file_creates_the_right_client_and_holds_no_secret(
     tmp_path: Path, protocol: Protocol, kind: type[Connector]
 ) -> None:
     paths = prepare(tmp_path, 0, 7001, protocol, signed=False)
-    assert type(channel_of(AsyncClient(tmp_path / "cluster.toml")).new_connector()) is kind
+    assert type(store_of(AsyncClient(tmp_path / "cluster.toml")).new_connector()) is kind
     public = (tmp_path / "cluster.toml").read_text()
     assert all(load_config(path).secret not in public for path in paths)
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from quorate import AsyncClient
 from quorate.service.api.messages import Hello
-from quorate.service.client.async_client import channel_of
+from quorate.service.client.async_client import store_of
 from quorate.service.client.rpc.connection import Receiver
 from quorate.service.client.rpc.leader import Connector
 
@@ -62,5 +62,5 @@ class ScriptedClient(AsyncClient):
     def __init__(self, timeout: float = 60) -> None:
         super().__init__(["nowhere:1"], timeout=timeout)
         connector = ScriptedConnector()
-        channel_of(self).new_connector = lambda: connector
+        store_of(self).new_connector = lambda: connector
         self.next_replica = connector.next_replica

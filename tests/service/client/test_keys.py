@@ -13,7 +13,7 @@ import pytest
 import quorate
 from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, branch
 from quorate.service.api import messages
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 from quorate.service.store import budget, keyspace
 from quorate.testing import World, simulate, start_service
 
@@ -52,7 +52,7 @@ async def test_a_range_of_several_pages_is_one_snapshot(
 ) -> None:
     start_service(world)
     names = [f"k{number}" for number in range(7)]
-    read_page = ServiceHandle.page
+    read_page = Store.page
     rounds = 0
 
     async def page_and_rewrite(*args: Any) -> RangeResult:
@@ -68,7 +68,7 @@ async def test_a_range_of_several_pages_is_one_snapshot(
         await client.txn(then=[Key(name).put("0") for name in names])
         with (
             mock.patch.object(keyspace, "PAGE_MAX", 2),
-            mock.patch.object(ServiceHandle, "page", page_and_rewrite),
+            mock.patch.object(Store, "page", page_and_rewrite),
         ):
             items = await client.range(reverse=reverse)
         assert keys_of(items) == sorted(names, reverse=reverse)

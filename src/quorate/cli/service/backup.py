@@ -23,7 +23,7 @@ from quorate.service.admin.provisioning import replicas_on
 from quorate.service.admin.restore import restore, restore_pbft
 from quorate.service.admin.salvage import salvage
 from quorate.service.api.messages import RaiseTokens
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 from quorate.service.config import DEFAULT_FOLDER, Protocol
 from quorate.service.location import split_endpoints
 
@@ -133,8 +133,8 @@ def raise_tokens_command(
     """
 
     async def write() -> None:
-        async with ServiceHandle(endpoints, timeout) as service:
-            await service.write(RaiseTokens(token))
+        async with Store(endpoints, timeout) as store:
+            await store.write(RaiseTokens(token))
 
     require_store(endpoints)
     with exit_on_service_error(endpoints):

@@ -51,8 +51,8 @@ from quorate.service.client.recipes.transaction import (
     run_atomically,
     writable_key,
 )
-from quorate.service.client.rpc.service_handle import ServiceHandle
 from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
+from quorate.service.client.store import Store
 from quorate.service.config import Members
 from quorate.service.location import Where
 
@@ -109,27 +109,27 @@ class AsyncClient:
     """
 
     def __init__(self, endpoints: Where | Members = None, *, timeout: Duration = 5.0) -> None:
-        self._service = ServiceHandle(endpoints, timeout)
-        self._updater = Updater(self._service)
-        self._runner = TaskRunner(self._service)
+        self._store = Store(endpoints, timeout)
+        self._updater = Updater(self._store)
+        self._runner = TaskRunner(self._store)
 
     def __reduce__(self) -> tuple[Callable[[Any], Self], tuple[Any]]:
-        construct = functools.partial(type(self), timeout=self._service.timeout)
-        return construct, (self._service.location(),)
+        construct = functools.partial(type(self), timeout=self._store.timeout)
+        return construct, (self._store.location(),)
 
     async def __aenter__(self) -> Self:
-        await self._service.__aenter__()
+        await self._store.__aenter__()
         return self
 
     async def __aexit__(self, *_: object) -> None:
-        await self._service.__aexit__()
+        await self._store.__aexit__()
 
     async def close(self) -> None:
         """Close the connection.
 
         Pending calls fail. So do later ones, unless the client is entered again with `async with`.
         """
-        await self._service.close()
+        await self._store.close()
 
     # Keys.
 
@@ -169,12 +169,12 @@ class AsyncClient:
             >>> await client.put("colour", "red", ttl=60) > revision
             True
         """
-        raw_key = writable_key(self._service, key)
+        raw_key = writable_key(self._store, key)
         if ttl is None and lease is None and store_id is None:  # the usual case saves two calls
             command = messages.Put(raw_key, as_bytes(value))
-            return (await self._service.write(command, timeout)).revision
+            return (await self._store.write(command, timeout)).revision
         command = put_command(raw_key, value, ttl, lease)
-        return (await self._service.write(in_store(command, store_id), timeout)).revision
+        return (await self._store.write(in_store(command, store_id), timeout)).revision
 
     async def get(
         self, key: str | bytes, *, revision: int | None = None, timeout: Duration | None = None
@@ -205,10 +205,10 @@ class AsyncClient:
             None
         """
         if revision is not None:
-            page = await self._service.page(Key(key).get(revision=revision), timeout)
+            page = await self._store.page(Key(key).get(revision=revision), timeout)
             return page.items[0] if page.items else None
         request = messages.Get(as_bytes(key))
-        found = await self._service.read(request, timeout)
+        found = await self._store.read(request, timeout)
         return None if found is None else Item(request.key, *found)
 
     async def delete(
@@ -237,8 +237,8 @@ class AsyncClient:
             >>> await client.delete("colour")
             0
         """
-        command = messages.Delete(writable_key(self._service, key))
-        result = await self._service.write(in_store(command, store_id), timeout)
+        command = messages.Delete(writable_key(self._store, key))
+        result = await self._store.write(in_store(command, store_id), timeout)
         return result.revision if result.deleted else 0
 
     async def swap(
@@ -273,8 +273,8 @@ class AsyncClient:
             >>> (await client.swap("colour", "red")).value
             b'green'
         """
-        command = put_command(writable_key(self._service, key), value, ttl, lease, previous=True)
-        result = _complete(await self._service.write(in_store(command, store_id), timeout))
+        command = put_command(writable_key(self._store, key), value, ttl, lease, previous=True)
+        result = _complete(await self._store.write(in_store(command, store_id), timeout))
         return result.previous[0] if result.previous else None
 
     async def pop(
@@ -301,8 +301,8 @@ class AsyncClient:
             >>> print(await client.pop("jobs/1"))
             None
         """
-        command = messages.Delete(writable_key(self._service, key), previous=True)
-        result = _complete(await self._service.write(in_store(command, store_id), timeout))
+        command = messages.Delete(writable_key(self._store, key), previous=True)
+        result = _complete(await self._store.write(in_store(command, store_id), timeout))
         return result.previous[0] if result.previous else None
 
     async def compare_and_set(
@@ -336,8 +336,8 @@ class AsyncClient:
             >>> bool(await client.compare_and_set("owner", None, "bob"))
             False
         """
-        result = await self._service.compare_and_set(
-            writable_key(self._service, key),
+        result = await self._store.compare_and_set(
+            writable_key(self._store, key),
             None if expected is None else as_bytes(expected),
             as_bytes(value),
             timeout,
@@ -386,7 +386,7 @@ class AsyncClient:
         """
         keys = KeyRange(start, end, prefix=prefix)
         query = keys.get(limit=limit, reverse=reverse, revision=revision)
-        return await read_range(self._service, query, timeout)
+        return await read_range(self._store, query, timeout)
 
     async def count(
         self,
@@ -419,7 +419,7 @@ class AsyncClient:
             1
         """
         query = KeyRange(start, end, prefix=prefix).count(revision=revision)
-        return (await self._service.page(query, timeout)).count
+        return (await self._store.page(query, timeout)).count
 
     async def delete_range(
         self,
@@ -463,7 +463,7 @@ class AsyncClient:
         if prefix is None and not (start or end):
             raise TypeError('name the keys to delete; prefix="" stands for all of them')
         command = KeyRange(start, end, prefix=prefix).delete(limit=limit)
-        return (await self._service.write(in_store(command, store_id), timeout)).deleted
+        return (await self._store.write(in_store(command, store_id), timeout)).deleted
 
     # Transactions and leases.
 
@@ -511,8 +511,8 @@ class AsyncClient:
         command = branch(*conditions, then=then, otherwise=otherwise)
         for part in messages.parts_of(command):
             if isinstance(part, messages.Put):
-                writable_key(self._service, part.key)
-        return _complete(await self._service.write(in_store(command, store_id), timeout))
+                writable_key(self._store, part.key)
+        return _complete(await self._store.write(in_store(command, store_id), timeout))
 
     def lease(self, ttl: Duration, *, id: int | None = None) -> AsyncLease:
         """Return a lease, with which up to 10,000 keys can end together.
@@ -533,14 +533,14 @@ class AsyncClient:
             ...     print(await lease.time_to_live() <= 10)
             True
         """
-        return AsyncLease(self._service, ttl, id)
+        return AsyncLease(self._store, ttl, id)
 
     # The store as a whole.
 
     @property
     def users(self) -> AsyncUsers:
         """The users, roles and tokens of the cluster."""
-        return AsyncUsers(self._service)
+        return AsyncUsers(self._store)
 
     async def info(self, *, timeout: Duration | None = None) -> StoreInfo:
         """Read the id, revision, size and limits of the store.
@@ -560,7 +560,7 @@ class AsyncClient:
             >>> info.keys, info.revision == revision
             (1, True)
         """
-        return msgspec.convert(await self._service.read(messages.Info(), timeout), StoreInfo)
+        return msgspec.convert(await self._store.read(messages.Info(), timeout), StoreInfo)
 
     async def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
         """Forget the history before a revision. The store also does so when its history is full.
@@ -580,7 +580,7 @@ class AsyncClient:
             >>> (await client.info()).compacted == revision
             True
         """
-        await self._service.write(messages.Compact(index(revision)), timeout)
+        await self._store.write(messages.Compact(index(revision)), timeout)
 
     async def set_limits(
         self,
@@ -612,7 +612,7 @@ class AsyncClient:
         """
         limits = (quota_bytes, history_changes, history_bytes)
         command = messages.SetLimits(*(None if it is None else index(it) for it in limits))
-        await self._service.write(command, timeout)
+        await self._store.write(command, timeout)
 
     # Changes that depend on what the store holds.
 
@@ -684,7 +684,7 @@ class AsyncClient:
 
         @functools.wraps(function)
         async def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            return await run_atomically(self._service, lambda t: function(t, *args, **kwargs))
+            return await run_atomically(self._store, lambda t: function(t, *args, **kwargs))
 
         return call
 
@@ -742,7 +742,7 @@ class AsyncClient:
         """
         if since is not None and index(since) < 0:
             raise ValueError(f"a revision is at least 0, not {since}: omit `since` for a snapshot")
-        service = self._service
+        store = self._store
         start = as_bytes(prefix)
         spec = WatchSpec(
             start,
@@ -754,11 +754,11 @@ class AsyncClient:
         )
 
         def begin() -> Watch:
-            watch = service.begin_watch(spec)
-            watch.deadline = asyncio.get_running_loop().time() + service.timeout
+            watch = store.begin_watch(spec)
+            watch.deadline = asyncio.get_running_loop().time() + store.timeout
             return watch
 
-        return AsyncChangeStream(begin, service.end_watch)
+        return AsyncChangeStream(begin, store.end_watch)
 
     async def mirror(
         self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
@@ -790,7 +790,7 @@ class AsyncClient:
             >>> config.value
             Settings(colour='red', workers=8)
         """
-        return await open_mirror(self._service, as_bytes(prefix), kind, optional_seconds(timeout))
+        return await open_mirror(self._store, as_bytes(prefix), kind, optional_seconds(timeout))
 
     # Locks and groups.
 
@@ -821,7 +821,7 @@ class AsyncClient:
             True
         """
         return AsyncLock(
-            Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait)))
+            Contender(LockSpec(self._store, name, seconds(ttl), optional_seconds(wait)))
         )
 
     def semaphore(
@@ -852,7 +852,7 @@ class AsyncClient:
             [True, True]
         """
         return AsyncLock(
-            Contender(LockSpec(self._service, name, seconds(ttl), optional_seconds(wait), permits))
+            Contender(LockSpec(self._store, name, seconds(ttl), optional_seconds(wait), permits))
         )
 
     async def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
@@ -872,7 +872,7 @@ class AsyncClient:
             ...     print([(entry.lock, entry.holds) for entry in await client.locks()])
             [('invoices', True)]
         """
-        return await list_queues(self._service, optional_seconds(timeout))
+        return await list_queues(self._store, optional_seconds(timeout))
 
     async def break_lock(self, name: str, *, timeout: Duration | None = None) -> bool:
         """Take a lock away from its holder, or a semaphore from all its holders.
@@ -897,7 +897,7 @@ class AsyncClient:
             >>> await client.break_lock("invoices")
             False
         """
-        return await evict_holders(self._service, name, optional_seconds(timeout))
+        return await evict_holders(self._store, name, optional_seconds(timeout))
 
     def join_group(
         self, group: str, info: Any, *, ttl: Duration = 10.0
@@ -922,7 +922,7 @@ class AsyncClient:
             ...     print(await client.members("web"))
             [{'url': 'http://host1:8000'}]
         """
-        return membership(self._service, group, info, seconds(ttl))
+        return membership(self._store, group, info, seconds(ttl))
 
     async def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
@@ -1243,7 +1243,7 @@ class AsyncClient:
     def _job_control(self, timeout: Duration | None) -> JobControl:
         from quorate.service.client.recipes.jobs.control import JobControl
 
-        return JobControl(self._service, optional_seconds(timeout))
+        return JobControl(self._store, optional_seconds(timeout))
 
     async def run(self, *, grace: Duration = GRACE_S) -> None:
         """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or cancellation.
@@ -1316,9 +1316,9 @@ def _complete(result: WriteResult) -> WriteResult:
     return result
 
 
-def channel_of(client: AsyncClient) -> ServiceHandle:
-    """The service behind a client, for the blocking client, which builds on the same recipes."""
-    return client._service
+def store_of(client: AsyncClient) -> Store:
+    """The store of a client, for the other parts of Quorate that build on it."""
+    return client._store
 
 
 def runner_of(client: AsyncClient) -> TaskRunner:

@@ -15,7 +15,7 @@ from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_f
 from quorate.service.api.values import Duration
 from quorate.service.client.operations import milliseconds_to_live
 from quorate.service.client.recipes.lease import Renewal
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 
 
 class AsyncLease:
@@ -40,8 +40,8 @@ class AsyncLease:
         0
     """
 
-    def __init__(self, service: ServiceHandle, ttl: Duration, id: int | None) -> None:
-        self._service = service
+    def __init__(self, store: Store, ttl: Duration, id: int | None) -> None:
+        self._store = store
         self._ttl_ms = milliseconds_to_live(ttl)
         self._id = index(id or 0)
         self._is_revoked = False
@@ -68,7 +68,7 @@ class AsyncLease:
         """
         if self._id:
             raise UsageError("this lease has been granted already: make a new one")
-        self._id = (await self._service.write(messages.Grant(self._ttl_ms), timeout)).lease
+        self._id = (await self._store.write(messages.Grant(self._ttl_ms), timeout)).lease
         return self._id
 
     async def keep_alive(self, *, timeout: Duration | None = None) -> None:
@@ -80,7 +80,7 @@ class AsyncLease:
         Raises:
             LeaseExpired: If it has ended.
         """
-        result = await self._service.write(messages.KeepAlive(self._granted_id()), timeout)
+        result = await self._store.write(messages.KeepAlive(self._granted_id()), timeout)
         if not result.succeeded:
             raise error_for(Code.LEASE_EXPIRED)
 
@@ -93,7 +93,7 @@ class AsyncLease:
         Returns:
             The seconds until it ends unless it is renewed, or None if it has ended.
         """
-        result = await self._service.write(messages.TimeToLive(self._granted_id()), timeout)
+        result = await self._store.write(messages.TimeToLive(self._granted_id()), timeout)
         return result.ttl_ms / 1000 if result.succeeded else None
 
     async def revoke(self, *, timeout: Duration | None = None) -> bool:
@@ -107,7 +107,7 @@ class AsyncLease:
         """
         command = messages.Revoke(self._granted_id())
         self._is_revoked = True
-        return (await self._service.write(command, timeout)).succeeded
+        return (await self._store.write(command, timeout)).succeeded
 
     async def __aenter__(self) -> Self:
         if self._renewal is not None:
@@ -119,7 +119,7 @@ class AsyncLease:
             await self.grant()
         self._pid = current_pid()
         self._renewal = Renewal(
-            self._service,
+            self._store,
             self._id,
             self._ttl_ms / 1000,
             asked_at,

@@ -13,7 +13,7 @@ from quorate.service.api import messages
 from quorate.service.api.tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, Role, Token, User
 from quorate.service.api.values import Duration, as_bytes, seconds
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 
 
 class NewToken(msgspec.Struct, frozen=True):
@@ -46,8 +46,8 @@ class AsyncUsers:
     timeout, and fails like any other read or write.
     """
 
-    def __init__(self, service: ServiceHandle) -> None:
-        self._service = service
+    def __init__(self, store: Store) -> None:
+        self._store = store
 
     async def whoami(self) -> Identity:
         """Find out which user this client is.
@@ -55,7 +55,7 @@ class AsyncUsers:
         Returns:
             The user and its rights.
         """
-        return await self._service.whoami()
+        return msgspec.convert(await self._store.read(messages.WhoAmI()), Identity)
 
     # Roles.
 
@@ -86,7 +86,7 @@ class AsyncUsers:
             write=tuple(map(as_bytes, _several("write", write))),
             lock=_texts("lock", lock),
         )
-        await self._service.write(messages.SetRole(role))
+        await self._store.write(messages.SetRole(role))
 
     async def remove_role(self, name: str) -> bool:
         """Remove a role, and take it away from its users.
@@ -97,7 +97,7 @@ class AsyncUsers:
         Returns:
             Whether it existed.
         """
-        return (await self._service.write(messages.RemoveRole(name))).succeeded
+        return (await self._store.write(messages.RemoveRole(name))).succeeded
 
     async def roles(self) -> builtins.list[Role]:
         """List the roles.
@@ -119,7 +119,7 @@ class AsyncUsers:
         Raises:
             InvalidArgument: If the name is malformed, or a role does not exist.
         """
-        await self._service.write(messages.SetUser(User(name, _texts("roles", roles))))
+        await self._store.write(messages.SetUser(User(name, _texts("roles", roles))))
 
     async def remove(self, name: str) -> bool:
         """Remove a user and its tokens, and end its connections. Its leases run out.
@@ -130,7 +130,7 @@ class AsyncUsers:
         Returns:
             Whether it existed.
         """
-        return (await self._service.write(messages.RemoveUser(_text(name)))).succeeded
+        return (await self._store.write(messages.RemoveUser(_text(name)))).succeeded
 
     async def list(self) -> builtins.list[User]:
         """List the users.
@@ -158,7 +158,7 @@ class AsyncUsers:
         secret = new_token()
         token_hash = hash_token(secret)
         expires = None if ttl is None else time.time() + seconds(ttl)
-        await self._service.write(messages.AddToken(token_hash, _text(user), expires))
+        await self._store.write(messages.AddToken(token_hash, _text(user), expires))
         return NewToken(token_id(token_hash), secret)
 
     async def revoke_token(self, id: str) -> bool:
@@ -170,7 +170,7 @@ class AsyncUsers:
         Returns:
             Whether it existed.
         """
-        return (await self._service.write(messages.RevokeToken(_text(id)))).succeeded
+        return (await self._store.write(messages.RevokeToken(_text(id)))).succeeded
 
     async def tokens(self) -> builtins.list[Token]:
         """List the tokens, including expired ones.
@@ -181,7 +181,7 @@ class AsyncUsers:
         return (await self._directory()).tokens
 
     async def _directory(self) -> Directory:
-        return msgspec.convert(await self._service.read(messages.ListUsers()), Directory)
+        return msgspec.convert(await self._store.read(messages.ListUsers()), Directory)
 
 
 def _several(argument: str, values: Iterable[str | bytes]) -> Iterable[str | bytes]:

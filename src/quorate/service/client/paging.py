@@ -10,33 +10,29 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, WrongStore, error_for
 from quorate.service.api.items import Items
 from quorate.service.api.values import Duration
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 
 ATTEMPTS = 3
 """How often a read of the present begins, if its snapshot is gone before its last page."""
 
 
-async def read_range(
-    service: ServiceHandle, query: messages.Range, timeout: Duration | None
-) -> Items:
+async def read_range(store: Store, query: messages.Range, timeout: Duration | None) -> Items:
     """All items of a range, up to the query's limit. `timeout` applies to each page."""
     if query.revision is None:
         for _ in range(ATTEMPTS - 1):
             with contextlib.suppress(Compacted, WrongStore):
-                return await _read_pages(service, query, timeout)
-    return await _read_pages(service, query, timeout)
+                return await _read_pages(store, query, timeout)
+    return await _read_pages(store, query, timeout)
 
 
-async def _read_pages(
-    service: ServiceHandle, query: messages.Range, timeout: Duration | None
-) -> Items:
-    page = await service.page(query, timeout)
+async def _read_pages(store: Store, query: messages.Range, timeout: Duration | None) -> Items:
+    page = await store.page(query, timeout)
     items = Items(page.items, revision=page.revision, store_id=page.store_id)
     while page.more and len(items) != query.limit:
         last = items[-1].key
         rest = replace(query, end=last) if query.reverse else replace(query, start=last + b"\0")
         remaining = query.limit - len(items) if query.limit else 0
-        page = await service.page(replace(rest, limit=remaining, revision=items.revision), timeout)
+        page = await store.page(replace(rest, limit=remaining, revision=items.revision), timeout)
         if page.store_id != items.store_id:
             raise error_for(Code.WRONG_STORE)
         items += page.items

@@ -16,7 +16,7 @@ from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds, seconds
-from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, channel_of
+from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
 from quorate.service.client.lifecycle import GRACE_S
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.operations import Condition, HasLeaseId
@@ -654,7 +654,7 @@ class Client:
 
         @functools.wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            store = channel_of(self._client)
+            store = store_of(self._client)
             return call_atomically(self._loop, store, lambda t: function(t, *args, **kwargs))
 
         return call
@@ -780,7 +780,7 @@ class Client:
         call = self._loop.call
         return call(
             open_mirror(
-                channel_of(self._client), as_bytes(prefix), kind, optional_seconds(timeout), call
+                store_of(self._client), as_bytes(prefix), kind, optional_seconds(timeout), call
             )
         )
 
@@ -814,7 +814,7 @@ class Client:
         """
         return Lock(
             self._loop,
-            LockSpec(channel_of(self._client), name, seconds(ttl), optional_seconds(wait)),
+            LockSpec(store_of(self._client), name, seconds(ttl), optional_seconds(wait)),
         )
 
     def semaphore(
@@ -846,7 +846,7 @@ class Client:
         """
         return Lock(
             self._loop,
-            LockSpec(channel_of(self._client), name, seconds(ttl), optional_seconds(wait), permits),
+            LockSpec(store_of(self._client), name, seconds(ttl), optional_seconds(wait), permits),
         )
 
     def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
-from quorate.service.client.async_client import AsyncClient, channel_of, runner_of
+from quorate.service.client.async_client import AsyncClient, runner_of, store_of
 from quorate.service.client.lifecycle import Lifecycle
 from quorate.service.client.loop_thread import Call, LoopThread
 from quorate.service.client.stop_signals import StopSignals
@@ -33,7 +33,7 @@ class BackgroundJobs:
     def start(self, grace: Duration) -> None:
         """Start the jobs, unless this process runs them already."""
         lifecycle = Lifecycle(runner_of(self._client), grace)
-        self._loop.call(channel_of(self._client).__aenter__())  # raises if $QUORATE is invalid
+        self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
             if self._running() is not None:
                 return

@@ -7,8 +7,8 @@ from typing import Any, TypeVar
 
 from quorate.errors import UsageError
 from quorate.service.client.loop_thread import LoopThread
-from quorate.service.client.recipes.store import Store
 from quorate.service.client.recipes.transaction import AsyncTransaction, run_atomically
+from quorate.service.client.store import Store
 
 T = TypeVar("T")
 

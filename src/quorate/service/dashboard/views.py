@@ -13,7 +13,7 @@ from urllib.parse import quote, unquote_to_bytes
 
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end
-from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.recipes.jobs.control import JobControl
 from quorate.service.client.recipes.lock_queue import QueueEntry
 from quorate.service.transactions.status import Status, read_statuses
@@ -37,7 +37,7 @@ async def user(client: AsyncClient, query: Query) -> dict[str, Any]:
 async def jobs(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
     """The jobs with their latest runs. `may_control` only greys out buttons: replicas decide."""
     me = await client.users.whoami()
-    histories = await JobControl(channel_of(client), None).histories(RUNS_SHOWN)
+    histories = await JobControl(store_of(client), None).histories(RUNS_SHOWN)
     return [
         {"status": status, "runs": runs, "may_control": me.admin or status.name.startswith(me.lock)}
         for status, runs in histories
@@ -52,7 +52,7 @@ async def locks(client: AsyncClient, query: Query) -> list[dict[str, Any]]:
 
 async def transactions(client: AsyncClient, query: Query) -> list[Status]:
     """The latest reports of outboxes, and of databases that take part in atomic commits."""
-    return await read_statuses(channel_of(client))
+    return await read_statuses(store_of(client))
 
 
 async def keys(client: AsyncClient, query: Query) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.sync_client import Client, async_client_of, loop_of
 from quorate.service.transactions.background import Background
 from quorate.service.transactions.collector import Collector
@@ -69,8 +69,8 @@ class Coordinator:
         key_retention: Duration = timedelta(days=7),
         recover: bool = True,
     ) -> None:
-        service = channel_of(client if isinstance(client, AsyncClient) else async_client_of(client))
-        if (etcd := service.etcd) is not None:
+        store = store_of(client if isinstance(client, AsyncClient) else async_client_of(client))
+        if (etcd := store.etcd) is not None:
             raise Unsupported(
                 f"transactions across databases need a cluster of Quorate: on {etcd}, a decision "
                 "whose answer is lost could still take effect later. An outbox works there"
@@ -250,7 +250,7 @@ class Coordinator:
             repeat(f"upkeep of {database.name}", upkeep_s, upkeep)
         collector = Collector(services.lanes, services.databases, self._retention_s)
         repeat("collection of lanes", self._retention_s / 4, collector.collect)
-        publisher = StatusPublisher(channel_of(async_client_of(self._client)))
+        publisher = StatusPublisher(store_of(async_client_of(self._client)))
         publish = functools.partial(self._publish, publisher, services.recovery)
         repeat("publishing the status", self._patience_s, publish)
 
@@ -266,8 +266,8 @@ class Coordinator:
 
 def _blocking_twin(client: AsyncClient) -> Client:
     """Recovery must go on while the application's event loop is busy, so it has its own client."""
-    service = channel_of(client)
-    return Client(service.location(), timeout=service.timeout)
+    store = store_of(client)
+    return Client(store.location(), timeout=store.timeout)
 
 
 def _positive(name: str, duration: Duration) -> float:

@@ -19,7 +19,8 @@ from quorate.errors import BadMessage
 from quorate.service.api.errors import ServiceError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.client.recipes.lease import key_prefix
-from quorate.service.client.recipes.store import Store, visible_snapshot
+from quorate.service.client.recipes.snapshots import visible_snapshot
+from quorate.service.client.store import Store
 
 log = logging.getLogger("quorate")
 

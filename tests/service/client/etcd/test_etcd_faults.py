@@ -13,7 +13,7 @@ import pytest
 
 import quorate
 from quorate.service.api.messages import RaiseTokens
-from quorate.service.client.async_client import channel_of
+from quorate.service.client.async_client import store_of
 from quorate.service.client.etcd.connection import Stream
 from quorate.service.client.etcd.watches import Follower
 from quorate.service.etcd.schema import Method
@@ -22,7 +22,7 @@ from service.client.etcd.tools import connect, eventually, run
 
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:
-    backend: Any = channel_of(client)._dispatcher
+    backend: Any = store_of(client)._backend
     endpoint = backend._keys.channel._connections[-1].endpoint
     return next(member for member in etcd.members if member.endpoint == endpoint)
 
@@ -102,7 +102,7 @@ async def test_tokens_rise_and_watches_notice_when_etcd_is_restored_or_rebuilt()
 async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etcd: Etcd) -> None:
     async with connect(etcd.url) as old, connect(etcd.url) as new:
         tokens = [await next_token(old)]
-        await channel_of(new).write(RaiseTokens(tokens[0] + 10**12))
+        await store_of(new).write(RaiseTokens(tokens[0] + 10**12))
         tokens += [tokens[0] + 10**12, await next_token(new), await next_token(old)]
         assert tokens == sorted(set(tokens))
 

@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 
 import quorate
-from quorate.service.client.async_client import channel_of
+from quorate.service.client.async_client import store_of
 from quorate.service.client.recipes.jobs.job_keys import JobKeys, decode_state
 from quorate.service.client.recipes.jobs.state import Definition, JobState
 from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome
@@ -69,12 +69,12 @@ async def test_a_contender_joins_a_queue_once_and_keeps_its_place(etcd: Etcd) ->
 async def test_a_contender_that_gives_up_leaves_no_key_behind(etcd: Etcd) -> None:
     async with quorate.AsyncClient(etcd.url, timeout=60) as client:
         await client.get("connected")
-        channel_of(client).timeout = 1
+        store_of(client).timeout = 1
         with losing_answers(puts(b"locks/"), 10**6) as lost:
             while not lost:
                 with pytest.raises(quorate.Unavailable):
                     await client.lock("a", ttl=3600).acquire()
-        channel_of(client).timeout = 60
+        store_of(client).timeout = 60
 
         async def is_free() -> bool:
             return not await client.locks()
@@ -117,7 +117,7 @@ async def test_jobs_run_once_although_no_write_of_their_state_is_answered(etcd: 
 
 
 async def new_job(client: quorate.AsyncClient) -> JobKeys:
-    keys = JobKeys(channel_of(client), "job")
+    keys = JobKeys(store_of(client), "job")
     await keys.create(JobState("job", Definition(JobKind.SINGLETON), 1, 0.0, 0.0))
     return keys
 
@@ -140,7 +140,7 @@ async def test_a_change_to_a_job_is_recognized_after_its_answer_was_lost(etcd: E
 async def test_a_change_to_a_job_cannot_arrive_after_it_was_given_up(etcd: Etcd) -> None:
     async with connect(etcd.url) as client:
         keys = await new_job(client)
-        store = channel_of(client)
+        store = store_of(client)
         commit = store.commit
         delayed: list[Any] = []
 

@@ -15,7 +15,7 @@ from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.messages import TRANSACTION_BYTES_MAX, Answer, Written
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes.transaction import AsyncTransaction
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
 from service.client.helpers import spy
@@ -373,7 +373,7 @@ async def test_tasks_that_change_one_key_at_once_take_turns(world: World) -> Non
     """Otherwise, each change would invalidate all others: 1,000 took half a million writes."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        with spy(ServiceHandle, "write") as sent:
+        with spy(Store, "write") as sent:
             added = (client.update("hits", lambda n: n + 1, 0) for _ in range(50))
             assert sorted(await asyncio.gather(*added)) == [*range(1, 51)]
         assert sent.call_count < 150

@@ -10,7 +10,7 @@ import pytest
 from quorate import AsyncClient, Compacted
 from quorate.service.api import messages
 from quorate.service.api.items import Change
-from quorate.service.client.async_client import channel_of
+from quorate.service.client.async_client import store_of
 from quorate.service.client.rpc.pbft import link, watches
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.testing import World
@@ -26,7 +26,7 @@ def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
 
 
 def link_of(client: AsyncClient) -> link.QuorumLink:
-    current = channel_of(client)._dispatcher.keeper.link
+    current = store_of(client)._backend.keeper.link
     assert isinstance(current, link.QuorumLink)
     return current
 
@@ -69,7 +69,7 @@ def test_without_its_guard_a_flood_takes_the_memory_of_the_client() -> None:
 
 async def read_after_changes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
     """Only the liar and one correct replica are quick to reach the client."""
-    store = channel_of(client)
+    store = store_of(client)
     watch = store.begin_watch(WatchSpec(b"k", b"l"))
     await watch.next()
     for name in ("n3", "n4"):

@@ -23,7 +23,7 @@ from quorate import (
     fence,
     first_time,
 )
-from quorate.service.client.async_client import channel_of
+from quorate.service.client.async_client import store_of
 from quorate.service.transactions.outbox.relay import Relay
 from quorate.service.transactions.status import OutboxStatus, read_statuses
 from quorate.testing import World, run_seed, start_service
@@ -68,7 +68,7 @@ class Shop:
 
     async def statuses(self) -> Any:
         async with AsyncClient(self.endpoints) as client:
-            return await read_statuses(channel_of(client))
+            return await read_statuses(store_of(client))
 
 
 @contextlib.contextmanager

@@ -12,7 +12,7 @@ import msgspec
 
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.store import Store
 
 log = logging.getLogger("quorate")
 

@@ -18,7 +18,7 @@ from quorate.service.api.errors import ACCESS_ERRORS, OutcomeUnknown, ServiceErr
 from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
-from quorate.service.client.recipes.store import Store, watching
+from quorate.service.client.store import Store
 
 log = logging.getLogger("quorate")
 
@@ -201,7 +201,7 @@ class LeasedKey:
 
     async def _expire_with_key(self) -> None:
         try:
-            with watching(self._store, self.key, self.key + b"\0") as watch:
+            with self._store.watching(self.key, self.key + b"\0") as watch:
                 while any(event.item for event in (await watch.next()).events):
                     pass
             # Only the leader knows for certain; the snapshot of a watch may be out of date.

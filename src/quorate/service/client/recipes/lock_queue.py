@@ -31,11 +31,8 @@ from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, seconds
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
-from quorate.service.client.recipes.store import (
-    Store,
-    visible_snapshot,
-    watching,
-)
+from quorate.service.client.recipes.snapshots import visible_snapshot
+from quorate.service.client.store import Store
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
@@ -240,7 +237,7 @@ class Contender:
         """Wait until fewer of `keys` exist than there are permits."""
         if lease.remaining_s <= 0:
             return
-        with watching(self.spec.store, min(keys), max(keys) + b"\0") as watch:
+        with self.spec.store.watching(min(keys), max(keys) + b"\0") as watch:
             lease.on_end = lambda: watch.fail(LockLost("the lease ended"))
             try:
                 while len(keys) >= self.spec.permits:

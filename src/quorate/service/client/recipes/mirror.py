@@ -13,8 +13,8 @@ from quorate._util.fork import cached_pid
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
-from quorate.service.client.recipes.store import Store, unavailable_after
 from quorate.service.client.rpc.watch import WatchSpec
+from quorate.service.client.store import Store
 
 log = logging.getLogger("quorate")
 
@@ -89,7 +89,7 @@ async def open_mirror(
     mirror resumes in a forked child.
     """
     follower = _Follower(store, Decoder(prefix, kind), keep_alive=run_blocking)
-    async with unavailable_after(store, timeout):
+    async with store.unavailable_after(timeout):
         await follower.start()
     return Mirror(follower, run_blocking)
 

@@ -16,7 +16,7 @@ from weakref import WeakValueDictionary
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import apply_update, as_bytes, decode_or, encode, seconds
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.store import Store
 
 T = TypeVar("T")
 Sender = Callable[[Coroutine[Any, Any, Any]], Awaitable[Any]]

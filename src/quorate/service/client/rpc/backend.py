@@ -17,7 +17,7 @@ from quorate.service.client.rpc.watch import Watch, WatchSpec
 class Backend(Protocol):
     """Carries the requests of one client on one event loop, after they have been validated.
 
-    `recipes.store.Store` describes the members that have the same names there.
+    `Store` describes the members that have the same names there.
 
     Attributes:
         loop: The event loop.

@@ -119,7 +119,7 @@ class Outbox:
             UsageError: If an option is out of range, or the client's jobs are already running.
         """
         # Imported here, so that programs that only send start faster.
-        from quorate.service.client.async_client import AsyncClient, channel_of, runner_of
+        from quorate.service.client.async_client import AsyncClient, runner_of, store_of
         from quorate.service.client.recipes.jobs.call import accepts
         from quorate.service.client.sync_client import async_client_of
         from quorate.service.transactions.outbox.connection import connect_function
@@ -145,7 +145,7 @@ class Outbox:
 
             @owner.singleton(self.name, ttl=ttl)
             async def relay(run: SingletonRun) -> None:
-                await Relay(spec, run, runner_of(owner).wrappers).serve(channel_of(owner))
+                await Relay(spec, run, runner_of(owner).wrappers).serve(store_of(owner))
 
             return function
 

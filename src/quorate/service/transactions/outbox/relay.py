@@ -21,8 +21,8 @@ from quorate._util.backoff import Backoff
 from quorate.service.client.fencing.database import fence
 from quorate.service.client.recipes.jobs.call import Call, Wrapper, describe
 from quorate.service.client.recipes.jobs.runs import SingletonRun
-from quorate.service.client.recipes.store import Store
 from quorate.service.client.sql import resolve
+from quorate.service.client.store import Store
 from quorate.service.transactions.outbox.connection import Connect, RelayConnection
 from quorate.service.transactions.outbox.schema import now_ms
 from quorate.service.transactions.outbox.table import NEVER, MessageTable, OutboxMessage

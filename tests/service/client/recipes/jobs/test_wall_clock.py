@@ -8,13 +8,13 @@ from unittest import mock
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.async_client import AsyncClient, channel_of
+from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
-from quorate.service.client.rpc.service_handle import ServiceHandle
+from quorate.service.client.store import Store
 
 
 def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
-    clock = WallClock(channel_of(AsyncClient(["host1", "host2", "host3"])))
+    clock = WallClock(store_of(AsyncClient(["host1", "host2", "host3"])))
     report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
     for answer in (report, Unavailable("it is busy")):
         with mock.patch(
@@ -46,7 +46,7 @@ def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
         for number in range(400):
             client.cron("0 3 * * *", name=f"job {number}")(idle)
         watch = mock.Mock(side_effect=Unavailable("enough"))
-        with mock.patch.object(ServiceHandle, "begin_watch", watch):
+        with mock.patch.object(Store, "begin_watch", watch):
             async with client.lifespan(), asyncio.timeout(120):
                 while watch.call_count < 400 or not most or open_ones:
                     await asyncio.sleep(0)

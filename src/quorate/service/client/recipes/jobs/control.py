@@ -21,7 +21,8 @@ from quorate.service.client.recipes.jobs.state import JobState, as_datetime
 from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunRecord
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
-from quorate.service.client.recipes.store import Store, snapshot, visible_snapshot
+from quorate.service.client.recipes.snapshots import snapshot, visible_snapshot
+from quorate.service.client.store import Store
 
 log = logging.getLogger(__name__)
 

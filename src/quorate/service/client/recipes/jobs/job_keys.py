@@ -20,7 +20,7 @@ from quorate.service.client.recipes.jobs.restart_policy import RETRY_S, log
 from quorate.service.client.recipes.jobs.state import JobState
 from quorate.service.client.recipes.jobs.status import RunOutcome, RunRecord
 from quorate.service.client.recipes.lease import key_prefix
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.store import Store
 
 NAMESPACE = "quorate/jobs/"
 HISTORY_MAX = 100

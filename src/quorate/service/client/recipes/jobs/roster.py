@@ -21,8 +21,8 @@ from quorate.service.client.recipes.jobs.restart_policy import log
 from quorate.service.client.recipes.jobs.state import Definition, JobState
 from quorate.service.client.recipes.jobs.status import JobKind
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
-from quorate.service.client.recipes.store import Store, watching
 from quorate.service.client.rpc.watch import Watch
+from quorate.service.client.store import Store
 
 
 class Registration(msgspec.Struct, frozen=True):
@@ -70,7 +70,7 @@ class Roster:
     async def follow(self) -> None:
         """Register, and put this worker's version in force when it is the newest. Never returns."""
         try:
-            with watching(self._store, self._keys.state, prefix_end(self._keys.prefix)) as watch:
+            with self._store.watching(self._keys.state, prefix_end(self._keys.prefix)) as watch:
                 await self._read(watch)
                 self._mine = self._mine or Registration(self._definition, self._generation())
                 async with presence(self._store, self._keys.workers, self._mine, self._ttl_s):

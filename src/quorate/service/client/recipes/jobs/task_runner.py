@@ -14,7 +14,7 @@ from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.recipes.jobs.status import JobKind
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.store import Store
 
 if TYPE_CHECKING:
     from quorate.service.client.recipes.jobs.call import Wrapper

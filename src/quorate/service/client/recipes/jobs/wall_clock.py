@@ -6,7 +6,7 @@ import asyncio
 import time
 from statistics import median_low
 
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.store import Store
 
 SLEEP_MAX_S = 30.0
 """The longest sleep of a waiting process: then it checks whether its clock was set."""

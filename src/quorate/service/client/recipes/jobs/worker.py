@@ -23,7 +23,7 @@ from quorate.service.client.recipes.jobs.runs import RunContext, StopReason, Sto
 from quorate.service.client.recipes.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
-from quorate.service.client.recipes.store import Store
+from quorate.service.client.store import Store
 
 HOOK_MAX_S = 60.0
 """How long a job waits for its `on_failure`."""

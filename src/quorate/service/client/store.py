@@ -1,7 +1,8 @@
-"""A client's handle on the service, which outlives event loops and forks.
+"""The replicated store as one client sees it: keys, transactions, leases and watches.
 
-It finds out where the service is, and gives each event loop that uses it a Backend of its own.
-It implements the interface of the recipes, `recipes.store.Store`.
+The clients and all recipes are built on it, and do not know whether a folder, a Paxos cluster, a
+PBFT cluster or etcd is behind it. It finds out where the service is, and gives each event loop
+that uses it a Backend of its own. So it outlives event loops and forks.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ import contextlib
 import math
 import sys
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Iterator, Mapping
 from functools import partial
 from typing import Any, Self
 
@@ -24,7 +25,6 @@ from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed, Unavailable, Unsupported, WrongStore
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
-from quorate.service.api.users import Identity
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.rpc.admin import collect_reports, survey_roster
 from quorate.service.client.rpc.backend import Backend
@@ -48,20 +48,24 @@ from quorate.service.location import (
 )
 
 
-class ServiceHandle:
-    """Checks requests and hands them to the dispatcher of the running event loop.
+class Store:
+    """Checks requests and hands them to the backend of the running event loop.
 
-    The dispatcher's tasks and timers do not refer to the service. So a service that is no longer
-    used is garbage-collected, and then stops its dispatcher.
+    A call raises RequestFailed if it had no effect, and a write raises OutcomeUnknown if it may
+    have had one, or may yet have. A recipe cannot count on finding that out, except for `enqueue`.
+    A timeout of None stands for the attribute `timeout`.
+
+    The backend's tasks and timers do not refer to the store. So a store that is no longer used is
+    garbage-collected, and then stops its backend.
 
     Attributes:
         timeout: The default time limit of a call, in seconds.
         closed: Whether calls are refused.
-        new_connector: Creates the object through which a dispatcher reaches the replicas.
+        new_connector: Creates the object through which a Dispatcher reaches the replicas.
     """
 
     new_connector: Callable[[], Connector]
-    _dispatcher: Backend | None = None  # for `__del__`, even if `__init__` raises
+    _backend: Backend | None = None  # for `__del__`, even if `__init__` raises
 
     def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
         self._locate(endpoints)
@@ -124,17 +128,17 @@ class ServiceHandle:
     @property
     def store_id(self) -> int:
         """The id of the store that answered the latest read."""
-        return 0 if self._dispatcher is None else self._dispatcher.store_id
+        return 0 if self._backend is None else self._backend.store_id
 
     @property
     def is_connected(self) -> bool:
         """Whether requests are on their way to a leader, and not waiting for one to be found."""
-        return self._dispatcher is not None and self._dispatcher.is_connected
+        return self._backend is not None and self._backend.is_connected
 
     @property
     def timeout_message(self) -> str:
         """The message for a call that timed out, with the reason if one is known."""
-        return TIMED_OUT if self._dispatcher is None else self._dispatcher.timeout_message
+        return TIMED_OUT if self._backend is None else self._backend.timeout_message
 
     # Opening and closing.
 
@@ -150,29 +154,29 @@ class ServiceHandle:
             await self.close()
 
     def __del__(self) -> None:
-        dispatcher = self._dispatcher
-        if dispatcher is not None and not sys.is_finalizing() and dispatcher.pid == cached_pid():
+        backend = self._backend
+        if backend is not None and not sys.is_finalizing() and backend.pid == cached_pid():
             with contextlib.suppress(RuntimeError):  # the event loop has ended
                 why = "the client was garbage-collected"
-                dispatcher.loop.call_soon_threadsafe(dispatcher.stop, why)
+                backend.loop.call_soon_threadsafe(backend.stop, why)
 
     async def close(self) -> None:
         """End the session and the connection, and fail pending and later calls."""
         self.closed = True
         self._open_blocks = 0
-        dispatcher = self._dispatcher
-        if dispatcher is None or dispatcher.pid != cached_pid():
+        backend = self._backend
+        if backend is None or backend.pid != cached_pid():
             return
-        if dispatcher.loop is asyncio.get_running_loop():
-            self._dispatcher = None
-            await dispatcher.close()
+        if backend.loop is asyncio.get_running_loop():
+            self._backend = None
+            await backend.close()
 
     def when_closed(self) -> asyncio.Future[None]:
         """A future for `asyncio.wait` that is done when the client has been closed."""
         return self._bind().when_closed()
 
     def _bind(self) -> Backend:
-        """The dispatcher for the running event loop. Raises Unavailable if there can be none."""
+        """The backend for the running event loop. Raises Unavailable if there can be none."""
         if self.closed:
             raise Unavailable("the client is closed: make a new one", retryable=False)
         try:
@@ -180,17 +184,17 @@ class ServiceHandle:
         except RuntimeError:
             require_asyncio()
             raise
-        dispatcher = self._dispatcher
-        if dispatcher is not None:
-            if dispatcher.loop is loop and dispatcher.pid == cached_pid():
-                return dispatcher
-            self._retire(dispatcher, loop)
+        backend = self._backend
+        if backend is not None:
+            if backend.loop is loop and backend.pid == cached_pid():
+                return backend
+            self._retire(backend, loop)
         if self._follows_environment:
             self._locate(None)
             self._follows_environment = False
         self._open_blocks = 0  # those on an earlier event loop will never end
-        self._dispatcher = self._new_backend()
-        return self._dispatcher
+        self._backend = self._new_backend()
+        return self._backend
 
     def _new_backend(self) -> Backend:
         if self._etcd is None:
@@ -202,18 +206,18 @@ class ServiceHandle:
     def _seconds(self, timeout: Duration | None) -> float:
         return self.timeout if timeout is None else seconds(timeout)
 
-    def _retire(self, dispatcher: Backend, loop: asyncio.AbstractEventLoop) -> None:
-        """Give up the dispatcher of another event loop or process."""
-        if dispatcher.pid != current_pid():
-            if dispatcher.loop is loop:
+    def _retire(self, backend: Backend, loop: asyncio.AbstractEventLoop) -> None:
+        """Give up the backend of another event loop or process."""
+        if backend.pid != current_pid():
+            if backend.loop is loop:
                 why = "a forked process needs an event loop of its own"
                 raise Unavailable(why, retryable=False)
-            self._inherited.append(dispatcher)  # keep the parent's tasks and sockets as they are
-        elif dispatcher.loop.is_running():
+            self._inherited.append(backend)  # keep the parent's tasks and sockets as they are
+        elif backend.loop.is_running():
             why = "this client serves another event loop: make one for each loop"
             raise Unavailable(why, retryable=False)
-        elif not dispatcher.loop.is_closed():
-            dispatcher.stop("the client went on to another event loop")
+        elif not backend.loop.is_closed():
+            backend.stop("the client went on to another event loop")
 
     # Requests. `write` and `read` return futures, which saves each call a coroutine.
 
@@ -221,18 +225,18 @@ class ServiceHandle:
         self, command: messages.Command, timeout: Duration | None = None
     ) -> asyncio.Future[WriteResult]:
         """The result of a command. Raises RequestFailed and OutcomeUnknown."""
-        dispatcher = self._bind()
+        backend = self._bind()
         messages.validate(command)
-        return dispatcher.write(command, self.timeout if timeout is None else seconds(timeout))
+        return backend.write(command, self.timeout if timeout is None else seconds(timeout))
 
     def read(self, request: messages.Read, timeout: Duration | None = None) -> asyncio.Future[Any]:
         """The answer to a read, as it is on the wire. Raises RequestFailed."""
-        dispatcher = self._bind()
+        backend = self._bind()
         if isinstance(request, messages.Get):
             messages.validate_bound(len(request.key))
         elif isinstance(request, messages.Range):
             messages.validate(request)
-        return dispatcher.read(request, self.timeout if timeout is None else seconds(timeout))
+        return backend.read(request, self.timeout if timeout is None else seconds(timeout))
 
     async def get(self, key: bytes, timeout: Duration | None = None) -> Item | None:
         """Read a key."""
@@ -246,13 +250,14 @@ class ServiceHandle:
     async def compare_and_set(
         self, key: bytes, expected: bytes | None, value: bytes, timeout: Duration | None = None
     ) -> WriteResult:
-        """Set a key if it holds `expected`."""
+        """Set a key if it holds `expected`, or is absent if that is None."""
         return await self.write(messages.compare_and_set(key, expected, value), timeout)
 
     async def commit(
         self, reads: Mapping[bytes, int], writes: Mapping[bytes, bytes | None], store_id: int
     ) -> bool:
-        """Apply `writes` if no key in `reads` has changed. Returns whether they were applied."""
+        """Apply `writes` (None deletes) if each key in `reads` still has that `mod_revision` (0 if
+        it is absent) in the store with this id. Returns whether they were applied."""
         compares = [
             messages.Compare(key, messages.Target.MOD_REVISION, messages.Relation.EQUAL, revision)
             for key, revision in reads.items()
@@ -266,12 +271,18 @@ class ServiceHandle:
         except WrongStore:
             return False
 
+    # Leases and queues.
+
     def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
-        """Create a key at the end of the queue with this prefix, with a lease of its own."""
+        """Create a key at the end of the queue with this prefix, and a lease that ends with it.
+
+        The result has the `lease`, the key's `position`, and the `revision` that created it.
+        After OutcomeUnknown, its `resolve` returns the result, or None if there is no such key.
+        """
         put = messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True)
-        dispatcher = self._bind()
+        backend = self._bind()
         messages.validate(put)
-        return dispatcher.enqueue(put, self.timeout)
+        return backend.enqueue(put, self.timeout)
 
     def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
         """The key that `enqueue` has created."""
@@ -280,7 +291,8 @@ class ServiceHandle:
     async def read_queue(
         self, prefix: bytes, count: int, back_from: int | None, timeout: float | None
     ) -> RangeResult:
-        """The first keys of a queue, or the last ones up to a revision."""
+        """The `count` oldest keys of a queue, oldest first. With `back_from`, the newest ones that
+        were created up to that revision, newest first."""
         return await self._bind().read_queue(prefix, count, back_from, self._seconds(timeout))
 
     async def keep_alive(self, lease_id: int) -> bool:
@@ -288,33 +300,53 @@ class ServiceHandle:
         return (await self.write(messages.KeepAlive(lease_id))).succeeded
 
     async def revoke(self, lease_id: int, timeout: float) -> None:
-        """End a lease, over a temporary service if this one is closed."""
+        """End a lease and delete its keys. This works even after the client was closed."""
         command = messages.Revoke(lease_id)
         if not self.closed:
             await self.write(command, timeout)
             return
         # The caller waits `self.timeout` at most, and its program may end then: be done earlier.
-        async with ServiceHandle(self.location(), self.timeout / 2) as temporary:
+        async with Store(self.location(), self.timeout / 2) as temporary:
             await temporary.write(command)
+
+    # Watches.
 
     def begin_watch(self, spec: WatchSpec) -> Watch:
         """Begin a watch."""
-        dispatcher = self._bind()
+        backend = self._bind()
         messages.validate_bound(max(len(spec.start), len(spec.end)))
-        return dispatcher.begin_watch(spec)
+        return backend.begin_watch(spec)
 
     def end_watch(self, watch: Watch) -> None:
         """End a watch."""
-        if self._dispatcher is not None:
-            self._dispatcher.end_watch(watch)
+        if self._backend is not None:
+            self._backend.end_watch(watch)
+
+    @contextlib.contextmanager
+    def watching(self, start: bytes, end: bytes) -> Iterator[Watch]:
+        """A watch that begins with a snapshot, resynchronizes, and ends with the `with` block."""
+        watch = self.begin_watch(WatchSpec(start, end))
+        try:
+            yield watch
+        finally:
+            self.end_watch(watch)
 
     async def catch_up(self, watch: Watch) -> None:
-        """Wait until a watch that began with a snapshot shows the present."""
+        """Wait until a watch that began with a snapshot has received the keys as they are now, or
+        is known to lag: see its `is_catching_up`."""
         await self._bind().catch_up(watch, self.timeout)
 
-    async def whoami(self, timeout: Duration | None = None) -> Identity:
-        """The client's user and its rights."""
-        return msgspec.convert(await self.read(messages.WhoAmI(), timeout), Identity)
+    @contextlib.asynccontextmanager
+    async def unavailable_after(self, timeout: float | None) -> AsyncIterator[None]:
+        """Cancel the `with` block and raise Unavailable if it takes more than `timeout` seconds."""
+        require_asyncio()
+        try:
+            async with asyncio.timeout(self._seconds(timeout)):
+                yield
+        except TimeoutError:
+            raise Unavailable(self.timeout_message) from None
+
+    # The cluster.
 
     async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
         """The longer prefixes, beginning with this one, whose keys the client's user may read."""

@@ -1,0 +1,28 @@
+"""Reads all keys with a prefix at once, as the first change of a watch."""
+
+from __future__ import annotations
+
+from quorate.service.api.errors import PermissionDenied
+from quorate.service.api.items import Change
+from quorate.service.api.values import prefix_end
+from quorate.service.client.store import Store
+
+
+async def snapshot(store: Store, prefix: bytes, timeout: float | None) -> Change:
+    """All keys with a prefix, at one revision."""
+    with store.watching(prefix, prefix_end(prefix)) as watch:
+        async with store.unavailable_after(timeout):
+            return await watch.next()
+
+
+async def visible_snapshot(store: Store, prefix: bytes, timeout: float | None) -> Change:
+    """The keys with a prefix that the client's user may read. If these are not all, they may be of
+    several revisions."""
+    try:
+        return await snapshot(store, prefix, timeout)
+    except PermissionDenied:
+        prefixes = await store.readable_below(prefix, timeout)
+    parts = [await snapshot(store, each, timeout) for each in prefixes]
+    events = {event.key: event for part in parts for event in part.events}
+    revision = max((part.revision for part in parts), default=0)
+    return Change(revision, tuple(events[key] for key in sorted(events)), True, store.store_id)
