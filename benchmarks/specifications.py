@@ -122,7 +122,7 @@ def quorate(model: Model) -> dict[str, Any]:
     """Check a model with Quorate."""
     settings = [word for setting in model.settings for word in ("--set", setting)]
     command = [sys.executable, "-m", "quorate", "check", str(GALLERY / model.name), *settings]
-    command += ["--states-max", "100000000", "--memory", "0"]
+    command += ["--states-max", "100000000", "--memory-max", "0"]
     return measured(command, r"([\d,]+) distinct states")
 
 

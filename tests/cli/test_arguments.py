@@ -11,6 +11,7 @@ import pytest
 from cli.runner import Quorate
 from meta.source import ROOT
 from quorate.cli import BAD_ARGUMENTS
+from quorate.cli.commands import load, split_command
 from quorate.errors import UsageError
 from quorate.workbench import display
 
@@ -41,9 +42,12 @@ def test_the_path_in_an_option_may_begin_with_a_tilde(
         (("get", "a", "--endpoints", "http://host1:7001"), "is not an address; write host:port"),
         (("put", "", "1", "--endpoints", "127.0.0.1:1"), "a key has 1 to 4096 bytes, not 0"),
         (
-            ("lock", "a", "--ttl", "inf", "--endpoints", "127.0.0.1:1", "--", "true"),
+            ("lock", "a", "--ttl", "2d", "--endpoints", "127.0.0.1:1", "--", "true"),
             "a ttl is at most",
         ),
+        (("get", "a", "--timeout", "nan"), "a time is a number of seconds, or like 30m"),
+        (("get", "a", "--timeout", "1ms"), "at least 0.1 seconds"),
+        (("limits", "--quota", "2G"), "a size is a number of bytes, or like 500MB"),
         (("status", "--endpoints", ""), "--endpoints is empty"),
         (("doctor", "--endpoints", " "), "--endpoints is empty"),
         (("lock", "a", "pg_dump", "-h", "db"), "Put -- before the command"),
@@ -107,9 +111,22 @@ def test_a_setting_may_contain_an_equals_sign() -> None:
         display.parse_settings(["=b"])
 
 
-def test_nan_is_refused_as_a_number(quorate: Quorate) -> None:
-    code, _, err = quorate("get", "a", "--endpoints", "127.0.0.1:1", "--timeout", "nan")
-    assert (code, err) == (254, "quorate: no option accepts nan\n")
+@pytest.mark.parametrize(
+    ("command", "option", "text", "value"),
+    [
+        ("put k v", "ttl", "90", 90),
+        ("put k v", "ttl", "1.5h", 5400),
+        ("get k", "timeout", "500ms", 0.5),
+        ("token create web", "ttl", "2d", 172_800),
+        ("limits", "quota", "2GiB", 2**31),
+        ("check paxos", "memory-max", "500MB", 500_000_000),
+    ],
+)
+def test_times_and_sizes_may_have_a_unit(
+    command: str, option: str, text: str, value: float
+) -> None:
+    name, arguments = split_command([*command.split(), f"--{option}", text])
+    assert load(name).make_context(name, arguments).params[option.replace("-", "_")] == value
 
 
 @pytest.mark.parametrize("module", ["quorate", "quorate.service.server"])

@@ -111,8 +111,6 @@ def _invoke(name: str, arguments: list[str]) -> int:
     try:
         # Not `command(arguments)`, which would turn a broken pipe into exit code 1, "violated".
         with command.make_context(f"quorate {name}", arguments) as context, detect_hangs():
-            if any(value != value for value in context.params.values()):
-                raise UsageError("no option accepts nan")
             code = command.invoke(context)
     except typer.Exit as end:
         return end.exit_code

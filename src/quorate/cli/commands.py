@@ -54,7 +54,7 @@ SECTIONS: dict[str, dict[str, Command]] = {
             "Set a key to a value.",
             [
                 "quorate put colour green",
-                "quorate put cache/rate 1.08 --ttl 60 --prev",
+                "quorate put cache/rate 1.08 --ttl 60 --previous",
                 "quorate put config/app - < app.json",
             ],
         ),

@@ -131,7 +131,7 @@ def test_prefixes_revisions_and_previous_values(
         return capfd.readouterr().out.splitlines()
 
     first = client.put("p/1", "old")
-    assert printed("put p/1 new --prev") == [str(first + 1), "p/1\told"]
+    assert printed("put p/1 new --previous") == [str(first + 1), "p/1\told"]
     printed("put p/2 leased --ttl 600")
     assert client.range(prefix="p/2")[0].lease
     assert printed(f"get p/1 --revision {first}") == ["old"]
@@ -139,7 +139,7 @@ def test_prefixes_revisions_and_previous_values(
     assert printed("get p/ --prefix --count") == ["2"]
     assert printed("get p/ --count") == ["0"]
     assert printed("range p/ --prefix --reverse --limit 1") == ["p/2\tleased"]
-    assert printed("del p/ --prefix --prev") == [str(first + 3), "p/1\tnew", "p/2\tleased"]
+    assert printed("del p/ --prefix --previous") == [str(first + 3), "p/1\tnew", "p/2\tleased"]
     assert run(["del", "p/", "--prefix"]) == 1
     printed(f"compact {first + 1}")
     assert run(["get", "p/1", "--revision", str(first)]) == 3

@@ -31,7 +31,7 @@ def test_a_command_gets_a_rising_token_and_its_exit_code_is_returned(
     capfd: pytest.CaptureFixture[str],
 ) -> None:
     for _ in range(2):
-        assert run(["lock", "backup", "--", "sh", "-c", "echo $QUORATE_TOKEN; exit 3"]) == 3
+        assert run(["lock", "backup", "--", "sh", "-c", "echo $QUORATE_FENCING_TOKEN; exit 3"]) == 3
     first, second = map(int, capfd.readouterr().out.split())
     assert 0 < first < second
 

@@ -60,7 +60,7 @@ def test_no_advice_is_searched_for_after_the_time_limit(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = record(tmp_path / "h", ("read", None, 5), *[("write", 1, None)] * 2_000)
-    for limit, advised in ((["--timeout-s", "0"], False), ([], True)):
+    for limit, advised in ((["--timeout", "0"], False), ([], True)):
         assert run(["check-history", path, "--model", "register", *limit]) == 1
         assert ("It holds if registers begin with 5" in capsys.readouterr().out) == advised
 

@@ -15,7 +15,7 @@ from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.grow import grow_command
 from quorate.cli.service.init import Insecure, print_next_steps
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.errors import UsageError
 from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
@@ -41,7 +41,7 @@ def backup_command(
             "if most disks are lost for good. Repeatable.",
         ),
     ] = None,
-    timeout: TimeoutS = 60.0,
+    timeout: Timeout = 60.0,
     json: terminal.Json = False,
 ) -> None:
     """Save a store, as it is at one revision, in a file with a checksum.
@@ -124,7 +124,7 @@ def raise_tokens_command(
         int, typer.Argument(metavar="TOKEN", min=0, help="The highest token that a fence has seen.")
     ],
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> None:
     """Make all later fencing tokens higher than TOKEN, by a margin of a billion.
 

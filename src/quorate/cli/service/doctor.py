@@ -17,10 +17,10 @@ from quorate.service.admin.examination import examine, examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.location import named_cluster, resolve_credentials
 
-Dsn = Annotated[
+Url = Annotated[
     str | None,
     typer.Argument(
-        metavar="[DSN]",
+        metavar="[URL]",
         help="The URL of a database to check instead, or env:VARIABLE to read it from the "
         "environment.",
     ),
@@ -28,7 +28,7 @@ Dsn = Annotated[
 
 
 def doctor_command(
-    dsn: Dsn = None, endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False
+    url: Url = None, endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False
 ) -> int:
     """Check each replica, and say what is wrong and what to do. Exit code 1 if anything is wrong.
 
@@ -45,8 +45,8 @@ def doctor_command(
     With the URL of a database, it checks only whether that can take part in atomic commit, and
     names each setting to change.
     """
-    if dsn is not None:
-        return _check_database(read_url(dsn), json)
+    if url is not None:
+        return _check_database(read_url(url), json)
     findings, answers = asyncio.run(
         examine(
             replica_endpoints(endpoints),

@@ -9,7 +9,7 @@ import typer
 
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import UNAVAILABLE, fail
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
@@ -34,7 +34,7 @@ def import_command(
         bool, typer.Option("--overwrite", help="Replace keys that exist with another value.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 60.0,
+    timeout: Timeout = 60.0,
 ) -> int:
     """Copy keys from a running etcd, as they are at one revision. etcd is only read.
 

@@ -2,26 +2,24 @@
 
 from __future__ import annotations
 
-import contextlib
-from collections.abc import Iterator
 from datetime import UTC, datetime
 from typing import Annotated
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 import typer
+from msgspec.structs import asdict
 
 from quorate._util import terminal
-from quorate.cli.service.failures import exit_on_service_error
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.connection import connect
+from quorate.cli.service.options import Endpoints, Timeout
 from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
-from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 
 Name = Annotated[str, typer.Argument(help="The name of the job.")]
 
 
 def jobs_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
     """List singletons and scheduled jobs, with their state, next time and last result.
 
@@ -30,10 +28,10 @@ def jobs_command(
 
     For one job, there are the subcommands show, trigger, pause, resume and forget.
     """
-    with _connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         jobs = client.jobs()
     if json:
-        terminal.print_json(jobs)
+        terminal.print_json([_job_fields(job) for job in jobs])
         return
     if not jobs:
         terminal.say("There are no jobs: no worker has used this store yet.")
@@ -48,7 +46,7 @@ def show_command(
     name: Name,
     limit: Annotated[int, typer.Option(min=1, help="How many records; 100 are kept.")] = 20,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Show a job and its recent runs, newest first.
@@ -56,11 +54,11 @@ def show_command(
     Each scheduled time is done, has failed or was skipped. Times that were skipped together share
     one line.
     """
-    with _connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         runs = client.job_runs(name)[:limit]
         job = {each.name: each for each in client.jobs()}[name]
     if json:
-        terminal.print_json({"job": job, "runs": runs})
+        terminal.print_json({"job": _job_fields(job), "runs": [asdict(run) for run in runs]})
         return
     facts = {
         "job": job.name,
@@ -82,7 +80,7 @@ def show_command(
 def trigger_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Ask a worker to run a job now. This does not wait for the run.
@@ -90,7 +88,7 @@ def trigger_command(
     A scheduled job gets an extra run, even while it is paused. A singleton starts again if it has
     returned, or is waiting after a failure.
     """
-    with _connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         has_no_worker = any(job.name == name and not job.workers for job in client.jobs())
         client.trigger_job(name)
     _confirm(name, "triggered", json)
@@ -101,7 +99,7 @@ def trigger_command(
 def pause_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Pause a job in all workers until it is resumed, even across deployments.
@@ -109,7 +107,7 @@ def pause_command(
     A scheduled job finishes the attempt that is in progress, and its times are then recorded as
     skipped. A singleton is told to stop.
     """
-    with _connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         client.pause_job(name)
     _confirm(name, "paused", json)
 
@@ -117,11 +115,11 @@ def pause_command(
 def resume_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Let a paused job run again. The times that passed meanwhile are not made up for."""
-    with _connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         client.resume_job(name)
     _confirm(name, "resumed", json)
 
@@ -129,23 +127,16 @@ def resume_command(
 def forget_command(
     name: Name,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Delete the state and the records of a job that has been removed from the program.
 
     This is refused while the job has a worker.
     """
-    with _connect(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         client.forget_job(name)
     _confirm(name, "forgotten", json)
-
-
-@contextlib.contextmanager
-def _connect(endpoints: str, timeout: float) -> Iterator[Client]:
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        yield client
 
 
 def _confirm(name: str, action: str, json: bool) -> None:
@@ -153,6 +144,11 @@ def _confirm(name: str, action: str, json: bool) -> None:
         terminal.print_json({"job": name, action: True})
     else:
         terminal.say(f"Job {name!r} was {action}.")
+
+
+def _job_fields(job: JobStatus) -> dict[str, object]:
+    """If a RunRecord were encoded as it is, fields that have their default would be left out."""
+    return asdict(job) | {"last_run": job.last_run and asdict(job.last_run)}
 
 
 def _job_row(job: JobStatus) -> tuple[str, ...]:

@@ -16,9 +16,11 @@ import msgspec
 import typer
 
 from quorate._util import terminal
+from quorate.cli.service.connection import connect
 from quorate.cli.service.failures import MISSED, NOT_FOUND, exit_on_service_error, fail
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.cli.streams import write_bytes
+from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import Compacted, ResultTruncated
 from quorate.service.api.items import Change, Item
@@ -38,7 +40,7 @@ Revision = Annotated[
 ]
 Count = Annotated[bool, typer.Option("--count", help="Print only the number of keys.")]
 Previous = Annotated[
-    bool, typer.Option("--prev", help="Also print each key and value that was there before.")
+    bool, typer.Option("--previous", help="Also print each key and value that was there before.")
 ]
 
 
@@ -46,22 +48,19 @@ def put_command(
     key: Key,
     value: Annotated[str, typer.Argument(help="The value as text; - reads it from stdin.")],
     ttl: Annotated[
-        float | None, typer.Option(help="Delete the key after this many seconds.")
+        float | None, time_option("Delete the key after this time.", least_s=0.001)
     ] = None,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> None:
     """Set a key to a value, and print the new revision.
 
     Exit code 2: the write may have happened, or not; 3: it did not happen.
     """
-    if ttl is not None and not ttl > 0:
-        raise UsageError(f"--ttl is a positive number of seconds, not {ttl}")
     data = sys.stdin.buffer.read() if value == "-" else _to_bytes(value)
     put = operations.Key(_to_bytes(key)).put(data, ttl=ttl, previous=previous)
-    require_store(endpoints, may_create=True)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+    with connect(endpoints, timeout, may_create=True) as client:
         result = _apply(client, put)
     write_bytes(b"%d\n" % result.revision)
     _print_items(result.previous)
@@ -73,7 +72,7 @@ def get_command(
     revision: Revision = None,
     count: Count = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
     raw: Annotated[
         bool, typer.Option("--raw", help="Print the value without a line end after it.")
@@ -91,8 +90,7 @@ def get_command(
             key, end, prefix, revision, count, endpoints=endpoints, timeout=timeout, json=json
         )
         return 0
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+    with connect(endpoints, timeout) as client:
         item = client.get(_to_bytes(key), revision=revision)
     if item is None:
         return fail(f"there is no key {key!r}", NOT_FOUND)
@@ -111,7 +109,7 @@ def del_command(
     ] = 0,
     previous: Previous = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> int:
     """Remove a key, and print the new revision; exit code 1 if there was no such key.
 
@@ -122,8 +120,7 @@ def del_command(
         delete = operations.KeyRange(prefix=_to_bytes(key)).delete(limit=limit, previous=previous)
     else:
         delete = operations.Key(_to_bytes(key)).delete(previous=previous)
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+    with connect(endpoints, timeout) as client:
         result = _apply(client, delete)
     if not result.succeeded:
         missing = f"key that begins with {key!r}" if prefix else f"key {key!r}"
@@ -154,7 +151,7 @@ def range_command(
     limit: Annotated[int, typer.Option(min=0, help="The most keys to print; 0: all.")] = 0,
     reverse: Annotated[bool, typer.Option("--reverse", help="Begin with the last key.")] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Print keys and values in key order, one line each, all as of one revision.
@@ -165,8 +162,7 @@ def range_command(
         raise UsageError("--prefix takes one key, and no end")
     first = _to_bytes(start)
     after = prefix_end(first) if prefix else _to_bytes(end)
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+    with connect(endpoints, timeout) as client:
         if count:
             write_bytes(b"%d\n" % client.count(first, after, revision=revision))
             return
@@ -192,7 +188,7 @@ def watch_command(
         bool, typer.Option("--resync", help="If changes are gone, warn and print the differences.")
     ] = False,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
     """Print the present keys, and then each change, one line each, until Ctrl-C.

@@ -15,8 +15,10 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.service import watchdog
-from quorate.cli.service.failures import exit_on_service_error, fail
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.connection import connect
+from quorate.cli.service.failures import fail
+from quorate.cli.service.options import Endpoints, Timeout, require_store
+from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.async_client import AsyncClient
@@ -43,23 +45,21 @@ def lock_command(
     name: Annotated[str, typer.Argument(help="The name of the lock.")],
     command: Annotated[list[str], typer.Argument(metavar="-- COMMAND", help="What to run.")],
     ttl: Annotated[
-        float, typer.Option(min=0.1, help="Seconds until others get the lock if this host fails.")
+        float, time_option("The time until others get the lock if this host fails.", least_s=0.1)
     ] = 10.0,
     wait: Annotated[
         float | None,
-        typer.Option(
-            min=0, help="Seconds to wait for the lock; 0 tries once.", show_default="no limit"
-        ),
+        time_option("How long to wait for the lock; 0 tries once.", show_default="no limit"),
     ] = None,
     grace: Annotated[
-        float, typer.Option(min=0, help="Seconds between SIGTERM and SIGKILL if the lock is lost.")
+        float, time_option("The time between SIGTERM and SIGKILL if the lock is lost.")
     ] = 5.0,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> int:
     """Run a command while holding a lock, which only one process in the cluster can hold at a time.
 
-    The environment variable QUORATE_TOKEN has the fencing token of the lock. It rises from holder
+    The environment variable QUORATE_FENCING_TOKEN has the token of the lock. It rises from holder
     to holder, so a database can refuse late writes by former holders. Signals are passed on to the
     command, and its exit code is returned. If the lock is lost or this process is killed, the
     command is stopped.
@@ -80,7 +80,7 @@ def locks_command(
         typer.Option("--break", metavar="NAME", help="Take this lock away from its holder."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
     """List the processes that hold a lock or wait for one, in the order of the queue.
@@ -91,8 +91,7 @@ def locks_command(
     With --break, the next waiter gets the lock at once, while the former holder may still be at
     work: only a fence makes this safe. The exit code is 1 if nobody held the lock.
     """
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+    with connect(endpoints, timeout) as client:
         if to_break is not None:
             return _break(client, to_break, json)
         entries = client.locks()
@@ -167,7 +166,7 @@ class _LockedCommand:
         try:
             process = await asyncio.create_subprocess_exec(
                 *self._command,
-                env={**os.environ, "QUORATE_TOKEN": str(lock.token)},
+                env={**os.environ, "QUORATE_FENCING_TOKEN": str(lock.token)},
                 process_group=dog.pid if self._joins_watchdog else None,
             )
         except OSError as error:

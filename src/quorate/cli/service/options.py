@@ -7,6 +7,7 @@ from typing import Annotated
 
 import typer
 
+from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout
 from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER
@@ -22,7 +23,7 @@ Endpoints = Annotated[
         "NAME@HOST,…, only the cluster of that name is used. etcd://HOST,… names an etcd cluster.",
     ),
 ]
-TimeoutS = Annotated[float, typer.Option("--timeout", min=0.1, help="How many seconds to try.")]
+Timeout = Annotated[float, time_option("How long to try.", least_s=0.1)]
 
 FILES_OF_A_NEW_FOLDER = {
     ".gitignore",

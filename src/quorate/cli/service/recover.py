@@ -14,6 +14,7 @@ from quorate._util import terminal
 from quorate.cli.service.certs import Directory
 from quorate.cli.service.failures import UNAVAILABLE, fail
 from quorate.cli.service.init import DEFAULT_DIRECTORY
+from quorate.cli.units import time_option
 from quorate.service.api.errors import RequestFailed
 
 if TYPE_CHECKING:
@@ -23,9 +24,7 @@ if TYPE_CHECKING:
 def recover_command(
     node: Annotated[str, typer.Argument(metavar="NODE", help="The name of the replica.")],
     directory: Directory = DEFAULT_DIRECTORY,
-    timeout: Annotated[
-        float, typer.Option(min=1, help="How many seconds to wait for the replica.")
-    ] = 600.0,
+    timeout: Annotated[float, time_option("How long to wait for the replica.", least_s=1)] = 600.0,
     json: terminal.Json = False,
 ) -> int:
     """Give a replica of a Byzantine cluster new keys, and have its state checked.

@@ -11,12 +11,12 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
+from quorate.cli.service.connection import connect
 from quorate.cli.service.databases import NamedUrls, exit_on_database_error, read_named_urls
-from quorate.cli.service.failures import exit_on_service_error, fail
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.failures import fail
+from quorate.cli.service.options import Endpoints, Timeout
 from quorate.errors import UsageError
 from quorate.service.api.messages import STATUS_PREFIX
-from quorate.service.client.sync_client import Client
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.transactions.coordinator import Coordinator
 from quorate.service.transactions.errors import Refused
@@ -32,7 +32,7 @@ Id = Annotated[str, typer.Argument(help="The id of the transaction, or the name 
 def list_command(
     databases: NamedUrls = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """List the transactions that are prepared in databases and hold locks. This changes nothing.
@@ -60,7 +60,7 @@ def show_command(
     id: Id,
     databases: NamedUrls = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Show the outcome of a transaction, and where it is still prepared.
@@ -95,7 +95,7 @@ def resolve_command(
     ] = False,
     databases: NamedUrls = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> int:
     """Finish a transaction as the store has decided. One that is undecided is aborted.
@@ -122,15 +122,8 @@ def _required(databases: Sequence[str] | None) -> dict[str, str]:
 
 
 @contextlib.contextmanager
-def _client(endpoints: str, timeout: float) -> Iterator[Client]:
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        yield client
-
-
-@contextlib.contextmanager
 def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Iterator[Coordinator]:
-    with exit_on_database_error(urls.values()), _client(endpoints, timeout) as client:
+    with exit_on_database_error(urls.values()), connect(endpoints, timeout) as client:
         try:
             coordinator = Coordinator(client, urls, recover=False)
         except Refused as refusal:
@@ -140,7 +133,7 @@ def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Ite
 
 
 def _list_reports(endpoints: str, timeout: float, json: bool) -> None:
-    with _client(endpoints, timeout) as client:
+    with connect(endpoints, timeout) as client:
         statuses = decode_statuses(item.value for item in client.range(prefix=STATUS_PREFIX))
     reports = [status for status in statuses if isinstance(status, InDoubtStatus)]
     if json:

@@ -10,7 +10,7 @@ from typing import Annotated
 import typer
 
 from quorate._util import local_page, terminal
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
+from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.service.config import DEFAULT_FOLDER
 
 
@@ -20,7 +20,7 @@ def ui_command(
         int, typer.Option(min=0, max=65535, metavar="N", help="The page's port; 0: a free one.")
     ] = 0,
     no_browser: Annotated[bool, typer.Option("--no-browser", help="Only print the URL.")] = False,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Open a live dashboard: replicas, throughput, latency, jobs, locks, keys and events.

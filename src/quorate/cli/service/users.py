@@ -2,39 +2,32 @@
 
 from __future__ import annotations
 
-import contextlib
-import re
 import time
-from collections.abc import Iterable, Iterator
-from typing import Annotated, Any
+from typing import Annotated
 
-import msgspec
 import typer
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from quorate._util import terminal
-from quorate.cli.service.failures import NOT_FOUND, exit_on_service_error, fail
-from quorate.cli.service.options import Endpoints, TimeoutS, require_store
-from quorate.errors import UsageError
+from quorate.cli.service.connection import connect
+from quorate.cli.service.failures import NOT_FOUND, fail
+from quorate.cli.service.options import Endpoints, Timeout
+from quorate.cli.units import time_option
 from quorate.service.api.users import Identity, Role
-from quorate.service.client.sync_client import Client
-from quorate.service.client.sync_users import Users
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.connection_string import ConnectionString
 from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
-
-UNITS_S = {"": 1, "s": 1, "m": 60, "h": 3_600, "d": 86_400}
 
 UserName = Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")]
 RoleName = Annotated[str, typer.Argument(metavar="ROLE", help="The name of the role.")]
 
 
 def whoami_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
     """Print the user of this connection string, and its rights."""
-    with _users(endpoints, timeout) as users:
-        me = users.whoami()
+    with connect(endpoints, timeout) as client:
+        me = client.users.whoami()
     if json:
         terminal.print_json({"user": me.user, "admin": me.admin, **_rights(me)})
     elif not me.user:
@@ -64,31 +57,31 @@ def set_role_command(
         typer.Option(metavar="PREFIX", help="Names of locks, groups and jobs that may be used."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> None:
     """Create a role, or replace all its rights.
 
     Each option may be repeated. The empty prefix, '', stands for everything. The right to write
     does not include the right to read.
     """
-    with _users(endpoints, timeout) as users:
-        users.set_role(name, read=read or (), write=write or (), lock=lock or ())
+    with connect(endpoints, timeout) as client:
+        client.users.set_role(name, read=read or (), write=write or (), lock=lock or ())
 
 
 def remove_role_command(
-    name: RoleName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0
+    name: RoleName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0
 ) -> int:
     """Remove a role, and take it away from its users; exit code 1 if there is none."""
-    with _users(endpoints, timeout) as users:
-        return 0 if users.remove_role(name) else fail(f"there is no role {name}", NOT_FOUND)
+    with connect(endpoints, timeout) as client:
+        return 0 if client.users.remove_role(name) else fail(f"there is no role {name}", NOT_FOUND)
 
 
 def list_roles_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
     """List the roles with their rights. The built-in role admin, not listed, may do anything."""
-    with _users(endpoints, timeout) as users:
-        roles = users.roles()
+    with connect(endpoints, timeout) as client:
+        roles = client.users.roles()
     if json:
         terminal.print_json([{"name": role.name, **_rights(role)} for role in roles])
     else:
@@ -106,29 +99,29 @@ def set_user_command(
         typer.Option("--role", metavar="ROLE", help="One of its roles; admin may do anything."),
     ] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> None:
     """Create a user, or replace all its roles. Its tokens stay valid."""
-    with _users(endpoints, timeout) as users:
-        users.set(name, roles=role or ())
+    with connect(endpoints, timeout) as client:
+        client.users.set(name, roles=role or ())
 
 
 def remove_user_command(
-    name: UserName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0
+    name: UserName, endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0
 ) -> int:
     """Remove a user and its tokens, and end its connections; exit code 1 if there is none."""
-    with _users(endpoints, timeout) as users:
-        return 0 if users.remove(name) else fail(f"there is no user {name}", NOT_FOUND)
+    with connect(endpoints, timeout) as client:
+        return 0 if client.users.remove(name) else fail(f"there is no user {name}", NOT_FOUND)
 
 
 def list_users_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
     """List the users with their roles."""
-    with _users(endpoints, timeout) as users:
-        found = users.list()
+    with connect(endpoints, timeout) as client:
+        found = client.users.list()
     if json:
-        _print_records(found)
+        terminal.print_json([asdict(user) for user in found])
     else:
         terminal.table(("user", "roles"), [(it.name, " ".join(it.roles) or "–") for it in found])
 
@@ -138,20 +131,17 @@ def list_users_command(
 
 def create_token_command(
     user: UserName,
-    ttl: Annotated[
-        str | None, typer.Option(metavar="TIME", help="Let it expire, as after 90d, 12h or 30m.")
-    ] = None,
+    ttl: Annotated[float | None, time_option("Let it expire, as after 90d, 12h or 30m.")] = None,
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
     json: terminal.Json = False,
 ) -> None:
     """Create a token for a user, and print a connection string that has it.
 
     The cluster keeps only a hash, so the token cannot be shown again.
     """
-    ttl_s = None if ttl is None else _parse_time(ttl)
-    with _users(endpoints, timeout) as users:
-        token = users.create_token(user, ttl=ttl_s)
+    with connect(endpoints, timeout) as client:
+        token = client.users.create_token(user, ttl=ttl)
     # The administrator's own certificate, if there is one, is not passed on.
     credentials = replace(resolve_credentials(endpoints), token=token.secret, cert="", key="")
     addresses = tuple(resolve_endpoints(endpoints))
@@ -165,38 +155,27 @@ def create_token_command(
 def revoke_token_command(
     id: Annotated[str, typer.Argument(metavar="ID", help="Its id, as in `quorate token list`.")],
     endpoints: Endpoints = DEFAULT_FOLDER,
-    timeout: TimeoutS = 5.0,
+    timeout: Timeout = 5.0,
 ) -> int:
     """Revoke a token, and end its connections and watches; exit code 1 if there is none."""
-    with _users(endpoints, timeout) as users:
-        if users.revoke_token(id):
+    with connect(endpoints, timeout) as client:
+        if client.users.revoke_token(id):
             return 0
     # The argument is not repeated: it may be the token itself.
     return fail("there is no token with this id: see `quorate token list`", NOT_FOUND)
 
 
 def list_tokens_command(
-    endpoints: Endpoints = DEFAULT_FOLDER, timeout: TimeoutS = 5.0, json: terminal.Json = False
+    endpoints: Endpoints = DEFAULT_FOLDER, timeout: Timeout = 5.0, json: terminal.Json = False
 ) -> None:
     """List the ids of the tokens, each user's oldest first."""
-    with _users(endpoints, timeout) as users:
-        tokens = users.tokens()
+    with connect(endpoints, timeout) as client:
+        tokens = client.users.tokens()
     if json:
-        _print_records(tokens)
+        terminal.print_json([asdict(token) for token in tokens])
     else:
         rows = [(token.id, token.user, _expiry(token.expires)) for token in tokens]
         terminal.table(("id", "user", "expires"), rows)
-
-
-@contextlib.contextmanager
-def _users(endpoints: str, timeout: float) -> Iterator[Users]:
-    require_store(endpoints)
-    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
-        yield client.users
-
-
-def _print_records(records: Iterable[Any]) -> None:
-    terminal.print_json([msgspec.structs.asdict(record) for record in records])
 
 
 def _rights(holder: Role | Identity) -> dict[str, list[str]]:
@@ -216,10 +195,3 @@ def _expiry(expires: float | None) -> str:
         return "never"
     text = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(expires))
     return text if expires > time.time() else f"{text} (expired)"
-
-
-def _parse_time(text: str) -> float:
-    match = re.fullmatch(r"(\d{1,9}(?:\.\d+)?)([smhd]?)", text)
-    if match is None:
-        raise UsageError(f"a time is a number of seconds, or like 30m, 12h or 90d, not {text!r}")
-    return float(match[1]) * UNITS_S[match[2]]

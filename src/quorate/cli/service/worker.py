@@ -13,6 +13,7 @@ from typing import Annotated, Literal
 import typer
 
 from quorate.cli.service.failures import UNAVAILABLE, fail
+from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient, runner_of
@@ -28,7 +29,7 @@ def worker_command(
         str, typer.Argument(metavar="MODULE:CLIENT", help="The client that has the jobs.")
     ],
     grace: Annotated[
-        float, typer.Option(min=0, help="Seconds that running jobs get to finish after a signal.")
+        float, time_option("The time that running jobs get to finish after a signal.")
     ] = GRACE_S,
     log_level: Annotated[
         Literal["debug", "info", "warning", "error"], typer.Option(help="The least that is logged.")

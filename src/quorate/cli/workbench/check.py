@@ -7,6 +7,7 @@ from typing import Annotated, Any
 import typer
 
 from quorate._util import terminal
+from quorate.cli.units import size_option
 from quorate.cli.workbench.check_spec import check_spec_file, spec_in
 from quorate.cli.workbench.spec_target import SpecTarget, refuse_options
 from quorate.errors import UsageError
@@ -15,7 +16,7 @@ from quorate.protocols import find, names
 from quorate.workbench import display
 from quorate.workbench.modelcheck.search import STATES_MAX
 
-MEMORY_MAX_MB = 4_096
+MEMORY_MAX_BYTES = 4_000_000_000
 
 Protocol = Annotated[
     str | None,
@@ -31,7 +32,7 @@ Mutants = Annotated[
 StatesMax = Annotated[int, typer.Option(min=1, help="Stop after this many states.")]
 DepthMax = Annotated[int, typer.Option(min=0, help="Stop at this depth; 0: no limit.")]
 MemoryMax = Annotated[
-    int, typer.Option("--memory", metavar="MB", min=0, help="The most memory; 0: no limit.")
+    int, size_option("Stop at this much memory; 0: no limit.", show_default="4GB")
 ]
 Reduce = Annotated[
     bool, typer.Option("--reduce", help="Skip unobservable differences: far fewer states.")
@@ -57,7 +58,7 @@ def check_command(
     engine: Engine = "auto",
     states_max: StatesMax = STATES_MAX,
     depth_max: DepthMax = 0,
-    memory_max_mb: MemoryMax = MEMORY_MAX_MB,
+    memory_max: MemoryMax = MEMORY_MAX_BYTES,
     trace: display.TraceFile = None,
     json: terminal.Json = False,
 ) -> int:
@@ -69,7 +70,7 @@ def check_command(
     limits = {
         "states_max": states_max,
         "depth_max": depth_max,
-        "memory_max_bytes": memory_max_mb * 1_000_000,
+        "memory_max_bytes": memory_max,
     }
     given = display.parse_settings(settings)
     if protocol is not None and (spec := spec_in(protocol)) is not None:

@@ -15,6 +15,7 @@ import msgspec
 import typer
 
 from quorate._util import terminal
+from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.kernel import brief
 from quorate.properties.history.edn import Symbol, read_edn
@@ -85,8 +86,8 @@ def history_command(
     initial: Initial = None,
     independent: Independent = None,
     steps_max: Annotated[int, typer.Option(min=1, help="The most search steps.")] = STEPS_MAX,
-    timeout_s: Annotated[
-        float | None, typer.Option(min=0, help="The most seconds to search; default: no limit.")
+    timeout: Annotated[
+        float | None, time_option("How long to search.", show_default="no limit")
     ] = None,
     everything: Annotated[bool, typer.Option("--all", help="Print everything found.")] = False,
     sequential: Annotated[
@@ -114,7 +115,7 @@ def history_command(
             level,
             initial=None if initial is None else _parse_initial(initial),
             steps_max=steps_max,
-            timeout_s=timeout_s,
+            timeout_s=timeout,
         )
         return _print_isolation(judged, began, everything, json)
     if isolation is not None:
@@ -125,15 +126,15 @@ def history_command(
     if sequential:
         if model != Register.name or initial is not None:
             raise UsageError("--sequential is for --model register, without --initial")
-        result = check_sequential(operations, steps_max, timeout_s)
+        result = check_sequential(operations, steps_max, timeout)
     else:
-        result = check_history(operations, known, steps_max=steps_max, timeout_s=timeout_s)
+        result = check_history(operations, known, steps_max=steps_max, timeout_s=timeout)
     result = _unknown_if_vacuous(result)
     if json:
         _print_json(result, began)
     else:
         print(report(result, terminal.width(), None if everything else LAST))
-        ends = None if timeout_s is None else began + timeout_s
+        ends = None if timeout is None else began + timeout
         _advise(result, known, recorded, initial, () if independent is not None else entries, ends)
     return EXIT_CODES[result.verdict]
 

@@ -72,7 +72,7 @@ async def commands_wait_for_a_lock_and_follow_a_key(stage: Stage) -> None:
     ):
         async with stage.client.lock(name, ttl=PATIENCE_S):
             waiting = await processes.enter_async_context(
-                stage.process("quorate", *locking, "--", "sh", "-c", "echo $QUORATE_TOKEN")
+                stage.process("quorate", *locking, "--", "sh", "-c", "echo $QUORATE_FENCING_TOKEN")
             )
             assert await watching.stdout.readline() == f"{first}\t{key}\tgreen\n".encode()
             await stage.queue_reaches(2)

@@ -1,0 +1,21 @@
+"""The client through which a command uses the store."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+
+from quorate.cli.service.failures import exit_on_service_error
+from quorate.cli.service.options import require_store
+from quorate.service.client.sync_client import Client
+
+
+@contextlib.contextmanager
+def connect(endpoints: str, timeout: float, *, may_create: bool = False) -> Iterator[Client]:
+    """Yield a client, and end the command with the right exit code if the service fails.
+
+    With `may_create`, `endpoints` may be a folder that has no store yet.
+    """
+    require_store(endpoints, may_create)
+    with exit_on_service_error(endpoints), Client(endpoints, timeout=timeout) as client:
+        yield client

@@ -1,0 +1,50 @@
+"""Options that take a time, such as 90s, or a size, such as 2GiB."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+import typer
+
+SECONDS = {"": 1, "ms": 0.001, "s": 1, "m": 60, "h": 3_600, "d": 86_400}
+BYTES = {
+    "": 1,
+    "b": 1,
+    "kb": 10**3,
+    "mb": 10**6,
+    "gb": 10**9,
+    "kib": 2**10,
+    "mib": 2**20,
+    "gib": 2**30,
+}
+
+
+def time_option(help: str, *, least_s: float = 0.0, show_default: bool | str = True) -> Any:
+    """Declare an option whose value is a float of seconds."""
+
+    def parse(text: object) -> float:
+        time_s = _parse(text, SECONDS, "a time is a number of seconds, or like 30m, 12h or 90d")
+        if time_s < least_s:
+            raise typer.BadParameter(f"it is at least {least_s:g} seconds, not {text!r}")
+        return time_s
+
+    return typer.Option(parser=parse, metavar="TIME", help=help, show_default=show_default)
+
+
+def size_option(help: str, *, show_default: bool | str = True) -> Any:
+    """Declare an option whose value is an int of bytes."""
+
+    def parse(text: object) -> int:
+        return int(_parse(text, BYTES, "a size is a number of bytes, or like 500MB or 2GiB"))
+
+    return typer.Option(parser=parse, metavar="SIZE", help=help, show_default=show_default)
+
+
+def _parse(text: object, units: Mapping[str, float], rule: str) -> float:
+    """`text` may also be the default of the option, which is a number."""
+    match = re.fullmatch(r"(\d{1,18}(?:\.\d+)?|\.\d+) ?([a-z]*)", str(text).lower())
+    if match is None or match[2] not in units:
+        raise typer.BadParameter(f"{rule}, not {text!r}")
+    return float(match[1]) * units[match[2]]
