@@ -146,7 +146,7 @@ def set_up(stack: contextlib.ExitStack) -> dict[str, Method]:
         postgres, mariadb = (each.create_database() for each in servers)
         cluster = enter(quorate.LocalCluster(folder / str(nodes), nodes=nodes, port=0))
         databases = {"postgres": postgres.connect, "mariadb": mariadb.connect}
-        client = enter(cluster.client(30))
+        client = enter(cluster.client(timeout=30))
         # On a busy machine, the default patience would let recovery abort a slow commit.
         coordinator = enter(quorate.Coordinator(client, databases, patience=10))
         coordinator.install()

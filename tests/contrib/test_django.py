@@ -153,4 +153,4 @@ def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     assert default == "[]"
     assert "has no alias 'ledger'" in alias
     assert "`patience` must be positive" in value
-    assert "unknown key 'CLIENT'; use DATABASES, TIMEOUT, " in key
+    assert "unknown key 'CLIENT'; use DATABASES, IDLE_TIMEOUT, " in key

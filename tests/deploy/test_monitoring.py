@@ -111,7 +111,7 @@ def test_prometheus_scrapes_a_cluster_and_alerts_when_it_has_no_leader(
     cluster = LocalCluster(tmp_path / "cluster")
     targets = {config.node: config.listen.http for config in cluster.configs}
     with prometheus(tmp_path, list(targets.values()), rules) as server, cluster:
-        with cluster.client(60) as client:
+        with cluster.client(timeout=60) as client:
             client.put("colour", "green")
         eventually(server.is_ready)
         eventually(lambda: server.query("sum(quorate_server_has_leader) == 3"))

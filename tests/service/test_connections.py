@@ -11,7 +11,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.api.errors import OutcomeUnknown, Unavailable
+from quorate.service.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc import leader as search
 from quorate.service.client.rpc.admin import status
@@ -164,7 +164,7 @@ def test_resolving_an_unknown_outcome_ends_if_no_replica_answers() -> None:
             with pytest.raises(OutcomeUnknown) as caught:
                 await client.put("key", "1")
             with pytest.raises(OutcomeUnknown, match="still unknown"):
-                await asyncio.wait_for(caught.value.resolve(), 60)
+                await asyncio.wait_for(outcome_of(caught.value, 5), 60)
 
     simulate(scenario, seeds=1)
 

@@ -163,7 +163,7 @@ def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    with cluster.client(30) as client:
+    with cluster.client(timeout=30) as client:
         client.put("before", "the replacement")
     cluster.crash("n3")
     cluster.leader()
@@ -177,7 +177,7 @@ def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
     assert (cluster.directory / "n3/old-1").exists()
     cluster.start()
     eventually(lambda: run(["member", "lead", "n3"]) == 0)
-    with cluster.client(30) as client:
+    with cluster.client(timeout=30) as client:
         assert [item.value for item in client.range(prefix="before")] == [b"the replacement"]
 
 

@@ -27,7 +27,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FaultyCluster]
 
 def test_a_leader_that_is_cut_off_is_replaced(cluster: FaultyCluster) -> None:
     former = cluster.leader()
-    with cluster.client(60) as client:
+    with cluster.client(timeout=60) as client:
         with cluster.partition(former):
             assert cluster.leader() != former  # the former leader has not noticed yet
             client.put("colour", "green")
@@ -65,18 +65,21 @@ def test_a_fault_outside_a_with_block_is_reported(cluster: FaultyCluster) -> Non
 def test_a_link_is_cut_one_way(cluster: FaultyCluster) -> None:
     with (
         cluster.partition("clients", one_way=True),
-        cluster.client(0.5) as client,
+        cluster.client(timeout=0.5) as client,
         pytest.raises(Unavailable),
     ):
         client.get("colour")
-    with cluster.client(60) as client:
+    with cluster.client(timeout=60) as client:
         client.put("colour", "green")
 
 
 def test_clients_that_cannot_reach_the_leader_go_through_other_replicas(
     cluster: FaultyCluster,
 ) -> None:
-    with cluster.client(60) as client, cluster.partition("clients", former := cluster.leader()):
+    with (
+        cluster.client(timeout=60) as client,
+        cluster.partition("clients", former := cluster.leader()),
+    ):
         client.put("colour", "green")
         assert cluster.leader() == former
         with cluster.partition("clients"), pytest.raises(Unavailable):
@@ -90,7 +93,11 @@ def test_a_fault_of_an_unknown_replica_is_refused(cluster: FaultyCluster) -> Non
 
 
 def test_cuts_add_up(cluster: FaultyCluster) -> None:
-    with cluster.client(60) as client, cluster.partition("n1", "n2"), cluster.partition("n1", "n3"):
+    with (
+        cluster.client(timeout=60) as client,
+        cluster.partition("n1", "n2"),
+        cluster.partition("n1", "n3"),
+    ):
         with cluster.partition("n2", "n3", one_way=True):
             pass
         client.put("colour", "green")
@@ -99,7 +106,7 @@ def test_cuts_add_up(cluster: FaultyCluster) -> None:
 
 def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster) -> None:
     """Its clients find it at the same addresses."""
-    with cluster.client(60) as client:
+    with cluster.client(timeout=60) as client:
         client.put("key", "value")
         with cluster.partition("leader"):
             client.put("key", "other")
@@ -112,7 +119,7 @@ def test_a_cluster_that_was_stopped_can_be_started_again(cluster: FaultyCluster)
 
 
 def test_a_test_finds_no_key_of_an_earlier_test(cluster: FaultyCluster) -> None:
-    with cluster.client(60) as client:
+    with cluster.client(timeout=60) as client:
         client.put("colour", "green")
         with client.lock("invoices"):
             cluster.clear()

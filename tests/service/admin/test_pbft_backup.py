@@ -145,7 +145,7 @@ def test_a_local_byzantine_cluster_is_backed_up_and_restored_as_a_folder(tmp_pat
     file = str(tmp_path / "saved")
     with (
         LocalCluster(tmp_path / "c", port=0, protocol="pbft") as cluster,
-        cluster.client(PATIENT_S) as client,
+        cluster.client(timeout=PATIENT_S) as client,
         client.lock("job") as held,
     ):
         client.put("colour", "green")

@@ -29,7 +29,7 @@ PADDING = "x" * 20_000  # so that a list of all does not fit into one of the sto
 def apiserver(store: LocalCluster, *flags: str) -> KubeApiserver:
     """It logs in with a client certificate. Compaction needs the role admin."""
     folder = store.directory
-    with store.client(WAIT_MAX_S) as client:
+    with store.client(timeout=WAIT_MAX_S) as client:
         client.users.set("kubernetes", roles=["admin"])
     pem = folder / "kubernetes.pem"
     pem.write_bytes(Authority.load(folder).issue_client("kubernetes"))
@@ -100,7 +100,7 @@ def create_during_faults(store: LocalCluster, server: KubeApiserver) -> list[Any
 def wait_for_compaction(store: LocalCluster) -> None:
     """Wait until the present can no longer be read."""
     deadline = time.monotonic() + WAIT_MAX_S
-    with store.client(WAIT_MAX_S) as client, contextlib.suppress(Compacted):
+    with store.client(timeout=WAIT_MAX_S) as client, contextlib.suppress(Compacted):
         revision = client.put("mark", "")
         while True:
             client.range(prefix="mark", revision=revision)

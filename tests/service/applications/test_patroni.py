@@ -39,7 +39,7 @@ def count_rows(server: Patroni) -> int | None:
 @pytest.fixture
 def pair(store: LocalCluster) -> Iterator[tuple[Patroni, Patroni]]:
     """A primary and its standby. Their user has rights only to Patroni's keys."""
-    with store.client(WAIT_MAX_S) as client:
+    with store.client(timeout=WAIT_MAX_S) as client:
         client.users.set_role("patroni", read=["/service/"], write=["/service/"])
         client.users.set("patroni", roles=["patroni"])
         token = client.users.create_token("patroni").secret
@@ -60,7 +60,7 @@ def pair(store: LocalCluster) -> Iterator[tuple[Patroni, Patroni]]:
 
 
 def leader_key(store: LocalCluster) -> Any:
-    with store.client(WAIT_MAX_S) as client:
+    with store.client(timeout=WAIT_MAX_S) as client:
         return client.get(LEADER_KEY)
 
 

@@ -68,7 +68,7 @@ def test_another_event_loop_cannot_resolve_the_outcome_of_a_write() -> None:
 
     error = asyncio.run(put())
     with pytest.raises(OutcomeUnknown, match="only the event loop that wrote it"):
-        asyncio.run(error.resolve())
+        asyncio.run(client.resolve(error))
 
 
 def test_a_call_can_have_its_own_timeout() -> None:

@@ -12,13 +12,14 @@ import trio
 import quorate
 
 DIFFERENCES = {
-    # Only a thread can run jobs in the background. An error has a coroutine `resolve` of its own.
-    "Client": {"start", "resolve"},
+    # Only a thread can run jobs in the background.
+    "Client": {"start"},
     # `asyncio.timeout` takes the place of `poll`. The rest are the methods of a generator.
     "ChangeStream": {"poll", "close", "aclose", "asend", "athrow"},
     "Lease": set(),
     "Lock": set(),
     "Transaction": set(),
+    "Users": set(),
 }
 
 

@@ -301,7 +301,7 @@ def test_writes_go_on_while_a_replica_returns_to_a_large_store(
     """On real processes. Each of the others once sent it the whole store five times a second."""
     with (
         LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
-        cluster.client(300) as client,
+        cluster.client(timeout=300) as client,
     ):
         cluster.crash("n4")
         for number in range(120):

@@ -131,7 +131,7 @@ async def test_files_that_are_being_replaced_do_not_count_as_damaged(world: Worl
 
 @pytest.mark.slow
 def test_a_real_replica_starts_again_after_doctor_has_found_damage(tmp_path: Path) -> None:
-    with LocalCluster(tmp_path, 1, 0) as cluster, cluster.client(HANG_S) as client:
+    with LocalCluster(tmp_path, 1, 0) as cluster, cluster.client(timeout=HANG_S) as client:
         for number in range(45):
             client.put(f"key {number}", 100_000 * "x")
         wait_for_report(cluster.endpoints[0], lambda it: it.snapshot > 0)

@@ -22,7 +22,7 @@ def servers() -> Iterator[Servers]:
 
 
 def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
-    with Site(servers, Settings(timeout=60, store_timeout=30)) as site:
+    with Site(servers, Settings(idle_timeout=60, store_timeout=30)) as site:
         trials = [run_trial(site, StepFault.KILL, step) for step in COMMIT_STEPS]
     assert [trial for trial in trials if trial.problems] == []
     # One transfer precedes each trial's own, which commits exactly if it was decided.

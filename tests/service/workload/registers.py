@@ -10,6 +10,7 @@ from collections.abc import Awaitable, Mapping, Sequence
 from typing import Any, ClassVar
 
 from quorate import AsyncClient, Item, OutcomeUnknown, RequestFailed, ServiceError, Unavailable
+from quorate.service.api.errors import outcome_of
 from quorate.workbench.history import UNKNOWN, Model, Operation, Recorder, check_history, report
 from service.workload.etcd_client import EtcdClient
 from service.workload.journal import Journal
@@ -156,7 +157,7 @@ async def _resolved(call: Awaitable[Any]) -> Any:
     except OutcomeUnknown as unknown:
         if random.random() < 0.5:
             raise
-        result = await unknown.resolve(RESOLVE_S)
+        result = await outcome_of(unknown, RESOLVE_S)
         if result is None:
             raise Unavailable("it did not happen, and never will") from unknown
         return result.revision if result.succeeded else 0

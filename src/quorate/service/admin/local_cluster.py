@@ -13,6 +13,7 @@ from typing import Self
 from quorate._util.contexts import needs_with
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.supervisor import Supervisor
+from quorate.service.api.values import Duration
 from quorate.service.client.sync_client import Client
 from quorate.service.config import CLUSTER_FILE, Config, Protocol
 from quorate.service.connection_string import ConnectionString
@@ -48,7 +49,8 @@ class LocalCluster:
 
     Example:
         >>> import quorate
-        >>> with quorate.LocalCluster("data", port=0) as cluster, cluster.client(30) as client:
+        >>> cluster = quorate.LocalCluster("data", port=0)
+        >>> with cluster, cluster.client(timeout=30) as client:
         ...     revision = client.put("colour", "green")
         ...     cluster.crash("leader")
         ...     client.get("colour").value
@@ -60,8 +62,8 @@ class LocalCluster:
         directory: str | os.PathLike[str],
         nodes: int = 0,
         port: int | None = None,
-        record: bool = False,
         *,
+        record: bool = False,
         protocol: Protocol | None = None,
         signed: bool = False,
         secure: bool = False,
@@ -153,7 +155,7 @@ class LocalCluster:
         assert leader is not None  # nothing cancels the wait
         return leader
 
-    def client(self, timeout: float = 5.0) -> Client:
+    def client(self, *, timeout: Duration = 5.0) -> Client:
         """Create a client of this cluster.
 
         Args:

@@ -27,7 +27,6 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
 from quorate.errors import QuorateError, UsageError
-from quorate.service.api.values import Duration, optional_seconds
 
 if TYPE_CHECKING:
     from quorate.service.api.results import WriteResult
@@ -256,12 +255,12 @@ class OutcomeUnknown(ServiceError):
     """The write was sent, but its result did not come in time: it may have happened.
 
     The client makes sure that it does not happen later. Repeating the call could apply it twice,
-    so first find out: call `await error.resolve()`, or `client.resolve(error)` with a blocking
-    client. On etcd, neither holds: the write may still happen, and `resolve` cannot tell.
+    so first find out with `client.resolve(error)`. On etcd, neither holds: the write may still
+    happen, and `resolve` cannot tell.
 
     Args:
         message: Why the result is unknown.
-        resolve: The client's function behind `resolve`.
+        resolve: The function behind the client's `resolve`.
     """
 
     code = Code.OUTCOME_UNKNOWN
@@ -278,20 +277,10 @@ class OutcomeUnknown(ServiceError):
         # A worker may send the error to its parent, but not the client behind `_resolve`.
         return OutcomeUnknown, (str(self),)
 
-    async def resolve(self, timeout: Duration | None = 5.0) -> WriteResult | None:
-        """Wait until it is known what became of the write.
 
-        Args:
-            timeout: Seconds to wait. None waits forever.
-
-        Returns:
-            The result of the write, or None if it was not applied and never will be. A result that
-            has not `succeeded` changed nothing, as when `compare_and_set` finds another value.
-
-        Raises:
-            OutcomeUnknown: After `timeout`, or if the service no longer knows.
-        """
-        return await self._resolve(optional_seconds(timeout))
+async def outcome_of(error: OutcomeUnknown, timeout_s: float | None) -> WriteResult | None:
+    """Wait for the result of the write; None if it was not applied. Raises OutcomeUnknown."""
+    return await error._resolve(timeout_s)
 
 
 class LockLost(ServiceError):

@@ -40,7 +40,7 @@ class WriteResult(
 ):
     """What a write or a transaction did when the store applied it.
 
-    Created by the store; see `AsyncClient.txn` and `OutcomeUnknown.resolve`.
+    Created by the store; see `AsyncClient.txn` and `AsyncClient.resolve`.
 
     Attributes:
         succeeded: False if its condition did not hold: a comparison failed, there was no key to

@@ -14,11 +14,11 @@ import msgspec
 from quorate._util.decoding import decode_json
 from quorate._util.tasks import require_asyncio
 from quorate.service.api import messages
-from quorate.service.api.errors import ResultTruncated, Unavailable
+from quorate.service.api.errors import OutcomeUnknown, ResultTruncated, Unavailable, outcome_of
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
-from quorate.service.api.values import Duration, as_bytes, optional_seconds, prefix_end, seconds
+from quorate.service.api.values import Duration, as_bytes, optional_seconds, seconds
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.lifecycle import GRACE_S, Lifecycle
@@ -29,6 +29,7 @@ from quorate.service.client.operations import (
     KeyRange,
     branch,
     in_store,
+    key_range,
     put_command,
 )
 from quorate.service.client.paging import read_range
@@ -688,13 +689,42 @@ class AsyncClient:
 
         return call
 
+    async def resolve(
+        self, error: OutcomeUnknown, *, timeout: Duration | None = None
+    ) -> WriteResult | None:
+        """Wait until it is known what became of a write that raised `OutcomeUnknown`.
+
+        Args:
+            error: The exception that a call of this client has raised.
+            timeout: Seconds to wait. None uses the client's timeout.
+
+        Returns:
+            The result of the write, or None if it was not applied and never will be. A result that
+            has not `succeeded` changed nothing, as when `compare_and_set` finds another value.
+
+        Raises:
+            OutcomeUnknown: After `timeout`, if the client is closed, or if the service no longer
+                knows.
+
+        Example:
+            >>> import quorate
+            >>> try:
+            ...     happened = await client.put("colour", "green") > 0
+            ... except quorate.OutcomeUnknown as error:
+            ...     happened = await client.resolve(error) is not None
+            >>> happened
+            True
+        """
+        return await outcome_of(error, self._store.timeout if timeout is None else seconds(timeout))
+
     # Following changes.
 
     def watch(
         self,
-        prefix: str | bytes = b"",
+        prefix: str | bytes | None = None,
         *,
-        end: str | bytes | None = None,
+        start: str | bytes = b"",
+        end: str | bytes = b"",
         since: int | None = None,
         store_id: int | None = None,
         previous: bool = False,
@@ -709,9 +739,10 @@ class AsyncClient:
         To resume after a restart, keep the stream's `revision` and `store_id`.
 
         Args:
-            prefix: The start of the keys. Empty means all keys.
-            end: If given, watch the keys from `prefix` up to, but not including, this one. Empty
-                means to the last key. For a single key, pass that key followed by a zero byte.
+            prefix: All keys that begin with this. Without any range, all keys are watched.
+            start: Instead of `prefix`: the first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end. For a single key, pass that key
+                followed by a zero byte.
             since: Begin with the changes after this revision, in place of a snapshot.
             store_id: The store to which `since` refers. A store that was created anew or restored
                 from a backup numbers its revisions anew; without this, its changes up to `since`
@@ -729,6 +760,7 @@ class AsyncClient:
             Unavailable: From the iterator, if no leader answers at first within the client's
                 timeout. Later it waits for as long as an outage lasts.
             ValueError: If `since` is negative.
+            TypeError: If `prefix` is given together with `start` or `end`.
 
         Example:
             >>> changes = client.watch("config/")
@@ -743,10 +775,8 @@ class AsyncClient:
         if since is not None and index(since) < 0:
             raise ValueError(f"a revision is at least 0, not {since}: omit `since` for a snapshot")
         store = self._store
-        start = as_bytes(prefix)
         spec = WatchSpec(
-            start,
-            prefix_end(start) if end is None else as_bytes(end),
+            *key_range(start, end, prefix),
             since=messages.NO_REVISION if since is None else min(index(since), _NUMBER_MAX),
             store_id=index(store_id or 0) % _STORE_IDS,
             previous=bool(previous),

@@ -162,6 +162,17 @@ class Key(_Keys):
         return messages.Delete(self._start, previous=bool(previous))
 
 
+def key_range(
+    start: str | bytes, end: str | bytes, prefix: str | bytes | None
+) -> tuple[bytes, bytes]:
+    """The first key of a range, and the key after its last. Raises TypeError."""
+    if prefix is None:
+        return as_bytes(start), as_bytes(end)
+    if start or end:
+        raise TypeError("a range has either a prefix, or a start and an end")
+    return as_bytes(prefix), prefix_end(as_bytes(prefix))
+
+
 class KeyRange(_Keys):
     """A range of keys in a transaction. A condition on it holds if it holds for each key.
 
@@ -183,12 +194,7 @@ class KeyRange(_Keys):
     def __init__(
         self, start: str | bytes = b"", end: str | bytes = b"", *, prefix: str | bytes | None = None
     ) -> None:
-        if prefix is None:
-            super().__init__(as_bytes(start), as_bytes(end))
-        elif start or end:
-            raise TypeError("a range has either a prefix, or a start and an end")
-        else:
-            super().__init__(as_bytes(prefix), prefix_end(as_bytes(prefix)))
+        super().__init__(*key_range(start, end, prefix))
 
     def get(
         self, *, limit: int | None = None, reverse: bool = False, revision: int | None = None

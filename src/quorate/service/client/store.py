@@ -277,7 +277,7 @@ class Store:
         """Create a key at the end of the queue with this prefix, and a lease that ends with it.
 
         The result has the `lease`, the key's `position`, and the `revision` that created it.
-        After OutcomeUnknown, its `resolve` returns the result, or None if there is no such key.
+        After OutcomeUnknown, `outcome_of` returns the result, or None if there is no such key.
         """
         put = messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True)
         backend = self._bind()

@@ -11,7 +11,7 @@ from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from quorate._util.tasks import require_asyncio
 from quorate._util.threads import THREADS
-from quorate.service.api.errors import OutcomeUnknown, RequestFailed
+from quorate.service.api.errors import OutcomeUnknown, RequestFailed, outcome_of
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
@@ -660,13 +660,13 @@ class Client:
         return call
 
     def resolve(
-        self, error: OutcomeUnknown, *, timeout: Duration | None = 5.0
+        self, error: OutcomeUnknown, *, timeout: Duration | None = None
     ) -> WriteResult | None:
         """Wait until it is known what became of a write that raised `OutcomeUnknown`.
 
         Args:
             error: The exception that a call of this client has raised.
-            timeout: Seconds to wait. None waits forever.
+            timeout: Seconds to wait. None uses the client's timeout.
 
         Returns:
             The result of the write, or None if it was not applied and never will be. A result that
@@ -686,17 +686,18 @@ class Client:
             True
         """
         try:
-            return self._loop.call(error.resolve(timeout))
+            return self._loop.call(self._client.resolve(error, timeout=timeout))
         except RequestFailed as closed:  # passing this on would say that the write did not happen
-            raise OutcomeUnknown(str(closed), error.resolve) from None
+            raise OutcomeUnknown(str(closed), functools.partial(outcome_of, error)) from None
 
     # Following changes.
 
     def watch(
         self,
-        prefix: str | bytes = b"",
+        prefix: str | bytes | None = None,
         *,
-        end: str | bytes | None = None,
+        start: str | bytes = b"",
+        end: str | bytes = b"",
         since: int | None = None,
         store_id: int | None = None,
         previous: bool = False,
@@ -711,9 +712,10 @@ class Client:
         To resume after a restart, keep the stream's `revision` and `store_id`.
 
         Args:
-            prefix: The start of the keys. Empty means all keys.
-            end: If given, watch the keys from `prefix` up to, but not including, this one. Empty
-                means to the last key. For a single key, pass that key followed by a zero byte.
+            prefix: All keys that begin with this. Without any range, all keys are watched.
+            start: Instead of `prefix`: the first key. Empty means from the beginning.
+            end: The key after the last. Empty means to the end. For a single key, pass that key
+                followed by a zero byte.
             since: Begin with the changes after this revision, in place of a snapshot.
             store_id: The store to which `since` refers. A store that was created anew or restored
                 from a backup numbers its revisions anew; without this, its changes up to `since`
@@ -731,6 +733,7 @@ class Client:
             Unavailable: From the iterator, if no leader answers at first within the client's
                 timeout. Later it waits for as long as an outage lasts.
             ValueError: If `since` is negative.
+            TypeError: If `prefix` is given together with `start` or `end`.
 
         Example:
             >>> changes = client.watch("config/")
@@ -743,7 +746,13 @@ class Client:
             [(b'config/colour', b'green')]
         """
         stream = self._client.watch(
-            prefix, end=end, since=since, store_id=store_id, previous=previous, resync=resync
+            prefix,
+            start=start,
+            end=end,
+            since=since,
+            store_id=store_id,
+            previous=previous,
+            resync=resync,
         )
         return ChangeStream(self._loop, stream)
 

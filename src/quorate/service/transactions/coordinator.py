@@ -42,7 +42,8 @@ class Coordinator:
         client: The client of the store. All programs that share a database need the same store.
         databases: The databases by name: each a URL, an engine of SQLAlchemy, or a function that
             returns a new connection of psycopg or PyMySQL. Recovery opens one connection to each.
-        timeout: Seconds of silence after which a database rolls back a branch that is not prepared.
+        idle_timeout: Seconds of silence after which a database rolls back a branch that is not
+            prepared.
         lock_timeout: Seconds, roughly, that a statement waits for a lock. This ends deadlocks that
             span databases, which none of them can see.
         patience: Seconds for which a prepared branch is left to its own process.
@@ -62,7 +63,7 @@ class Coordinator:
         client: Client | AsyncClient,
         databases: Mapping[str, Source],
         *,
-        timeout: Duration = 10.0,
+        idle_timeout: Duration = 10.0,
         lock_timeout: Duration = 2.0,
         patience: Duration = 1.0,
         retention: Duration = 3600.0,
@@ -76,7 +77,7 @@ class Coordinator:
                 "whose answer is lost could still take effect later. An outbox works there"
             )
         self._timeouts = Timeouts(
-            _positive("lock_timeout", lock_timeout), _positive("timeout", timeout)
+            _positive("lock_timeout", lock_timeout), _positive("idle_timeout", idle_timeout)
         )
         self._patience_s = _positive("patience", patience)
         self._retention_s = _positive("retention", retention)

@@ -9,6 +9,7 @@ from unittest import mock
 import pytest
 
 import quorate
+from quorate.service.api.errors import outcome_of
 from quorate.service.client.async_client import store_of
 from quorate.service.client.recipes.jobs.job_keys import JobKeys, decode_state
 from quorate.service.client.recipes.jobs.state import Definition, JobState
@@ -34,7 +35,7 @@ async def test_a_write_is_unknown_and_is_not_sent_again(etcd: Etcd) -> None:
             assert item is not None
             assert (int(item.value), item.version) == (count, count)
         with pytest.raises(quorate.OutcomeUnknown, match="cannot tell"):
-            await raised.value.resolve()
+            await outcome_of(raised.value, 5)
 
 
 @run

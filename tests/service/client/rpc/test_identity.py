@@ -121,13 +121,13 @@ def test_clusters_and_folders_with_default_settings_have_different_names(tmp_pat
 @pytest.mark.slow
 def test_a_new_cluster_at_the_same_port_is_refused(tmp_path: Path) -> None:
     with LocalCluster(tmp_path / "first", 1, free_port()) as first:
-        client = first.client(HANG_S)
+        client = first.client(timeout=HANG_S)
         client.put("order", "paid")
     _, port = address(first.endpoints[0])
     with client, LocalCluster(tmp_path / "second", 1, port) as second:
         while "another cluster answers" not in str(failure_of(client)):
             pass
-        with second.client(HANG_S) as other:
+        with second.client(timeout=HANG_S) as other:
             assert other.get("order") is None
 
 

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 
 from quorate import Code, RequestFailed, StoreFull, WriteResult
 from quorate.service.api import messages
-from quorate.service.api.errors import OutcomeUnknown, Unavailable
+from quorate.service.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.service.api.messages import (
     NoOp,
     OpenSession,
@@ -140,7 +140,7 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
     with pytest.raises(OutcomeUnknown) as unknown:
         await call.future
     session.on_rejected(refused(2, 1, Code.STORE_FULL, "the disk is full"))
-    assert await unknown.value.resolve(5) is None
+    assert await outcome_of(unknown.value, 5) is None
 
 
 @on_a_loop
@@ -230,10 +230,10 @@ async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_re
     with pytest.raises(OutcomeUnknown) as caught:
         a.future.result()
     with pytest.raises(OutcomeUnknown, match="still unknown"):
-        await caught.value.resolve(0)
+        await outcome_of(caught.value, 0)
     assert numbered(session.repeated_frames(2.0, 0)) == [(1, [OpenSession(), NoOp(), B])]
     session.on_written(Written(session.id, 1, [DONE, result]), 2.0)
-    assert await caught.value.resolve() == outcome
+    assert await outcome_of(caught.value, 5) == outcome
 
 
 @on_a_loop
@@ -314,7 +314,7 @@ async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_agai
     with pytest.raises(OutcomeUnknown) as caught:
         a.future.result()
     with pytest.raises(OutcomeUnknown, match="no longer knows"):
-        await caught.value.resolve()
+        await outcome_of(caught.value, 5)
     assert numbered(session.new_frames(0.0, 0)) == [(1, [OpenSession(), B])]
     assert session.id != old
     session.on_written(Written(session.id, 1, applied(0, 1)), 0.0)
@@ -345,7 +345,7 @@ async def test_closing_a_client_ends_every_call_and_every_wait_for_an_outcome() 
     session.expire(0.0, "no answer")
     error = given_up.future.exception()
     assert isinstance(error, OutcomeUnknown)
-    outcome = asyncio.ensure_future(error.resolve(20))
+    outcome = asyncio.ensure_future(outcome_of(error, 20))
     await asyncio.sleep(0)
     session.fail_all("closed")
     ends = [type(call.future.exception()) for call in (under_way, waiting)]
@@ -470,7 +470,7 @@ class Meeting:
             assert happened is None
         else:
             assert isinstance(error, OutcomeUnknown)
-            (outcome,) = await asyncio.gather(error.resolve(0), return_exceptions=True)
+            (outcome,) = await asyncio.gather(outcome_of(error, 0), return_exceptions=True)
             assert outcome == happened or "no longer knows" in str(outcome)
 
 

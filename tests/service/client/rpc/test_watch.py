@@ -103,7 +103,7 @@ async def test_a_watch_of_a_range_tells_what_each_event_replaced(world: World) -
         for key, value in ("a1", "b1", "c1", "d1", "b2"):
             await client.put(key, value)
         await client.delete("c")
-        changes = client.watch("b", end="d", since=0, previous=True)
+        changes = client.watch(start="b", end="d", since=0, previous=True)
         events = [(await anext(changes)).events[0] for _ in range(4)]
         assert [(key, new and new.value, old and old.value) for key, new, old in events] == [
             (b"b", b"1", None),

@@ -43,7 +43,7 @@ class Accounts:
     def coordinator(self, client: Any = None, **options: Any) -> quorate.Coordinator:
         """By default it does not recover, so that a slow machine aborts nothing."""
         databases = {"orders": self.postgres.url(), "ledger": self.mariadb.connect}
-        options = {"recover": False, "timeout": WAIT_MAX_S} | options
+        options = {"recover": False, "idle_timeout": WAIT_MAX_S} | options
         coordinator = quorate.Coordinator(client or self.client, databases, **options)
         self.stack.enter_context(coordinator).install()
         return coordinator

@@ -237,7 +237,7 @@ def test_a_swallowed_deadlock_in_mariadb_votes_no(accounts: Accounts) -> None:
 
 
 def test_a_block_that_pauses_loses_its_locks(accounts: Accounts) -> None:
-    with pytest.raises(Aborted), accounts.coordinator(timeout=1).transaction() as tx:
+    with pytest.raises(Aborted), accounts.coordinator(idle_timeout=1).transaction() as tx:
         accounts.move(tx)
         accounts.postgres.sql(WITHDRAW.format(0))
         accounts.mariadb.sql(DEPOSIT.format(0))

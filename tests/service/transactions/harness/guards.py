@@ -22,7 +22,7 @@ from service.transactions.harness.steps import Step
 from service.transactions.harness.teller import Settings, Teller
 
 # No database ends an idle branch during a scenario, which would hide what recovery fails to do.
-REMEMBERING = Settings(timeout=600, store_timeout=3)
+REMEMBERING = Settings(idle_timeout=600, store_timeout=3)
 FORGETTING = replace(REMEMBERING, retention=2.0)
 
 # Scenarios. When one returns, its transfers have ended, and some process runs recovery.

@@ -78,7 +78,7 @@ class Site:
             self.bank = Bank(*(server.create_database() for server in self.servers))
             self.directory = Path(enter(tempfile.TemporaryDirectory()))
             self.store = enter(quorate.LocalCluster(self.directory / "store", self._replicas, 0))
-            self._client = enter(self.store.client(LIMIT_S))
+            self._client = enter(self.store.client(timeout=LIMIT_S))
             self.postgres_wire = enter(Wire(self.servers.postgres.port))
             self.mariadb_wire = enter(Wire(self.servers.mariadb.port))
             self.store_wires = [

@@ -60,7 +60,7 @@ class Settings:
     """
 
     method: Method = Method.QUORATE
-    timeout: float = 2.0
+    idle_timeout: float = 2.0
     patience: float = 0.3
     retention: float = 3600.0
     store_timeout: float = 1.0
@@ -192,7 +192,7 @@ class _Program:
         self._coordinator = quorate.Coordinator(
             quorate.Client(self._addresses.store, timeout=settings.store_timeout),
             self._engines,
-            timeout=settings.timeout,
+            idle_timeout=settings.idle_timeout,
             patience=settings.patience,
             retention=settings.retention,
             recover=recover,

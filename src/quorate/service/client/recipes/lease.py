@@ -14,7 +14,13 @@ from urllib.parse import quote
 from quorate._util import clock
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
-from quorate.service.api.errors import ACCESS_ERRORS, OutcomeUnknown, ServiceError, Unavailable
+from quorate.service.api.errors import (
+    ACCESS_ERRORS,
+    OutcomeUnknown,
+    ServiceError,
+    Unavailable,
+    outcome_of,
+)
 from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
@@ -256,6 +262,6 @@ class LeasedKey:
             try:
                 created: WriteResult | None = await creation
             except OutcomeUnknown as error:
-                created = await error.resolve(timeout_s)
+                created = await outcome_of(error, timeout_s)
             if created is not None:
                 await self._store.revoke(created.lease, timeout_s)

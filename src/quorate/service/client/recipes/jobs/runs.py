@@ -64,7 +64,7 @@ class RunContext:
 
     @property
     def name(self) -> str:
-        """The name of the job's lock."""
+        """The name of the job, and of its lock."""
         return self._contender.spec.name
 
     @property
@@ -129,7 +129,6 @@ class JobRun(RunContext):
     Created by the client for each attempt.
 
     Attributes:
-        job: The name of the job.
         id: An idempotency key such as "nightly/2026-05-01T03:00Z": the same for each attempt, and
             different for each run.
         scheduled: The time for which it runs, in the job's time zone.
@@ -141,13 +140,11 @@ class JobRun(RunContext):
         contender: Contender,
         signal: StopSignal,
         *,
-        job: str,
         id: str,
         scheduled: datetime,
         attempt: int,
     ) -> None:
         super().__init__(contender, signal)
-        self.job = job
         self.id = id
         self.scheduled = scheduled
         self.attempt = attempt

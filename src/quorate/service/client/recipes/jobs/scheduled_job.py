@@ -84,7 +84,6 @@ class ScheduledJob:
         return JobRun(
             turn.contender,
             turn.signal,
-            job=self._name,
             id=run.id(self._name),
             scheduled=datetime.fromtimestamp(run.scheduled, self._definition.schedule.zone),
             attempt=run.attempts,
