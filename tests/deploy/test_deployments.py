@@ -21,7 +21,8 @@ from deploy.files import Deployment, Replica
 from meta.source import ROOT
 from quorate import Client, Unauthenticated
 from quorate.cli import run as quorate
-from quorate.service.config import DEFAULT_PORT, load_config
+from quorate.service.addresses import DEFAULT_PORT
+from quorate.service.config import load_config
 from service.cluster import free_port
 from service.counting import HANG_S
 

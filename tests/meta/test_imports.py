@@ -15,7 +15,13 @@ from meta.source import files, label, module, tree
 EVERYWHERE = {"_util", "_version", "errors"}
 CATALOGUE = {"kernel", "properties", "protocols"}
 CORE = {*CATALOGUE, "runtime"}
-CONFIG = {"service.config", "service.connection_string", "service.etcd_url", "service.location"}
+CONFIG = {
+    "service.addresses",
+    "service.config",
+    "service.connection_string",
+    "service.etcd_url",
+    "service.location",
+}
 API = {*CONFIG, "service.api"}
 
 MAY_IMPORT: dict[str, set[str]] = {
@@ -30,10 +36,11 @@ MAY_IMPORT: dict[str, set[str]] = {
     "protocols": {"kernel", "properties"},
     "runtime": {"kernel"},
     "service": set(),
-    "service.config": {"service.api.tokens", "service.environment"},
+    "service.addresses": {"service.api.tokens"},
+    "service.config": {"service.addresses", "service.api.tokens", "service.environment"},
     "service.environment": set(),
-    "service.connection_string": {"service.config"},
-    "service.etcd_url": {"service.config"},
+    "service.connection_string": {"service.addresses", "service.config"},
+    "service.etcd_url": {"service.addresses"},
     "service.location": {*CONFIG, "service.api.errors", "service.api.tokens"},
     "service.api": {"service.config"},
     "service.api.pbft": {*API, *CORE},

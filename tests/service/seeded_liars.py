@@ -28,7 +28,6 @@ from quorate.service.api.pbft import credentials
 from quorate.service.api.tokens import new_token
 from quorate.service.client.rpc.pbft.link import QuorumLink
 from quorate.service.config import Clocks
-from quorate.service.location import resolve_credentials, resolve_endpoints
 from quorate.service.replication.pbft import pieces
 from quorate.testing import FaultKind, World, run_seed
 from service.liars import adversaries, forgery, operations, reads, state, watches
@@ -263,8 +262,7 @@ def _workload(world: World, plan: Plan, setting: Setting, witness: Witness) -> W
 async def _examine(setting: Setting, plan: Plan, _: str) -> None:
     """Raise Violated if `quorate doctor` calls a correct replica faulty."""
     await asyncio.sleep(plan.busy_s)
-    root = resolve_credentials(setting.admin)
-    findings, _reports = await examine(resolve_endpoints(setting.admin), credentials=root)
+    findings, _reports = await examine(setting.admin)
     for finding in findings:
         if " is faulty" in finding.problem and not finding.problem.startswith(plan.seat):
             raise Violated("doctor", finding.problem)

@@ -16,12 +16,13 @@ import pytest
 
 from quorate import InvalidArgument
 from quorate.cli import run as quorate
+from quorate.service.addresses import address
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
-from quorate.service.config import address, save_config
+from quorate.service.config import save_config
 from service.cluster import free_port, wait_for_report
 from service.counting import HANG_S
 from workbench.traces.test_export import check_clocks, shiviz_log

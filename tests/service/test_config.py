@@ -9,14 +9,15 @@ import msgspec
 import pytest
 
 from quorate.errors import UsageError
+from quorate.service.addresses import address
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.pbft.link import PbftConnector
 from quorate.service.client.sync_client import Client
-from quorate.service.config import Config, Protocol, Replica, address, load_config, save_config
-from quorate.service.location import locate, resolve_endpoints, split_endpoints
+from quorate.service.config import Config, Protocol, Replica, load_config, save_config
+from quorate.service.location import locate, resolve, split_endpoints
 
 REPLICAS = {
     "n1": Replica("127.0.0.1:7101", "127.0.0.1:7001"),
@@ -103,7 +104,7 @@ def test_a_file_may_have_been_saved_by_a_windows_editor(tmp_path: Path) -> None:
 
 def test_clients_may_use_the_file_of_a_replica(tmp_path: Path) -> None:
     save_config(GOOD, tmp_path / "n1.toml")
-    assert resolve_endpoints(tmp_path / "n1.toml") == list(GOOD.clients().values())
+    assert resolve(tmp_path / "n1.toml").endpoints == tuple(GOOD.clients().values())
 
 
 @pytest.mark.parametrize("typed", ["~/store", '"~/store"', "~/store\r"])

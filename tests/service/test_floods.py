@@ -16,8 +16,8 @@ import pytest
 
 from quorate import Client, LocalCluster
 from quorate._util import tls
+from quorate.service.addresses import address
 from quorate.service.api import messages
-from quorate.service.config import address
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.connections import STRANGERS_MAX
 from quorate.service.server.replica import raise_file_limit

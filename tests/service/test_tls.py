@@ -20,11 +20,12 @@ from quorate._util import tls
 from quorate._util.files import write_file
 from quorate.cli import run
 from quorate.errors import UsageError
+from quorate.service.addresses import address
 from quorate.service.admin.certificates import Authority
 from quorate.service.admin.provisioning import init_cluster
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports, send_request
-from quorate.service.config import Tls, address, load_config, save_config
+from quorate.service.config import Tls, load_config, save_config
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.server.connections import HANDSHAKE_S
 from quorate.service.server.main import serve

@@ -14,7 +14,19 @@ import stat
 from collections.abc import Iterator
 from pathlib import Path
 
+from quorate.errors import UsageError
+
 LINKS_MAX = 40
+
+
+@contextlib.contextmanager
+def explain_os_errors(problem: str, advice: str = "") -> Iterator[None]:
+    """Turn an OSError in the block into a UsageError that reads "problem: reason; advice"."""
+    try:
+        yield
+    except OSError as error:
+        message = f"{problem}: {error.strerror}"
+        raise UsageError(f"{message}; {advice}" if advice else message) from error
 
 
 def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:

@@ -43,7 +43,6 @@ written, and taken from the environment (see `environment`).
 
 from __future__ import annotations
 
-import ipaddress
 import os
 import re
 import tomllib
@@ -57,10 +56,9 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.files import read_file, write_file
 from quorate.errors import UsageError
 from quorate.service import environment
+from quorate.service.addresses import Address, address, client_address
 from quorate.service.api.tokens import HASH_PATTERN
-from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 
-DEFAULT_PORT = 7001
 PEER_PORT_OFFSET = 100
 """The usual distance from a replica's port for clients to its port for the other replicas."""
 HTTP_PORT_OFFSET = 200
@@ -79,14 +77,6 @@ KEY_BYTES = 32
 HEARTBEATS_PER_ELECTION_MIN = 5
 """A leader counts as late after half an election timeout. One lost heartbeat must not do that."""
 
-HOST = re.compile(
-    r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
-)
-"""A host name or IP address. A bare number is a port; an IPv6 address has at least two colons."""
-ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
-"""Text that is meant as an address, although it has a slash, as a path does."""
-Address = tuple[str, int]
-"""Host and port; or the path of a folder that is used instead of a cluster, and 0."""
 Protocol = Literal["multi_paxos", "pbft"]
 LogFormat = Literal["text", "json"]
 
@@ -299,56 +289,6 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
 
 
 ConfigT = TypeVar("ConfigT", bound=Members)
-
-
-def address(text: str) -> Address:
-    """Host and port of "host:port". Raises UsageError."""
-    host, _, port = text.strip().rpartition(":")
-    if host.startswith(TOKEN_PREFIX):  # errors and logs show the names of hosts
-        raise UsageError("a token is not an address; write quorate://TOKEN@host1:7001,host2:7001")
-    if (
-        not HOST.fullmatch(host)
-        or not re.fullmatch("[0-9]{1,5}", port)
-        or not 0 < int(port) < 65536
-    ):
-        raise UsageError(
-            f"{redact(text)!r} is not an address; write host:port, as in 127.0.0.1:7001"
-        )
-    return host.strip("[]"), int(port)
-
-
-def client_address(endpoint: str) -> Address:
-    """The address of a replica for clients, from host:port, a host, or a folder."""
-    if is_path(endpoint):
-        return os.path.abspath(endpoint), 0
-    return address(endpoint if ":" in endpoint else f"{endpoint}:{DEFAULT_PORT}")
-
-
-def is_path(text: str) -> bool:
-    """Whether text names a file or a folder, and not a replica. Raises UsageError if neither."""
-    if ADDRESS_AND_SLASH.match(text):
-        address(text)  # raises UsageError, because no address has a slash
-    return "/" in text or text.startswith(".") or text.endswith(".toml")
-
-
-def is_loopback(host: str) -> bool:
-    """Whether a host name or IP address always means this machine."""
-    try:
-        return ipaddress.ip_address(host).is_loopback
-    except ValueError:
-        return host == "localhost"
-
-
-def needs_tls(host: str, *, insecure: bool) -> bool:
-    """Whether plain text to or from a host is refused. $QUORATE_INSECURE allows it, too."""
-    is_allowed = insecure or os.environ.get("QUORATE_INSECURE", "").lower() in ("1", "true")
-    return not (is_allowed or is_loopback(host))
-
-
-def redact(text: str) -> str:
-    """Text for people, with the tokens and passwords in it replaced by ***."""
-    text = re.sub(r"(?<=etcd://).*(?=@)", "***", text)  # a password may have any character
-    return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)
 
 
 def _listener(setting: str, advertised: Address) -> Address:

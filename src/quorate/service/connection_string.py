@@ -15,7 +15,8 @@ from urllib.parse import parse_qsl, quote, unquote
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.service.config import client_address, redact
+from quorate.service.addresses import client_address, redact
+from quorate.service.config import Members
 
 SCHEME = "quorate://"
 FILE_OPTIONS = "ca_file", "cert", "key"
@@ -72,7 +73,7 @@ class ConnectionString(msgspec.Struct, frozen=True):
     """A parsed connection string. Its `str` and `repr` hide the token; `reveal` does not.
 
     Attributes:
-        endpoints: The addresses of replicas.
+        endpoints: The addresses of replicas, or the path of a folder.
         cluster: The name of the cluster; "" accepts any.
         credentials: The token and the options.
     """
@@ -80,6 +81,14 @@ class ConnectionString(msgspec.Struct, frozen=True):
     endpoints: tuple[str, ...]
     cluster: str = ""
     credentials: Credentials = NO_CREDENTIALS
+
+    @classmethod
+    def of(cls, members: Members) -> ConnectionString:
+        """The string for a cluster, as far as its public configuration tells: it has no token."""
+        credentials = Credentials(
+            insecure=members.insecure, operator=members.operator, epoch=members.epoch
+        )
+        return cls(tuple(members.clients().values()), members.cluster, credentials)
 
     @classmethod
     def parse(cls, text: str) -> ConnectionString:

@@ -14,7 +14,7 @@ from urllib.parse import parse_qsl, unquote
 import msgspec
 
 from quorate.errors import UsageError
-from quorate.service.config import address, needs_tls
+from quorate.service.addresses import address, needs_tls
 
 SCHEME = "etcd://"
 DEFAULT_PORT = 2379

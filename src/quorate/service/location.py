@@ -1,15 +1,22 @@
-"""Where a client connects: the ways to name a folder or a cluster."""
+"""The ways to say where a store is.
+
+A user names a folder, addresses, a connection string, the URL of etcd, or a file that has one of
+these. `locate` tells them apart by their spelling. `resolve` also reads the files, and turns each
+of them but etcd into a `ConnectionString`, which is all that the other modules need.
+"""
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-from quorate._util.files import read_file
+from msgspec.structs import replace
+
+from quorate._util.files import explain_os_errors, read_file
 from quorate.errors import UsageError
+from quorate.service.addresses import is_path, redact
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 from quorate.service.config import (
@@ -17,11 +24,9 @@ from quorate.service.config import (
     CONNECTION_FILE,
     DEFAULT_FOLDER,
     Members,
-    is_path,
     load_members,
-    redact,
 )
-from quorate.service.connection_string import NO_CREDENTIALS, SCHEME, ConnectionString, Credentials
+from quorate.service.connection_string import SCHEME, ConnectionString
 from quorate.service.etcd_url import SCHEME as ETCD_SCHEME
 from quorate.service.etcd_url import EtcdUrl
 
@@ -32,6 +37,7 @@ CONNECTION_STRING = re.compile(rf"{SCHEME}|{TOKEN_PREFIX}|[^/]*\?|.*\?ca=")
 Where = str | os.PathLike[str] | Sequence[str] | ConnectionString | EtcdUrl | None
 """How a caller names a store; see `locate`."""
 Location = str | list[str] | ConnectionString | EtcdUrl
+"""A `Where` that no longer depends on the environment. A string is an absolute path."""
 
 
 def split_endpoints(text: str) -> list[str]:
@@ -72,97 +78,88 @@ def locate(where: Where) -> Location:
     return split_endpoints(where)
 
 
-def find_cluster(path: Where) -> Members | None:
-    """The cluster that a `cluster.toml` describes, given its path or its directory; None if there
-    is no such file, or `path` is a list of endpoints."""
-    if not isinstance(path, str):
+def resolve(where: Where) -> ConnectionString:
+    """The endpoints, name and credentials of a cluster. The endpoint of a folder is its path.
+
+    Raises:
+        UsageError: If a file cannot be read, or an address is invalid.
+        Unsupported: For etcd, because the caller needs replicas of Quorate.
+    """
+    location = locate(where)
+    if isinstance(location, list):
+        return _from_endpoints(location)
+    if isinstance(location, str):
+        return read_connection_string(location) or _from_path(location)
+    if isinstance(location, EtcdUrl):
+        raise _not_quorate(location)
+    return location
+
+
+def find_members(location: Location) -> Members | None:
+    """The content of the TOML file that a location names, or of its folder's `cluster.toml`."""
+    if not isinstance(location, str):
         return None
-    if path.endswith(".toml"):
-        return load_members(Path(path))
-    file = os.path.join(path, CLUSTER_FILE)
-    if not os.path.exists(file):  # or this user has no access to it
+    file = location if location.endswith(".toml") else os.path.join(location, CLUSTER_FILE)
+    if file != location and not os.path.exists(file):  # or this user has no access to it
         return None
     return load_members(Path(file))
 
 
-def find_etcd(location: Location) -> EtcdUrl | None:
-    """The URL of etcd that a location is, or that its file has. Raises UsageError."""
+def find_etcd(where: Where) -> EtcdUrl | None:
+    """The URL of etcd that `where` is, or that its file has. Raises UsageError."""
+    location = locate(where)
     if not isinstance(location, str):
         return location if isinstance(location, EtcdUrl) else None
     text = _text_in(location) or ""
     return EtcdUrl.parse(text) if text.startswith(ETCD_SCHEME) else None
 
 
-def find_connection_string(location: Location) -> ConnectionString | None:
-    """The connection string that a location is, or that its file has.
-
-    Raises UsageError; Unsupported for etcd, because the caller needs replicas of Quorate.
-    """
-    if etcd := find_etcd(location):
-        raise Unsupported(f"this needs a cluster of Quorate: manage {etcd} with etcd's own tools")
-    if not isinstance(location, str):
-        return location if isinstance(location, ConnectionString) else None
-    text = _text_in(location)
+def read_connection_string(path: str) -> ConnectionString | None:
+    """The connection string in a file; None for a folder, a TOML file or a missing file."""
+    text = _text_in(path)
     if text is None:
         return None
+    if text.startswith(ETCD_SCHEME):
+        raise _not_quorate(EtcdUrl.parse(text))
     if not text.startswith(SCHEME):
-        raise UsageError(f"{location} is not a folder, nor a file with a connection string")
+        raise UsageError(f"{path} is not a folder, nor a file with a connection string")
     return ConnectionString.parse(text)
 
 
+def _from_endpoints(texts: list[str]) -> ConnectionString:
+    """Any address may name the cluster, as in orders@host1:7001."""
+    endpoints = []
+    cluster = ""
+    for text in filter(str.strip, texts):
+        name, _, endpoint = ("", "", text) if is_path(text) else text.rpartition("@")
+        endpoints.append(endpoint)
+        cluster = cluster or name
+    return ConnectionString(tuple(endpoints), cluster)
+
+
+def _from_path(path: str) -> ConnectionString:
+    """Resolve a folder or a TOML file.
+
+    The folder of a secured cluster has root's credentials in its file `connection`. So the clients
+    of a folder continue when it grows into such a cluster.
+    """
+    members = find_members(path)
+    found = ConnectionString((path,)) if members is None else ConnectionString.of(members)
+    root = read_connection_string(os.path.join(path, CONNECTION_FILE))
+    if root is None and found.credentials.operator:
+        beside = read_connection_string(os.path.join(os.path.dirname(path), CONNECTION_FILE))
+        if beside is not None and beside.credentials.operator == found.credentials.operator:
+            root = beside
+    return found if root is None else replace(found, credentials=root.credentials)
+
+
 def _text_in(path: str) -> str | None:
-    """The text of a file that is not a `cluster.toml`; None for any other path."""
+    """The text of a file that is not TOML; None for any other path."""
     if path.endswith(".toml") or not os.path.isfile(path):
         return None
-    try:
+    with explain_os_errors(f"cannot read {path}"):
         return read_file(Path(path)).decode("utf-8-sig", "replace").strip()
-    except OSError as error:
-        raise UsageError(f"cannot read {path}: {error.strerror}") from error
 
 
-def named_cluster(where: Where) -> str:
-    """The cluster that `where` names, in a file, a connection string or as in orders@host1."""
-    found = locate(where)
-    if isinstance(found, list):
-        names = (endpoint.rpartition("@")[0] for endpoint in found if not is_path(endpoint))
-        return next(filter(None, names), "")
-    with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
-        if named := find_connection_string(found) or find_cluster(found):
-            return named.cluster
-    return ""
-
-
-def resolve_endpoints(where: Where) -> list[str]:
-    """The addresses of the replicas; for a folder, its path. Raises UsageError."""
-    found = locate(where)
-    if isinstance(found, list):
-        endpoints = (endpoint for endpoint in found if endpoint.strip())
-        return [each if is_path(each) else each.rpartition("@")[2] for each in endpoints]
-    if connection := find_connection_string(found):
-        return list(connection.endpoints)
-    if cluster := find_cluster(found):
-        return list(cluster.clients().values())
-    return [str(found)]
-
-
-def resolve_credentials(where: Where) -> Credentials:
-    """The credentials for a location. Raises UsageError.
-
-    The folder of a cluster has them in its file `connection`. So the clients of a folder continue
-    when it grows into a cluster with TLS.
-    """
-    found = locate(where)
-    connection = find_connection_string(found)
-    if connection is None and isinstance(found, str):
-        connection = find_connection_string(os.path.join(found, CONNECTION_FILE))
-    if connection is not None:
-        return connection.credentials
-    cluster = find_cluster(found)
-    if cluster and cluster.operator:
-        beside = find_connection_string(os.path.join(os.path.dirname(str(found)), CONNECTION_FILE))
-        if beside is not None and beside.credentials.operator == cluster.operator:
-            return beside.credentials
-        return Credentials(
-            insecure=cluster.insecure, operator=cluster.operator, epoch=cluster.epoch
-        )
-    return Credentials(insecure=True) if cluster and cluster.insecure else NO_CREDENTIALS
+def _not_quorate(etcd: EtcdUrl) -> Unsupported:
+    return Unsupported(f"this needs a cluster of Quorate: manage {etcd} with etcd's own tools")

@@ -42,7 +42,7 @@ def observed(liar: str = "", fault: Any = lambda world: None) -> tuple[list[str]
                 await client.put("key", str(number))
             fault(world)
             await asyncio.sleep(1)
-            findings, _ = await examine(list(where.endpoints), credentials=where.credentials)
+            findings, _ = await examine(where)
             return [it.problem for it in findings], await ClusterView(where, client).read()
 
     run = run_seed(scenario, 0)

@@ -21,6 +21,7 @@ from quorate import AsyncClient, Client, PermissionDenied, TlsError, Unavailable
 from quorate.cli import run as quorate
 from quorate.kernel import Authenticated
 from quorate.protocols.pbft.messages import Checkpoint, ViewChange, ViewChangeBody
+from quorate.service.addresses import address
 from quorate.service.admin import recovery
 from quorate.service.admin.examination import examine
 from quorate.service.admin.provisioning import replicas_on, with_keys
@@ -33,7 +34,7 @@ from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.pbft.passport import Passport
 from quorate.service.client.rpc.pbft.probe import Probe
-from quorate.service.config import Members, address, load_config, load_members
+from quorate.service.config import Members, load_config, load_members
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.replica import Server
 from quorate.testing import World, run_seed
@@ -93,7 +94,7 @@ def test_replicas_are_recovered_in_turn_while_a_client_writes(count: int, signed
                     assert event.item is not None
                     assert event.item.value == value
         await asyncio.sleep(2)
-        findings, reports = await examine(list(where.endpoints), credentials=where.credentials)
+        findings, reports = await examine(where)
         assert findings == []
         assert {(report.epoch, report.keys) for report in reports} == {(1 + count, count)}
 

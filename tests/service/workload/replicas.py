@@ -10,15 +10,13 @@ from quorate import ServiceError
 from quorate.errors import UsageError
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, MemberRole, Reconfigure, Report
-from quorate.service.location import resolve_credentials, resolve_endpoints
 from service.workload.setting import Setting, Violated
 
 POLL_S = 0.2
 
 
 async def _reports(setting: Setting) -> dict[str, Report]:
-    credentials = resolve_credentials(setting.admin)
-    return await reports_by_node(resolve_endpoints(setting.admin), credentials=credentials)
+    return await reports_by_node(setting.admin)
 
 
 async def leader_report(setting: Setting) -> Report | None:

@@ -10,12 +10,11 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.service.databases import exit_on_database_error, read_url
-from quorate.cli.service.options import Endpoints, replica_endpoints
+from quorate.cli.service.options import Endpoints, resolve_store
 from quorate.service import transactions
 from quorate.service.admin.diagnosis import Finding
 from quorate.service.admin.examination import examine, examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.location import named_cluster, resolve_credentials
 
 Url = Annotated[
     str | None,
@@ -47,13 +46,7 @@ def doctor_command(
     """
     if url is not None:
         return _check_database(read_url(url), json)
-    findings, answers = asyncio.run(
-        examine(
-            replica_endpoints(endpoints),
-            named_cluster(endpoints),
-            credentials=resolve_credentials(endpoints),
-        )
-    )
+    findings, answers = asyncio.run(examine(resolve_store(endpoints)))
     if any(report.leads for report in answers):
         findings += asyncio.run(examine_jobs(endpoints))
     if json:

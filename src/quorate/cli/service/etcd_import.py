@@ -15,7 +15,7 @@ from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.etcd import require_extra
-from quorate.service.location import find_etcd, locate
+from quorate.service.location import find_etcd
 
 if TYPE_CHECKING:
     from quorate.service.admin.etcd_import import ImportReport
@@ -44,10 +44,10 @@ def import_command(
     Exit code 1: a key is too large, or exists with another value; each is named, and all others are
     copied. 3: the import has stopped, perhaps after some of the keys.
     """
-    url = None if source.startswith(("http://", "https://")) else find_etcd(locate(source))
+    url = None if source.startswith(("http://", "https://")) else find_etcd(source)
     if url is None:
         raise UsageError("the source is an etcd cluster, as in etcd://host1,host2,host3")
-    target_url = find_etcd(locate(endpoints))
+    target_url = find_etcd(endpoints)
     if target_url is not None and set(target_url.endpoints) & set(url.endpoints):
         raise UsageError("that etcd is also the target: name another store with --endpoints")
     require_extra()

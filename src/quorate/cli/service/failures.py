@@ -9,8 +9,8 @@ from collections.abc import Iterator
 import typer
 
 from quorate.errors import UsageError
+from quorate.service.addresses import redact
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.config import redact
 from quorate.service.location import locate
 
 NOT_FOUND = 1

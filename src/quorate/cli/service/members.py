@@ -6,7 +6,7 @@ import asyncio
 import os
 import shlex
 import shutil
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
 
@@ -14,21 +14,15 @@ import typer
 
 from quorate._util import terminal
 from quorate.cli.service.failures import UNAVAILABLE, UNKNOWN, exit_on_service_error
-from quorate.cli.service.options import Endpoints, replica_endpoints
+from quorate.cli.service.options import Endpoints, resolve_store
 from quorate.errors import UsageError
+from quorate.service.addresses import client_address, redact
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
 from quorate.service.api.messages import MemberAction, Reconfigure, Report, Role
-from quorate.service.config import (
-    DEFAULT_FOLDER,
-    Config,
-    Replica,
-    client_address,
-    load_config,
-    redact,
-)
-from quorate.service.connection_string import Credentials
-from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
+from quorate.service.config import DEFAULT_FOLDER, Config, Replica, load_config
+from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.location import resolve
 
 Name = Annotated[str, typer.Argument(metavar="NODE", help="The name of the member.")]
 
@@ -134,10 +128,10 @@ def replace_command(
 
     file = find_config_file(node, directory)
     config = load_config(file)
-    more_endpoints = resolve_endpoints(endpoints) if endpoints else []
+    more_endpoints = resolve(endpoints).endpoints if endpoints else ()
     credentials = Credentials(insecure=config.insecure)
     if config.tls is not None or config.auth is not None:
-        credentials = resolve_credentials(endpoints or os.environ.get("QUORATE") or directory)
+        credentials = resolve(endpoints or os.environ.get("QUORATE") or directory).credentials
         if config.tls is not None and not credentials.uses_tls:
             raise UsageError(
                 "this cluster has TLS: set QUORATE to its connection string. Nothing was changed"
@@ -161,14 +155,14 @@ def replace_command(
 
 def _change(endpoints: str, request: Reconfigure) -> int:
     """Make a change, and return the exit code. Raises UsageError if the leader refuses."""
-    addresses = replica_endpoints(endpoints)
-    if not all(port for _, port in map(client_address, addresses)):
+    target = resolve_store(endpoints)
+    if not all(port for _, port in map(client_address, target.endpoints)):
         raise UsageError(
             f"{endpoints} is a folder, which has no members: `quorate grow "
-            f"{shlex.quote(addresses[0])}` turns it into a cluster"
+            f"{shlex.quote(target.endpoints[0])}` turns it into a cluster"
         )
     try:
-        asyncio.run(reconfigure(endpoints, request))
+        asyncio.run(reconfigure(target, request))
     except OutcomeUnknown as error:
         terminal.warn(f"quorate: {error}")
         return UNKNOWN
@@ -179,22 +173,18 @@ def _change(endpoints: str, request: Reconfigure) -> int:
 
 
 def _reports(endpoints: str) -> dict[str, Report]:
-    addresses = replica_endpoints(endpoints)
-    credentials = resolve_credentials(endpoints)
+    target = resolve_store(endpoints)
     with exit_on_service_error(endpoints):
-        return asyncio.run(
-            reports_by_node(addresses, named_cluster(endpoints), credentials=credentials)
-        )
+        return asyncio.run(reports_by_node(target))
 
 
 def _check_replaceable(
-    node: str, config: Config, more_endpoints: list[str], credentials: Credentials
+    node: str, config: Config, more_endpoints: Sequence[str], credentials: Credentials
 ) -> Report:
     """Return the status of another member. Raises UsageError if the others need the node's data."""
     others = [endpoint for name, endpoint in config.clients().items() if name != node]
-    reports = asyncio.run(
-        reports_by_node(others + more_endpoints, config.cluster, credentials=credentials)
-    )
+    target = ConnectionString((*others, *more_endpoints), config.cluster, credentials)
+    reports = asyncio.run(reports_by_node(target))
     own = reports.pop(node, None)
     if own is not None and own.leads:
         raise UsageError(f"{node} is running, and leads: stop it first. Nothing was changed")

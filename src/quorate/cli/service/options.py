@@ -11,7 +11,8 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api import folder_layout
 from quorate.service.config import CLUSTER_FILE, DEFAULT_FOLDER
-from quorate.service.location import locate, resolve_endpoints
+from quorate.service.connection_string import ConnectionString
+from quorate.service.location import locate, resolve
 
 Endpoints = Annotated[
     str,
@@ -54,10 +55,10 @@ def require_store(endpoints: str, may_create: bool = False) -> None:
         )
 
 
-def replica_endpoints(endpoints: str) -> list[str]:
-    """Return the addresses that --endpoints stands for. Raises UsageError."""
+def resolve_store(endpoints: str) -> ConnectionString:
+    """Return the cluster or folder that --endpoints stands for. Raises UsageError."""
     require_store(endpoints)
-    return resolve_endpoints(endpoints)
+    return resolve(endpoints)
 
 
 def _is_usable(folder: str, may_create: bool) -> bool:

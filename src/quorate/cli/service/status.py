@@ -9,15 +9,13 @@ import msgspec
 from quorate._util import terminal
 from quorate._util.progress import percent
 from quorate.cli.service.failures import UNAVAILABLE
-from quorate.cli.service.options import Endpoints, replica_endpoints
-from quorate.errors import UsageError
-from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenticated
+from quorate.cli.service.options import Endpoints, resolve_store
 from quorate.service.api.messages import Report, SnapshotTransfer
 from quorate.service.client.rpc.admin import survey_cluster
 from quorate.service.config import DEFAULT_FOLDER
 from quorate.service.etcd import require_extra
 from quorate.service.etcd_url import EtcdUrl
-from quorate.service.location import find_etcd, locate, named_cluster, resolve_credentials
+from quorate.service.location import find_etcd
 
 HEADINGS = ("endpoint", "node", "role", "leader", "ballot", "applied", "revision", "keys")
 ETCD_HEADINGS = ("endpoint", "member", "role", "version", "term", "revision", "size")
@@ -26,22 +24,10 @@ ETCD_TIMEOUT_S = 3.0
 
 def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = False) -> int:
     """Show the status of each replica; exit code 3 unless one of them leads."""
-    if etcd := find_etcd(locate(endpoints)):
+    if etcd := find_etcd(endpoints):
         return _show_etcd(etcd, json)
-    answers = asyncio.run(
-        survey_cluster(
-            replica_endpoints(endpoints),
-            named_cluster(endpoints),
-            credentials=resolve_credentials(endpoints),
-        )
-    )
-    # These replicas do answer, so "no answer" alone would mislead.
-    errors = {
-        str(it.error)
-        for it in answers
-        if isinstance(it.error, UsageError | IncompatibleVersion | TlsError | Unauthenticated)
-    }
-    for error in sorted(errors):
+    answers = asyncio.run(survey_cluster(resolve_store(endpoints)))
+    for error in sorted({answer.refusal for answer in answers if answer.refusal}):
         terminal.warn(f"quorate: {error}")
     by_endpoint = {answer.endpoint: answer.report for answer in answers}
     if json:

@@ -15,8 +15,7 @@ from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import time_option
 from quorate.service.api.users import Identity, Role
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.connection_string import ConnectionString
-from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
+from quorate.service.location import resolve
 
 UserName = Annotated[str, typer.Argument(metavar="USER", help="The name of the user.")]
 RoleName = Annotated[str, typer.Argument(metavar="ROLE", help="The name of the role.")]
@@ -142,10 +141,10 @@ def create_token_command(
     """
     with connect(endpoints, timeout) as client:
         token = client.users.create_token(user, ttl=ttl)
+    target = resolve(endpoints)
     # The administrator's own certificate, if there is one, is not passed on.
-    credentials = replace(resolve_credentials(endpoints), token=token.secret, cert="", key="")
-    addresses = tuple(resolve_endpoints(endpoints))
-    connection = ConnectionString(addresses, named_cluster(endpoints), credentials).reveal()
+    credentials = replace(target.credentials, token=token.secret, cert="", key="")
+    connection = replace(target, credentials=credentials).reveal()
     if json:
         terminal.print_json({"id": token.id, "token": token.secret, "connection": connection})
     else:

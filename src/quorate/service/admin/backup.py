@@ -11,20 +11,20 @@ from typing import Any
 
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
+from quorate.service.addresses import client_address
 from quorate.service.admin.backup_file import BackupInfo, BackupWriter
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unavailable
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
-from quorate.service.config import Members, client_address
+from quorate.service.config import Members
 from quorate.service.location import (
     Location,
     Where,
-    find_cluster,
+    find_members,
     locate,
-    resolve_credentials,
-    resolve_endpoints,
+    resolve,
 )
 from quorate.service.replication.snapshot_streams import snapshot_parts
 from quorate.service.server.folder_daemon import folder_config
@@ -50,12 +50,13 @@ async def back_up(
         UsageError: If the folder has lost its data, or the file cannot be written.
     """
     location = locate(endpoints)
-    members = find_cluster(location)
-    if resolve_credentials(location).operator or (members and members.protocol == "pbft"):
+    target = resolve(location)
+    members = find_members(location)
+    if target.credentials.operator or (members and members.protocol == "pbft"):
         return await _back_up_pbft(location, members, file, timeout_s, on_progress)
     if isinstance(location, str) and members is None:
         folder_config(Path(location))  # raises UsageError at once if it has lost its data
-    addresses = [client_address(endpoint) for endpoint in resolve_endpoints(location)]
+    addresses = [client_address(endpoint) for endpoint in target.endpoints]
     search = LeaderSearch(addresses, ClusterPin(location))
     deadline = time.monotonic() + timeout_s
     while time.monotonic() < deadline:
@@ -84,7 +85,7 @@ async def _back_up_pbft(
     from quorate.service.replication.pbft import state_tree
 
     check_usable(members)
-    connector = PbftConnector(members, resolve_endpoints(location), ClusterPin(location))
+    connector = PbftConnector(members, resolve(location).endpoints, ClusterPin(location))
     cluster, tree = await copy_store(connector, timeout_s, on_progress)
     header = state_tree.header_of(tree)
     info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())

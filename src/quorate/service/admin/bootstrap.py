@@ -15,10 +15,10 @@ from msgspec.structs import replace
 
 from quorate._util.files import check_links
 from quorate.errors import UsageError
+from quorate.service.addresses import DEFAULT_PORT, address, client_address
 from quorate.service.admin.provisioning import save_cluster, with_etcd, with_http, with_keys
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
-    DEFAULT_PORT,
     ETCD_PORT_OFFSET,
     PEER_PORT_OFFSET,
     Config,
@@ -26,8 +26,6 @@ from quorate.service.config import (
     Members,
     Protocol,
     Replica,
-    address,
-    client_address,
     load_config,
     read_config,
     save_config,

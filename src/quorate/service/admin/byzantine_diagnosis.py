@@ -21,7 +21,7 @@ from quorate.service.admin.diagnosis import (
 )
 from quorate.service.api.errors import TlsError, Unauthenticated
 from quorate.service.api.messages import Report, Role
-from quorate.service.client.rpc.admin import ReplicaStatus
+from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
 from quorate.service.client.rpc.hearsay import reached_by_a_correct_one
 from quorate.service.config import Members
 
@@ -47,13 +47,13 @@ def diagnose_byzantine(
         earlier: A survey that ended before that one began.
         results: What each replica has answered to one request, which was ordered in between.
     """
-    reports = [answer.report for answer in answers if answer.report]
+    reports = reports_in(answers)
     liars_max = roster.liars_max
     yield from _differing(results, liars_max, "answers the same request differently")
     yield from _states(reports, liars_max)
     yield from _checkpoints(reports, liars_max)
     yield from _availability(roster, answers, results)
-    yield from _views(reports, [answer.report for answer in earlier if answer.report], liars_max)
+    yield from _views(reports, reports_in(earlier), liars_max)
     yield from _links(reports)
     yield from _clocks(answers, roster)
     yield from diagnose_versions(reports)

@@ -10,7 +10,7 @@ import msgspec
 
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, Report, Role
-from quorate.service.client.rpc.admin import ReplicaStatus
+from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
 
 CLOCK_SKEW_MAX_S = 1.0
 """The greatest harmless difference between clocks: schedules and logs compare times of hosts."""
@@ -53,9 +53,8 @@ def diagnose(
     answers = [answer for answer in answers if answer.error not in (*mismatches, *refusals)]
     if (mismatches or refusals) and not answers:
         return
-    found = [answer.report for answer in answers if answer.report]
     # A replica may answer at two addresses, such as localhost and 127.0.0.1.
-    reports = [*{(report.cluster, report.node): report for report in found}.values()]
+    reports = [*{(report.cluster, report.node): report for report in reports_in(answers)}.values()]
     if not reports:
         reasons = dict.fromkeys(str(answer.error) for answer in answers)
         yield Finding(
@@ -83,7 +82,7 @@ def diagnose(
     if leader is not None:
         yield from _outsiders(leader, reports)
         yield from _broken_links(leader, reports)
-    yield from _divergence(reports, [answer.report for answer in earlier if answer.report])
+    yield from _divergence(reports, reports_in(earlier))
     yield from _differences(reports)
     yield from _clocks([answer for answer in answers if answer.report])
     for report in reports:
@@ -281,7 +280,7 @@ def _clocks(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
     apart_s = fast.ahead_s - slow.ahead_s
     uncertainty_s = fast.uncertainty_s + slow.uncertainty_s
     # The median, because a replica of PBFT may lie about the setting.
-    max_skew_s = median_low(answer.report.max_skew for answer in answers if answer.report)
+    max_skew_s = median_low(report.max_skew for report in reports_in(answers))
     if apart_s - uncertainty_s > (max_skew_s or CLOCK_SKEW_MAX_S) and fast.report and slow.report:
         why = "schedules and logs depend on correct clocks, but locks do not"
         if max_skew_s:

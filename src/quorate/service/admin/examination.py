@@ -15,6 +15,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import (
     STATUS_TIMEOUT_S,
     ReplicaStatus,
+    reports_in,
     send_request,
     status,
     survey_cluster,
@@ -22,7 +23,8 @@ from quorate.service.client.rpc.admin import (
 )
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.roster import fetch_roster
-from quorate.service.connection_string import NO_CREDENTIALS, ConnectionString, Credentials
+from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.location import Where, resolve
 
 SCRUB_WAIT_S = 10.0
 """How long to wait for replicas that check their files. Later findings show in the next run."""
@@ -34,37 +36,35 @@ RECONNECT_S = 1.5
 """How long replicas that have just started may take to reach each other."""
 
 
-async def examine(
-    endpoints: list[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
-) -> tuple[list[Finding], list[Report]]:
+async def examine(where: Where) -> tuple[list[Finding], list[Report]]:
     """Return the problems of a cluster, and the status of each replica that answers."""
-    if credentials.operator:
-        return await _examine_byzantine(endpoints, credentials)
-    earlier = await survey_cluster(endpoints, cluster, credentials=credentials)
+    target = resolve(where)
+    if target.credentials.operator:
+        return await _examine_byzantine(target)
+    earlier = await survey_cluster(target)
     await asyncio.gather(
-        *(_scrub(it.endpoint, credentials) for it in earlier if it.report and not it.via)
+        *(_scrub(it.endpoint, target.credentials) for it in earlier if it.report and not it.via)
     )
     if any(isinstance(finding, BrokenLinks) for finding in diagnose(earlier)):
         await asyncio.sleep(RECONNECT_S)
-    answers = await survey_cluster(endpoints, cluster, credentials=credentials)
-    return list(diagnose(answers, earlier)), [it.report for it in answers if it.report]
+    answers = await survey_cluster(target)
+    return list(diagnose(answers, earlier)), reports_in(answers)
 
 
-async def _examine_byzantine(
-    endpoints: list[str], credentials: Credentials
-) -> tuple[list[Finding], list[Report]]:
+async def _examine_byzantine(target: ConnectionString) -> tuple[list[Finding], list[Report]]:
     """Also have one request ordered, and compare what the replicas answer to it."""
     from quorate.service.client.rpc.pbft.passport import Passport  # these load the protocol
     from quorate.service.client.rpc.pbft.probe import Probe
 
+    endpoints = target.endpoints
+    credentials = target.credentials
     try:
         roster = await fetch_roster(endpoints, credentials, ask_all=True)
     except RequestFailed as error:
         return list(diagnose([ReplicaStatus(endpoints[0], error=error)])), []
     earlier = await survey_roster(roster, credentials)
-    running = {answer.report.node for answer in earlier if answer.report}
-    pin = ClusterPin(ConnectionString(tuple(endpoints), credentials=credentials))
-    passport = Passport(roster, endpoints, pin)
+    running = {report.node for report in reports_in(earlier)}
+    passport = Passport(roster, endpoints, ClusterPin(target))
     await passport.renew()
     async with Probe(passport) as probe:
         await probe.wait_for_links(running, STATUS_TIMEOUT_S)
@@ -75,13 +75,13 @@ async def _examine_byzantine(
         )
     answers = await survey_roster(roster, credentials)
     findings = list(diagnose_byzantine(roster, answers, earlier, results))
-    return findings, [answer.report for answer in answers if answer.report]
+    return findings, reports_in(answers)
 
 
-async def examine_jobs(store: str) -> list[Finding]:
-    """Return the problems of the jobs in a store, which is given as a client takes it."""
+async def examine_jobs(where: Where) -> list[Finding]:
+    """Return the problems of the jobs in a store."""
     try:
-        async with AsyncClient(store) as client:
+        async with AsyncClient(where) as client:
             return list(diagnose_jobs(await client.jobs()))
     except RequestFailed as error:
         return [Finding(f"the jobs could not be checked: {error}", "try `quorate jobs`")]

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from quorate._util.files import check_links, write_file
 from quorate.errors import UsageError
+from quorate.service.addresses import address, client_address, is_loopback
 from quorate.service.api.errors import Unsupported
 from quorate.service.api.roster import new_private_key, signed_by
 from quorate.service.api.signatures import public_key
@@ -32,12 +33,9 @@ from quorate.service.config import (
     Protocol,
     Replica,
     Tls,
-    address,
-    client_address,
-    is_loopback,
     save_config,
 )
-from quorate.service.connection_string import ConnectionString, Credentials
+from quorate.service.connection_string import ConnectionString
 
 if TYPE_CHECKING:
     from quorate.service.admin.certificates import Authority
@@ -128,18 +126,16 @@ def save_cluster(
 
     If it is `secure`, the cluster gets a new CA and a first token.
     """
-    endpoints = tuple(members.clients().values())
-    pinned = Credentials(operator=members.operator, epoch=members.epoch)
-    connection = ConnectionString(
-        endpoints, members.cluster, replace(pinned, insecure=members.insecure)
-    )
+    connection = ConnectionString.of(members)
     if operator_key:
         write_file(directory / OPERATOR_KEY_FILE, f"{operator_key}\n".encode())
     if secure:
         from quorate.service.admin.certificates import Authority  # needs the extra "server"
 
         authority = Authority.create(members.cluster)
-        credentials = replace(pinned, token=new_token(), ca=(authority.fingerprint,))
+        credentials = replace(
+            connection.credentials, token=new_token(), ca=(authority.fingerprint,)
+        )
         connection = replace(connection, credentials=credentials)
         auth = Auth(hash_token(credentials.token))
         configs = [replace(with_certificate(it, authority, directory), auth=auth) for it in configs]

@@ -5,6 +5,8 @@ from __future__ import annotations
 import asyncio
 import time
 
+from msgspec.structs import replace
+
 from quorate.errors import UsageError
 from quorate.service.api.errors import (
     Code,
@@ -16,10 +18,10 @@ from quorate.service.api.errors import (
     Unsupported,
 )
 from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
-from quorate.service.client.rpc.admin import ReplicaStatus, send_request, survey_cluster
+from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, send_request, survey_cluster
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
-from quorate.service.connection_string import NO_CREDENTIALS, Credentials
-from quorate.service.location import named_cluster, resolve_credentials, resolve_endpoints
+from quorate.service.connection_string import ConnectionString
+from quorate.service.location import Where, resolve
 
 CHANGE_TIMEOUT_S = 30.0
 LEADER_TIMEOUT_S = 10.0
@@ -28,34 +30,28 @@ POLL_INTERVAL_S = 1.0
 """The interval between checks for a new leader, while a change waits for the old one's answer."""
 
 
-async def reports_by_node(
-    endpoints: list[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
-) -> dict[str, Report]:
+async def reports_by_node(where: Where) -> dict[str, Report]:
     """Return the status of each replica that answers. Of two with one name, the leader counts.
 
     Raises UsageError as `_survey_one_cluster` does.
     """
-    reports = [
-        it.report for it in await _survey_one_cluster(endpoints, cluster, credentials) if it.report
-    ]
+    reports = reports_in(await _survey_one_cluster(resolve(where)))
     return {report.node: report for report in sorted(reports, key=lambda it: it.leads)}
 
 
-async def _survey_one_cluster(
-    endpoints: list[str], cluster: str, credentials: Credentials
-) -> list[ReplicaStatus]:
-    """Return the answers of the replicas of `cluster`, or of the only cluster if that is "".
+async def _survey_one_cluster(target: ConnectionString) -> list[ReplicaStatus]:
+    """Return the answers of the cluster that `target` names, or else of the only one there.
 
     Raises:
         UsageError: If only other clusters answer, or it is not clear which one is meant.
         RequestFailed: If none accepts the credentials.
     """
-    answers = await survey_cluster(endpoints, cluster, credentials=credentials)
-    names = sorted({answer.report.cluster for answer in answers if answer.report})
+    answers = await survey_cluster(target)
+    names = sorted({report.cluster for report in reports_in(answers)})
     if len(names) > 1:
         raise UsageError(
             f"these addresses belong to different clusters, {' and '.join(names)}: correct them, "
-            f"or say which one you mean, as in {names[0]}@{endpoints[0]}"
+            f"or say which one you mean, as in {names[0]}@{target.endpoints[0]}"
         )
     for answer in answers:
         if not names and isinstance(answer.error, WrongCluster | TlsError | Unauthenticated):
@@ -63,7 +59,7 @@ async def _survey_one_cluster(
     return [answer for answer in answers if answer.report]
 
 
-async def reconfigure(endpoints: str, request: Reconfigure) -> None:
+async def reconfigure(where: Where, request: Reconfigure) -> None:
     """Ask the leader for a change, and the next leader if it steps down or dies meanwhile.
 
     Raises:
@@ -72,14 +68,10 @@ async def reconfigure(endpoints: str, request: Reconfigure) -> None:
         Unavailable: If there is no leader, or too few members answer. Nothing changes.
         OutcomeUnknown: If the change may have been made, or may yet be.
     """
-    if resolve_credentials(endpoints).operator:  # a faulty replica might claim to have done it
+    target = resolve(where)
+    if target.credentials.operator:  # a faulty replica might claim to have done it
         raise Unsupported("the members of a Byzantine cluster are fixed: see `quorate recover`")
-    change = _Change(
-        resolve_endpoints(endpoints),
-        named_cluster(endpoints),
-        resolve_credentials(endpoints),
-        request,
-    )
+    change = _Change(target, request)
     try:
         await change.make()
     except (UsageError, RequestFailed) as error:
@@ -95,13 +87,9 @@ class _Change:
         is_in_doubt: Whether a leader has been asked, and has not ruled out that it takes effect.
     """
 
-    def __init__(
-        self, endpoints: list[str], cluster: str, credentials: Credentials, request: Reconfigure
-    ) -> None:
-        self._credentials = credentials
+    def __init__(self, target: ConnectionString, request: Reconfigure) -> None:
         self.is_in_doubt = False
-        self._endpoints = endpoints
-        self._cluster = cluster
+        self._target = target
         self._request = request
         self._name = f"{request.action} {request.node}"
 
@@ -115,10 +103,8 @@ class _Change:
     async def make(self) -> None:
         """Ask one leader after another. Raises as `reconfigure` does, for the last attempt."""
         deadline = time.monotonic() + LEADER_TIMEOUT_S
-        while answers := await _survey_one_cluster(
-            self._endpoints, self._cluster, self._credentials
-        ):
-            self._cluster = next(it.report.cluster for it in answers if it.report)
+        while answers := await _survey_one_cluster(self._target):
+            self._target = replace(self._target, cluster=reports_in(answers)[0].cluster)
             if found := _find_leader(answers):
                 route, leader = found
                 if self.is_in_doubt and _is_applied(self._request, leader):
@@ -133,7 +119,7 @@ class _Change:
             if time.monotonic() > deadline:
                 break
             await asyncio.sleep(0.1)
-        raise Unavailable(f"there is no leader at {','.join(self._endpoints)}")
+        raise Unavailable(f"there is no leader at {','.join(self._target.endpoints)}")
 
     def _handle_refusal(self, refusal: Refused, is_late: bool) -> None:
         """Raise the error for a refusal, unless the next leader should be asked."""
@@ -152,10 +138,7 @@ class _Change:
         """Return the leader's reply, or None if it hangs and another replica has taken over."""
         asking = asyncio.ensure_future(self._ask(route))
         while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
-            answers = await survey_cluster(
-                self._endpoints, self._cluster, credentials=self._credentials
-            )
-            match _find_leader(answers):
+            match _find_leader(await survey_cluster(self._target)):
                 case (_, current) if current.node != leader.node:
                     asking.cancel()
                     return None
@@ -168,8 +151,8 @@ class _Change:
                 self._request,
                 CHANGE_TIMEOUT_S,
                 relay=bool(route.via),
-                pin=ClusterPin(cluster=self._cluster),
-                credentials=self._credentials,
+                pin=ClusterPin(self._target),
+                credentials=self._target.credentials,
             )
         except Unavailable as error:  # the request may have arrived nevertheless
             return Refused.of(self._request, OutcomeUnknown(str(error)))

@@ -23,7 +23,7 @@ from quorate.service.api.errors import Unavailable, Unsupported
 from quorate.service.api.pbft.credentials import WINDOW
 from quorate.service.api.roster import new_private_key, signed_by
 from quorate.service.api.signatures import public_key
-from quorate.service.client.rpc.admin import survey_cluster
+from quorate.service.client.rpc.admin import reports_in, survey_cluster
 from quorate.service.client.rpc.hearsay import reached_by_a_correct_one
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.pbft.passport import Passport
@@ -40,7 +40,7 @@ from quorate.service.config import (
     save_config,
 )
 from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.location import find_connection_string, resolve_credentials
+from quorate.service.location import read_connection_string, resolve
 
 ANNOUNCE_S = 10.0
 """How long the other replicas get to learn a new roster."""
@@ -85,7 +85,7 @@ class OperatorFiles:
     @property
     def credentials(self) -> Credentials:
         """Root's credentials."""
-        return resolve_credentials(self.directory)
+        return resolve(self.directory).credentials
 
     def config_of(self, node: str) -> Config:
         """The configuration of a replica, as it is written. Raises UsageError."""
@@ -109,7 +109,7 @@ class OperatorFiles:
         """Sign the roster for a new epoch, and put it into all files. Raises UsageError."""
         configs = {node: self.config_of(node) for node in self.roster.replicas}
         configs |= {config.node: config for config in changed}
-        connection = find_connection_string(str(self.directory / CONNECTION_FILE))
+        connection = read_connection_string(str(self.directory / CONNECTION_FILE))
         self.roster = signed_by(self._key, self.roster)
         try:
             # This file comes first: if a later one fails, its epoch is never signed again.
@@ -149,8 +149,8 @@ class Recovery:
     def __init__(self, node: str, roster: Members, credentials: Credentials) -> None:
         self._node = node
         self._roster = roster
-        self._endpoints = tuple(roster.clients().values())
-        self._credentials = replace(credentials, operator=roster.operator, epoch=roster.epoch)
+        pinned = replace(credentials, operator=roster.operator, epoch=roster.epoch)
+        self._target = replace(ConnectionString.of(roster), credentials=pinned)
 
     async def announce(self) -> set[str]:
         """Show the roster to the other replicas. Returns those that have not confirmed it."""
@@ -181,7 +181,7 @@ class Recovery:
         point = None
         async with await self._probe() as probe:
             while time.monotonic() < deadline:
-                reports = await self._reports()
+                reports = reports_in(await survey_cluster(self._target))
                 others = [report for report in reports if report.node != self._node]
                 stable = reached_by_a_correct_one([it.snapshot for it in others], liars_max)
                 if point is None and len(others) > 2 * liars_max:
@@ -213,12 +213,7 @@ class Recovery:
             if not await probe.ask([query], lambda it: len(it) > self._roster.liars_max, timeout_s):
                 return await asyncio.sleep(POLL_S)
 
-    async def _reports(self) -> list[messages.Report]:
-        answers = await survey_cluster(self._endpoints, credentials=self._credentials)
-        return [answer.report for answer in answers if answer.report]
-
     async def _probe(self) -> Probe:
-        pin = ClusterPin(ConnectionString(self._endpoints, credentials=self._credentials))
-        passport = Passport(self._roster, self._endpoints, pin)
+        passport = Passport(self._roster, self._target.endpoints, ClusterPin(self._target))
         await passport.renew()
         return Probe(passport)

@@ -24,12 +24,13 @@ from quorate._util.clock import now, use_boot_clock
 from quorate._util.files import open_file, read_file
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
+from quorate.service.addresses import address
 from quorate.service.api.folder_layout import DirectoryLock, lock_directory
 from quorate.service.api.messages import Report
 from quorate.service.client.rpc.admin import collect_reports
-from quorate.service.config import Config, address, load_config
+from quorate.service.config import Config, load_config
 from quorate.service.connection_string import Credentials
-from quorate.service.location import resolve_credentials
+from quorate.service.location import resolve
 
 log = logging.getLogger(__name__)
 T = TypeVar("T")
@@ -113,7 +114,7 @@ class Supervisor:
     @property
     def credentials(self) -> Credentials:
         """Root's credentials, if the cluster is secured."""
-        return resolve_credentials(self.directory)
+        return resolve(self.directory).credentials
 
     def check_node(self, node: NodeId) -> None:
         """Raise UsageError if the cluster has no replica of this name."""

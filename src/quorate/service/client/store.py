@@ -21,6 +21,7 @@ import msgspec
 from quorate._util.fork import cached_pid, current_pid
 from quorate._util.tasks import require_asyncio
 from quorate.errors import UsageError
+from quorate.service.addresses import client_address
 from quorate.service.api import messages
 from quorate.service.api.errors import RequestFailed, Unavailable, Unsupported, WrongStore
 from quorate.service.api.items import Item
@@ -33,18 +34,17 @@ from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
 from quorate.service.client.rpc.roster import fetch_roster
 from quorate.service.client.rpc.watch import Watch, WatchSpec
-from quorate.service.config import Members, client_address
+from quorate.service.config import Members
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES
 from quorate.service.etcd import require_extra
 from quorate.service.etcd_url import EtcdUrl
 from quorate.service.location import (
     Location,
     Where,
-    find_cluster,
     find_etcd,
+    find_members,
     locate,
-    resolve_credentials,
-    resolve_endpoints,
+    resolve,
 )
 
 
@@ -83,17 +83,18 @@ class Store:
             cluster: Members | None = endpoints
         else:
             where = locate(endpoints)
-            cluster = find_cluster(where)
+            cluster = find_members(where)
         self._location = endpoints if isinstance(endpoints, Members) else where
         self._etcd = find_etcd(where)
         if self._etcd is not None:
             require_extra()
             return
-        self._endpoints = resolve_endpoints(where)
+        resolved = resolve(where)
+        self._endpoints = resolved.endpoints
         addresses = [client_address(endpoint) for endpoint in self._endpoints]
         if not addresses:
             raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
-        credentials = resolve_credentials(where)  # raises now if their file cannot be read
+        credentials = resolved.credentials
         self._pin = ClusterPin(where, cluster.cluster if cluster else "")
         self._liars_max = 0 if cluster is None else cluster.liars_max
         if credentials.operator and credentials.cert:

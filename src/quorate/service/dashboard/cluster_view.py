@@ -6,18 +6,14 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from quorate.errors import UsageError
-from quorate.service.api.errors import IncompatibleVersion, TlsError, Unauthenticated
+from quorate.service.addresses import is_path
 from quorate.service.api.messages import Latency, MemberRole, Report
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.rpc.admin import ReplicaStatus, survey_cluster
+from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, survey_cluster
 from quorate.service.client.rpc.hearsay import reached_by_a_correct_one
-from quorate.service.config import is_path
-from quorate.service.location import Where, named_cluster, resolve_credentials, resolve_endpoints
+from quorate.service.location import Where, resolve
 
 EVENTS_SHOWN = 100
-REFUSALS = (UsageError, IncompatibleVersion, TlsError, Unauthenticated)
-"""The errors of replicas that do answer."""
 
 
 class ClusterView:
@@ -30,20 +26,18 @@ class ClusterView:
 
     async def read(self) -> dict[str, Any]:
         """The replicas, their leader, and their warnings and events."""
-        endpoints = resolve_endpoints(self._where)
-        folder = next(filter(is_path, endpoints), "")
+        cluster = resolve(self._where)
+        folder = next(filter(is_path, cluster.endpoints), "")
         if folder:
             await self._client.info()  # starts the process that serves the folder
-        answers = await survey_cluster(
-            endpoints, named_cluster(self._where), credentials=resolve_credentials(self._where)
-        )
-        reports = [answer.report for answer in answers if answer.report]
+        answers = await survey_cluster(cluster)
+        reports = reports_in(answers)
         for report in reports:
             self._names |= {endpoint: node for node, endpoint in report.endpoints.items()}
         liars_max = max((answer.liars_max for answer in answers), default=0)
         newest = reached_by_a_correct_one([report.applied for report in reports], liars_max)
         replicas = [_replica(answer, self._names, newest) for answer in answers]
-        refusals = (str(each.error) for each in answers if isinstance(each.error, REFUSALS))
+        refusals = (answer.refusal for answer in answers if answer.refusal)
         return {
             "name": folder or next((report.cluster for report in reports), ""),
             "leader": _leader(reports),

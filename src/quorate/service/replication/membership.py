@@ -12,9 +12,10 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.reconfigurable_paxos import Member
 from quorate.runtime import Node
+from quorate.service.addresses import address
 from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavailable
 from quorate.service.api.messages import EventKind, MemberAction, MemberRole, Reconfigure
-from quorate.service.config import Config, Replica, address
+from quorate.service.config import Config, Replica
 from quorate.service.replication.backend import not_leader
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.roll_call import RollCall

@@ -16,7 +16,7 @@ from aiohttp import web
 from prometheus_client.exposition import choose_encoder
 
 from quorate.runtime.event_loop import listen
-from quorate.service.config import Address
+from quorate.service.addresses import Address
 from quorate.service.server.metrics import registry_of
 from quorate.service.server.replica import Server
 

@@ -18,7 +18,8 @@ from msgspec.structs import replace
 from quorate.errors import DataLost
 from quorate.kernel import Actor
 from quorate.runtime.event_loop import run
-from quorate.service.config import Address, Config, LogFormat, load_config
+from quorate.service.addresses import Address
+from quorate.service.config import Config, LogFormat, load_config
 from quorate.service.server.log_format import configure_logging
 from quorate.service.server.replica import Server
 

@@ -15,10 +15,10 @@ from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.net import set_keepalive
 from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage
+from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
 from quorate.service.api.roster import is_valid_login
-from quorate.service.config import Address, client_address
 from quorate.service.replication.backend import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.connections import HANDSHAKE_S, Connections, common_name

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 import quorate
+from quorate.service.addresses import redact
 from quorate.service.admin.certificates import Authority
 from quorate.service.client.async_client import store_of
-from quorate.service.config import redact
 from quorate.service.etcd_url import EtcdUrl
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, run

@@ -10,12 +10,13 @@ import pytest
 
 from quorate import AsyncClient, Client, LocalCluster, Unavailable
 from quorate.errors import UsageError
+from quorate.service.addresses import address
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import MemberAction, Reconfigure, Status
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
-from quorate.service.config import CLUSTER_FILE, address, load_config
+from quorate.service.config import CLUSTER_FILE, load_config
 from quorate.service.replication.paxos import PaxosBackend
 from quorate.service.server.folder_daemon import folder_config
 from quorate.testing import World, simulate, start_service

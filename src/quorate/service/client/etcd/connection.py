@@ -18,9 +18,9 @@ import h2.settings
 
 from quorate._util import tls
 from quorate._util.net import connect_tcp
+from quorate.service.addresses import address
 from quorate.service.api.errors import TlsError
 from quorate.service.client.rpc.trust import load_certificates
-from quorate.service.config import address
 from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl

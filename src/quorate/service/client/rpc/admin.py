@@ -9,17 +9,26 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 import msgspec
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from quorate.errors import QuorateError, UsageError
+from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages
-from quorate.service.api.errors import RequestFailed, ServiceError, Unavailable
+from quorate.service.api.errors import (
+    IncompatibleVersion,
+    RequestFailed,
+    ServiceError,
+    TlsError,
+    Unauthenticated,
+    Unavailable,
+)
 from quorate.service.client.rpc import hearsay
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
 from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
 from quorate.service.client.rpc.roster import fetch_roster
-from quorate.service.config import Address, Members, client_address
+from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
+from quorate.service.location import Where, resolve
 
 STATUS_TIMEOUT_S = 2.0
 
@@ -45,6 +54,19 @@ class ReplicaStatus(msgspec.Struct, frozen=True):
     uncertainty_s: float = 0.0
     liars_max: int = 0
 
+    @property
+    def refusal(self) -> str:
+        """The error of a replica that does answer, but cannot be asked; otherwise ""."""
+        is_refusal = isinstance(
+            self.error, UsageError | IncompatibleVersion | TlsError | Unauthenticated
+        )
+        return str(self.error) if is_refusal else ""
+
+
+def reports_in(answers: Iterable[ReplicaStatus]) -> list[messages.Report]:
+    """The reports of the replicas that have answered."""
+    return [answer.report for answer in answers if answer.report]
+
 
 async def status(
     endpoint: str, timeout_s: float = STATUS_TIMEOUT_S, *, credentials: Credentials = NO_CREDENTIALS
@@ -67,16 +89,14 @@ async def collect_reports(
     return [answer for answer in answers if isinstance(answer, messages.Report)]
 
 
-async def survey_cluster(
-    endpoints: Iterable[str], cluster: str = "", *, credentials: Credentials = NO_CREDENTIALS
-) -> list[ReplicaStatus]:
-    """The status of these replicas, and of all others that they know.
+async def survey_cluster(where: Where) -> list[ReplicaStatus]:
+    """The status of the replicas that `where` names, and of all others that they know.
 
-    If `cluster` is given, replicas of other clusters count as not answering. Raises UsageError if
+    If it names a cluster, replicas of other clusters count as not answering. Raises UsageError if
     an endpoint is not an address.
     """
+    endpoints, cluster, credentials = astuple(resolve(where))
     if credentials.operator:
-        endpoints = list(endpoints)
         try:
             roster = await fetch_roster(endpoints, credentials, ask_all=True)
         except RequestFailed as error:
@@ -90,7 +110,7 @@ async def survey_cluster(
             *(_probe(endpoint, cluster, credentials) for endpoint in unasked)
         )
         found |= {client_address(answer.endpoint): answer for answer in answers}
-        reports = [answer.report for answer in found.values() if answer.report]
+        reports = reports_in(found.values())
         # Do not ask a replica again under another address: containers have their own.
         answered = {(report.cluster, report.node) for report in reports}
         known = {
@@ -117,7 +137,7 @@ async def survey_roster(
     credentials = replace(credentials, epoch=roster.epoch)  # nobody with a replaced key is heard
     asked = (_probe_member(node, roster, credentials, timeout_s) for node in roster.clients())
     answers = await asyncio.gather(*asked)
-    reports = [answer.report for answer in answers if answer.report]
+    reports = reports_in(answers)
     return [
         replace(
             answer,

@@ -17,13 +17,14 @@ from quorate._util.net import connect_tcp, lenient_timeout
 from quorate._util.tls import TlsLayer, channel_binding
 from quorate._version import __version__
 from quorate.errors import BadMessage, UsageError
+from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages, roster
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.client.rpc import folder_launcher, trust
 from quorate.service.client.rpc.identity import ClusterPin
-from quorate.service.config import Address, Members, client_address
+from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
-from quorate.service.location import resolve_credentials, resolve_endpoints
+from quorate.service.location import resolve
 
 ANSWER_BYTES_MAX = 64 << 20
 CONNECT_ERRORS = OSError, UnicodeError, RuntimeError
@@ -239,10 +240,10 @@ async def connect(
     host, port = address
     if not port:
         # The folder may have grown into a cluster.
-        folder = host
-        host, port = client_address(random.choice(resolve_endpoints(folder)))
+        folder = resolve(host)
+        host, port = client_address(random.choice(folder.endpoints))
         if port:
-            credentials = resolve_credentials(folder)
+            credentials = folder.credentials
         else:
             await folder_launcher.ensure_server(host, was_silent)
     if port and trust.lacks_authority(credentials):

@@ -6,7 +6,7 @@ import contextlib
 
 from quorate.errors import UsageError
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
-from quorate.service.location import Where, named_cluster, resolve_credentials
+from quorate.service.location import Where, resolve
 
 
 class WrongCluster(UsageError):
@@ -38,11 +38,13 @@ class ClusterPin:
     def credentials(self) -> Credentials:
         """The credentials of the location. A file is read again, so its token can be replaced."""
         with contextlib.suppress(UsageError):  # it is being replaced right now
-            self._credentials = resolve_credentials(self._location)
+            self._credentials = resolve(self._location).credentials
         return self._credentials
 
     def check(self, endpoint: str, cluster: str) -> None:
         """Raise WrongCluster unless the replica at `endpoint`, of `cluster`, may be used."""
-        self.cluster = named_cluster(self._location) or self.cluster or cluster
+        with contextlib.suppress(UsageError):  # the file is gone, but the cluster may still run
+            self.cluster = resolve(self._location).cluster or self.cluster
+        self.cluster = self.cluster or cluster
         if cluster != self.cluster:
             raise WrongCluster(endpoint, cluster, self.cluster)

@@ -11,6 +11,7 @@ from typing import Any, Protocol
 from quorate._util.backoff import Backoff
 from quorate._util.fork import cached_pid
 from quorate.errors import UsageError
+from quorate.service.addresses import Address, client_address
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.client.rpc.connection import (
     CONNECT_ERRORS,
@@ -23,7 +24,6 @@ from quorate.service.client.rpc.connection import (
 )
 from quorate.service.client.rpc.folder_launcher import check_can_launch
 from quorate.service.client.rpc.identity import ClusterPin
-from quorate.service.config import Address, client_address
 
 CONNECT_S = 0.5
 CONNECT_MAX_S = 1.5

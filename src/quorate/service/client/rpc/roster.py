@@ -8,9 +8,10 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from quorate.errors import UsageError
+from quorate.service.addresses import client_address
 from quorate.service.api.errors import TlsError, Unavailable
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, connect
-from quorate.service.config import Members, client_address
+from quorate.service.config import Members
 from quorate.service.connection_string import Credentials
 
 TIMEOUT_S = 2.0

@@ -10,8 +10,8 @@ import ssl
 from collections.abc import Iterable
 
 from quorate._util import tls
+from quorate.service.addresses import needs_tls
 from quorate.service.api.errors import TlsError
-from quorate.service.config import needs_tls
 from quorate.service.connection_string import Credentials
 
 USE_CONNECTION_STRING = "use the connection string that `quorate init` has printed"

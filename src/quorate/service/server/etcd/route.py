@@ -7,10 +7,10 @@ import asyncio
 from typing import TYPE_CHECKING, Any
 
 from quorate._util.net import connect_tcp, lenient_timeout
+from quorate.service.addresses import address, client_address
 from quorate.service.api import messages
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Connection, Link, Receiver
 from quorate.service.client.rpc.leader import CONNECT_MAX_S, CONNECT_S, Connector
-from quorate.service.config import address, client_address
 from quorate.service.replication.backend import Backend, clock_ms
 from quorate.service.server.auth import Principal
 from quorate.service.server.handler import Handler

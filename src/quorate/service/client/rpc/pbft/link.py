@@ -25,6 +25,7 @@ from quorate.protocols.pbft.messages import Invoke, ReadAccepted
 from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES
+from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.api.errors import TlsError, Unavailable
 from quorate.service.api.pbft.credentials import Answers, node_credentials, replica_group
@@ -38,7 +39,7 @@ from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import Connector
 from quorate.service.client.rpc.pbft.passport import Passport
 from quorate.service.client.rpc.pbft.watches import QuorumWatches
-from quorate.service.config import Members, address
+from quorate.service.config import Members
 
 OPERATION_BYTES = 1 << 20
 """The size at which an operation takes no more requests."""

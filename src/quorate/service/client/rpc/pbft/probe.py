@@ -16,10 +16,10 @@ from quorate.protocols.pbft.state import Operation, Sealed
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.transport import Transport
+from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.api.pbft.credentials import Requests, node_credentials, replica_group
 from quorate.service.client.rpc.pbft.passport import Passport
-from quorate.service.config import address
 
 RESEND_S = 0.5
 POLL_S = 0.05

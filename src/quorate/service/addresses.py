@@ -1,0 +1,70 @@
+"""Addresses of replicas: how they are parsed, told from paths, and shown without secrets."""
+
+from __future__ import annotations
+
+import ipaddress
+import os
+import re
+
+from quorate.errors import UsageError
+from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
+
+DEFAULT_PORT = 7001
+HOST = re.compile(
+    r"(?!\d+$)[^\s:/,;]+|\[?(?=.*:.*:)[\da-f:.]*(::|[\da-f])(%[^\s:/,;\]]+)?\]?", re.IGNORECASE
+)
+"""A host name or IP address. A bare number is a port; an IPv6 address has at least two colons."""
+ADDRESS_AND_SLASH = re.compile(r"[^/]*(://|:\d+/)")
+"""Text that is meant as an address, although it has a slash, as a path does."""
+Address = tuple[str, int]
+"""Host and port; or the path of a folder that is used instead of a cluster, and 0."""
+
+
+def address(text: str) -> Address:
+    """Host and port of "host:port". Raises UsageError."""
+    host, _, port = text.strip().rpartition(":")
+    if host.startswith(TOKEN_PREFIX):  # errors and logs show the names of hosts
+        raise UsageError("a token is not an address; write quorate://TOKEN@host1:7001,host2:7001")
+    if (
+        not HOST.fullmatch(host)
+        or not re.fullmatch("[0-9]{1,5}", port)
+        or not 0 < int(port) < 65536
+    ):
+        raise UsageError(
+            f"{redact(text)!r} is not an address; write host:port, as in 127.0.0.1:7001"
+        )
+    return host.strip("[]"), int(port)
+
+
+def client_address(endpoint: str) -> Address:
+    """The address of a replica for clients, from host:port, a host, or a folder."""
+    if is_path(endpoint):
+        return os.path.abspath(endpoint), 0
+    return address(endpoint if ":" in endpoint else f"{endpoint}:{DEFAULT_PORT}")
+
+
+def is_path(text: str) -> bool:
+    """Whether text names a file or a folder, and not a replica. Raises UsageError if neither."""
+    if ADDRESS_AND_SLASH.match(text):
+        address(text)  # raises UsageError, because no address has a slash
+    return "/" in text or text.startswith(".") or text.endswith(".toml")
+
+
+def is_loopback(host: str) -> bool:
+    """Whether a host name or IP address always means this machine."""
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
+
+
+def needs_tls(host: str, *, insecure: bool) -> bool:
+    """Whether plain text to or from a host is refused. $QUORATE_INSECURE allows it, too."""
+    is_allowed = insecure or os.environ.get("QUORATE_INSECURE", "").lower() in ("1", "true")
+    return not (is_allowed or is_loopback(host))
+
+
+def redact(text: str) -> str:
+    """Text for people, with the tokens and passwords in it replaced by ***."""
+    text = re.sub(r"(?<=etcd://).*(?=@)", "***", text)  # a password may have any character
+    return re.sub(rf"(?<=://)[^@/\s]+(?=@)|\b{TOKEN_PREFIX}\w+", "***", text)
