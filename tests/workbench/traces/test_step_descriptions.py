@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import msgspec
 import pytest
 
 from kernel.test_trace import Other, Seen, Vote, Voter
@@ -98,6 +99,20 @@ def test_only_changed_entries_of_a_map_are_shown() -> None:
     assert describe(before, event, after, effects) == (
         "n ← x Vote(0, , {}) | log pages[2]=x | log pages[4]=d | log pages[1] gone"
     )
+
+
+class Shelf(msgspec.Struct, frozen=True):
+    pages: Map[int, str] = Map({1: "a"})
+    reader: str = ""
+
+
+class Library(Actor):
+    shelf: Shelf = Shelf()
+
+
+def test_a_map_inside_a_value_is_also_shown_by_its_changed_entries() -> None:
+    after = Library("n", Shelf(Map({1: "a", 2: "b"})))
+    assert describe(Library("n"), Start(), after, ()) == "n start | shelf.pages[2]=b"
 
 
 def test_a_message_to_several_nodes_is_shown_once() -> None:

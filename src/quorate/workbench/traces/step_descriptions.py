@@ -119,16 +119,28 @@ def changes(before: Actor, after: Actor) -> Iterable[str]:
     for old, new in zip(roles_of(before), roles_of(after), strict=True):
         plan = plan_of(type(new))
         for field in new.__struct_fields__:
-            was = getattr(old, field)
-            now = getattr(new, field)
             name = f"log {field}" if field in plan.stable else field
-            if was is not now and type(now) is Map and isinstance(was, Map):
-                delta = delta_between(was, now)
-                for key, item in delta.updated:
-                    yield from _describe_change(f"{name}[{brief(key)}]", was.get(key), item, "=")
-                yield from (f"{name}[{brief(key)}] gone" for key in delta.removed)
-            elif was is not now and was != now:
-                yield from _describe_change(name, was, now)
+            yield from _describe_field(name, getattr(old, field), getattr(new, field))
+
+
+def _describe_field(name: str, was: Any, now: Any) -> Iterator[str]:
+    """Describe the change of a field, if any. Maps are described by entry, also inside a value."""
+    if was is now:
+        return
+    if type(now) is Map and isinstance(was, Map):
+        delta = delta_between(was, now)
+        for key, item in delta.updated:
+            yield from _describe_change(f"{name}[{brief(key)}]", was.get(key), item, "=")
+        yield from (f"{name}[{brief(key)}] gone" for key in delta.removed)
+    elif type(was) is type(now) and _has_map(now):
+        for field, old, new in _parts(was, now):
+            yield from _describe_field(f"{name}.{field}", old, new)
+    elif was != now:
+        yield from _describe_change(name, was, now)
+
+
+def _has_map(value: Any) -> bool:
+    return isinstance(value, msgspec.Struct) and Map in map(type, msgspec.structs.astuple(value))
 
 
 def _describe_change(name: str, was: Any, now: Any, sign: str = "→") -> Iterator[str]:
