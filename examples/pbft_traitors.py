@@ -40,6 +40,7 @@ from quorate.protocols.pbft.messages import (
 )
 from quorate.protocols.pbft.new_view import choose
 from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest, digest
+from quorate.protocols.pbft.view_changes import ViewChanges
 from quorate.workbench import (
     Actor,
     Context,
@@ -81,7 +82,7 @@ class Sparing(Replica):
                 kept = [(key, each) for key, each in votes.items() if is_open and each == vote]
                 setattr(new, name, Map(kept))
         if new.view == 1 and not (new.leaving and new.group.primary(1) == new.me):
-            new.view_changes = Map()
+            new.view_changes = ViewChanges()
         if new.leaving is None:
             new.new_view = None
         return new, effects

@@ -291,7 +291,7 @@ def test_the_timer_starts_again_after_each_executed_request() -> None:
     for node in ("r3", "r4"):
         table.say(node, "r2", Commit(0, 1, PA))
     assert ("r2", "view") in table.timers
-    assert set(table.actors["r2"].pending) == {"c2"}
+    assert set(table.actors["r2"].pending.requests) == {"c2"}
 
 
 # MACs that only some replicas can verify.
@@ -386,7 +386,7 @@ def test_the_claims_of_a_replica_take_bounded_memory() -> None:
     table = cast()
     for seq in range(2, 1_000, 2):
         table.say("r4", "r2", Checkpoint(seq, b"x"))
-    assert len(table.actors["r2"].claims["r4"]) == 3
+    assert len(table.actors["r2"].claims.latest["r4"]) == 3
     assert table.say("c1", "r2", Checkpoint(2, b"x")) == (Ignore("not a replica"),)
 
 

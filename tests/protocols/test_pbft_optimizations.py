@@ -13,7 +13,7 @@ import pytest
 
 from protocols.test_pbft import NODES, PA, A, B, cast, client, prepared, sealed, sends
 from protocols.test_pbft_view_change import changed
-from quorate.kernel import Context, Emit, Event, Ignore, Map, NodeId, Send, Timeout, World
+from quorate.kernel import Context, Emit, Event, Ignore, NodeId, Send, Timeout, World
 from quorate.properties.replication import Accepted, Committed, Performed, Tried
 from quorate.protocols import find
 from quorate.protocols.pbft import Replica
@@ -214,9 +214,9 @@ def owed(*done: int, waiting: bool = False) -> tuple[int, bool]:
         count = replica.state.count + number
         replica.state = msgspec.structs.replace(replica.state, count=count)
         if waiting and period > len(done) - 2:
-            replica.pending = Map({"c1": A})
+            replica.pending = replica.pending.put(A)
         replica, _ = replica.step(Timeout("pace"))
-    return replica.required, replica.leaving is not None
+    return replica.pace.required, replica.leaving is not None
 
 
 def test_a_primary_must_reach_half_of_the_best_rate_and_gradually_more() -> None:

@@ -26,6 +26,7 @@ from quorate.kernel import (
 from quorate.properties.replication import Accepted, Committed
 from quorate.protocols import build_world
 from quorate.protocols.pbft.allowance import PERIOD_BYTES
+from quorate.protocols.pbft.host import LAG_PERIODS
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     Executed,
@@ -43,7 +44,7 @@ from quorate.protocols.pbft.messages import (
     ViewStart,
     ViewStarted,
 )
-from quorate.protocols.pbft.replica import LAG_PERIODS, Replica
+from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.state import (
     BATCH_BYTES_SOFT,
     EACH_BYTES_MIN,
@@ -416,6 +417,6 @@ def test_only_its_host_makes_a_replica_forget_what_another_has_said() -> None:
     table = Hosts()
     table.say("r4", "r1", Checkpoint(1 << 40, b"false"))
     assert table.say("r2", "r1", Rekeyed("r4")) == (Ignore("not from its host"),)
-    assert "r4" in table.actors["r1"].claims
+    assert "r4" in table.actors["r1"].claims.latest
     table.say("r1", "r1", Rekeyed("r4"))
-    assert "r4" not in table.actors["r1"].claims
+    assert "r4" not in table.actors["r1"].claims.latest

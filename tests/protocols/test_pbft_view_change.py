@@ -129,7 +129,7 @@ def test_f_replicas_cannot_make_others_leave_a_view() -> None:
         for node in ("r1", "r2", "r3"):
             table.say("r4", node, leaving("r4", view))
     assert {table.actors[node].view for node in ("r1", "r2", "r3")} == {0}
-    assert all(len(table.actors[node].view_changes) == 1 for node in ("r1", "r2", "r3"))
+    assert all(len(table.actors[node].view_changes.latest) == 1 for node in ("r1", "r2", "r3"))
 
 
 def test_the_next_primary_gets_a_timeout_that_doubles_each_time() -> None:

@@ -15,6 +15,7 @@ from typing import Any
 from quorate.protocols import pbft
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.forwarding import Decisions
+from quorate.protocols.pbft.pending import Pending
 from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.replica import Replica
 from quorate.runtime.transport import Transport
@@ -90,7 +91,7 @@ GUARDS = {
         (Ticker, "grace_ms", returns(10**9)), "no ticks", seed=1, **LEASES
     ),
     "a primary that starves one client is replaced": by_test(
-        (Replica, "is_starving", returns(False))
+        (Pending, "is_starving", returns(False))
     ),
     "a backup times only signed requests": by_test((Replica, "may_time", returns(True))),
     "a write is refused once its session may be forgotten": by_test(

@@ -36,7 +36,7 @@ def _stamps(server: Server, time_ms: Callable[[int, bool], int], early_ms: int =
 
     class Bending(Clinging):
         def new_stamp(self, ctx: Context) -> Stamp:
-            is_tick = all(sealed.content.op == TICK for sealed in self.pending.values())
+            is_tick = all(sealed.content.op == TICK for sealed in self.pending.requests.values())
             assert self.group.clock is not None
             now_ms = self.now_ms(ctx)
             return self.group.clock.stamp(instead(now_ms, time_ms(now_ms, is_tick)))

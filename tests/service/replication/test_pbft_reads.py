@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from quorate import AsyncClient
 from quorate.kernel import Receive, Send
+from quorate.protocols.pbft.host import Host
 from quorate.protocols.pbft.messages import Read, ReadReply
 from quorate.protocols.pbft.replica import Replica
 from quorate.service.api.errors import Unavailable
@@ -115,6 +116,6 @@ def test_an_expired_key_is_not_read_while_nothing_can_be_ordered() -> None:
 
 
 def test_a_replica_whose_host_is_restoring_a_state_declines_reads() -> None:
-    replica = Replica("r2", replace(GROUP, served=True), restoring=True)
+    replica = Replica("r2", replace(GROUP, served=True), host=Host(restoring=True))
     _, effects = replica.step(Receive("c1", Read(1, b"query")))
     assert effects == (Send("c1", ReadReply(1, None)),)

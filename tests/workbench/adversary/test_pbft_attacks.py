@@ -92,7 +92,7 @@ def test_c4_a_flood_of_requests_takes_the_memory_of_one() -> None:
     table = cast(window=1, interval=1)
     for timestamp in range(1, 500):
         table.say("c1", "r2", Request(sealed("x" * 1_000, timestamp)))
-    assert len(table.actors["r2"].pending) == 1
+    assert len(table.actors["r2"].pending.requests) == 1
 
 
 # Primaries.

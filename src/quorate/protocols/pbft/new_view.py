@@ -8,14 +8,19 @@ checkpoint, there may never be anything to choose.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from quorate.kernel import NodeId
-from quorate.protocols.pbft.messages import Group, ViewChangeBody, ViewStart
+from quorate.protocols.pbft.messages import Group, ViewChange, ViewChangeBody, ViewStart
 from quorate.protocols.pbft.state import NULL, Vote
 
 ViewChangeBodies = Mapping[NodeId, ViewChangeBody]
 """The set S of the paper: the content of each replica's view change."""
+
+
+def bodies_of(votes: Iterable[ViewChange]) -> ViewChangeBodies:
+    """The content of these view changes, by author."""
+    return {vote.sealed.author: vote.sealed.content for vote in votes}
 
 
 def choose(group: Group, bodies: ViewChangeBodies) -> ViewStart | None:
@@ -74,6 +79,14 @@ def _allows(mine: Vote | None, vote: Vote) -> bool:
 def _vouches(body: ViewChangeBody, seq: int, vote: Vote) -> bool:
     mine = (known for at, known in body.pre_prepared if at == seq)
     return any(known.digest == vote.digest and known.view >= vote.view for known in mine)
+
+
+def are_valid(group: Group, bodies: ViewChangeBodies, view: int) -> bool:
+    """Return whether correct replicas can have sent these view changes as they left for a view."""
+    return all(
+        node in group.nodes and body.view == view and is_well_formed(group, body)
+        for node, body in bodies.items()
+    )
 
 
 def is_well_formed(group: Group, body: ViewChangeBody) -> bool:

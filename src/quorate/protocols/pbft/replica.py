@@ -1,12 +1,21 @@
-"""The replica of PBFT: ordering, execution, checkpoints, state transfer and view changes.
+"""The replica of PBFT: its log, and what it does with each message.
 
 Source: Castro and Liskov, TOCS 20(4) 2002. The comments name its sections.
+
+The log is here because each durable field of an actor is written on its own, entry by entry. What
+the replica only remembers is in values that have the rules for it:
+
+- `pending`: the requests that it waits for, and whether the primary is fair to them;
+- `host`: what it has asked of the service that executes them;
+- `claims`: the checkpoints of the other replicas;
+- `view_changes` and `new_view`: when to leave a view, and how the next one starts;
+- `allowance`: how much it resends to others;
+- `forwarding` and `pace`: two of the optimizations.
 
 Three optimizations are off by default. `tentative` and `reads` are those of section 5.1, with the
 corrections that make reads safe and live (see `reading` and `forwarding`). `tentative` requires the
 built-in service, whose state is a value: tentative results are computed without changing it.
-`paced` is from Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzantine Faults,
-NSDI 2009, section 4.2.
+`paced` replaces a primary that is slow (see `pace`).
 """
 
 from __future__ import annotations
@@ -24,8 +33,10 @@ from quorate.properties.replication import (
     equivocation,
 )
 from quorate.protocols.pbft import allowance
+from quorate.protocols.pbft.claims import Claim, Claims, claim_of, claims_of
 from quorate.protocols.pbft.clock import TICK
 from quorate.protocols.pbft.forwarding import FORWARDED_MAX, Decisions
+from quorate.protocols.pbft.host import Host
 from quorate.protocols.pbft.messages import (
     Answered,
     Checkpoint,
@@ -57,7 +68,15 @@ from quorate.protocols.pbft.messages import (
     ViewStart,
     ViewStarted,
 )
-from quorate.protocols.pbft.new_view import ViewChangeBodies, choose, is_well_formed
+from quorate.protocols.pbft.new_view import (
+    ViewChangeBodies,
+    are_valid,
+    bodies_of,
+    choose,
+    is_well_formed,
+)
+from quorate.protocols.pbft.pace import PERIOD_TIMEOUTS, Pace
+from quorate.protocols.pbft.pending import Pending
 from quorate.protocols.pbft.state import (
     NULL,
     Batch,
@@ -71,16 +90,11 @@ from quorate.protocols.pbft.state import (
     digest,
     own_digest,
 )
+from quorate.protocols.pbft.view_changes import ViewChanges
 
 STATUS_MS = (150, 250)
-PERIOD_TIMEOUTS = 2
-"""The period in which the pace of the primary is measured, in timeouts."""
 DOUBLINGS_MAX = 6
 """How often the timeout of the primary doubles, at most."""
-LAG_PERIODS = 2
-"""For how many statuses a host's replica waits for the log before it fetches a checkpoint."""
-RESTORING_PERIODS = 6
-"""For how many statuses a host may go on restoring a checkpoint although there is a later one."""
 PIPELINE = 4
 """The most batches that a primary has ordered and not yet executed."""
 OPERATION_BYTES_MAX = 4 << 20
@@ -90,8 +104,6 @@ TIMESTAMP_MAX = 1 << 62
 READERS_MAX = 1_000
 """The most reads that wait. Further ones are ordered."""
 
-Claims = tuple[tuple[int, bytes], ...]
-"""The sequence numbers and digests of the checkpoints that a replica has announced."""
 Votes = Map[tuple[int, NodeId], Vote]
 """The latest vote of each replica for each sequence number."""
 
@@ -110,43 +122,30 @@ class Replica(Actor):
     batches: Stable[Map[bytes, Batch]] = Map()  # otherwise the requests of a new view could be lost
     stamps: Stable[Map[bytes, Stamp]] = Map()  # those of the batches, if the group has a clock
     checkpoints: Stable[Map[int, Snapshot]] = Map({0: Snapshot()})  # the stable one and later ones
+    new_view: Stable[NewView | None] = None  # of this view, or of one that has yet to start
 
     # Execution.
     state: Snapshot = Snapshot()
-    running: tuple[Operation, ...] | None = None  # being executed by the host
-    turn: int = 0  # numbers the batches given to the host, so that a late answer is recognized
-    restoring: bool = False  # the host does not have `state` yet
-    lagged: int = 0  # statuses sent while it lacked a checkpoint and executed nothing
+    host: Host = Host()
 
     # What other nodes have sent.
-    claims: Map[NodeId, Claims] = Map()  # the latest checkpoints of each replica
-    spent: Map[NodeId, int] = Map()  # what their statuses and fetches have cost; see `allowance`
+    pending: Pending = Pending()
+    unverified: Map[int, tuple[NodeId, PrePrepare]] = Map()  # not yet known to be authentic
     prepares: Votes = Map()
     commits: Votes = Map()
-    pending: Map[NodeId, Sealed] = Map()  # the open request of each client
-    arrivals: Map[NodeId, int] = Map()  # the clock when each came, if the group has a clock
+    claims: Claims = Claims()
+    view_changes: ViewChanges = ViewChanges()
+    spent: allowance.Spent = Map()  # what their statuses and fetches have cost
 
     # The timeout of the primary.
     timer_running: bool = False
     attempts: int = 0  # view changes since a request was last executed
-    entered_ms: int = 0  # the clock when the view started
-
-    # Pre-prepares whose requests this replica cannot authenticate, with their senders.
-    unverified: Map[int, tuple[NodeId, PrePrepare]] = Map()
 
     # Optimizations.
     tentative: tuple[int, Vote] | None = None  # the latest batch answered before it was committed
     readers: Map[NodeId, tuple[int, Read]] = Map()  # each read, with the batch that it waits for
     decisions: Decisions = Decisions()  # if the group forwards them
-    count_before_period: int = 0  # operations executed before the current period
-    required: int = 1  # operations that a primary has to execute in a period
-    was_pending: bool = False  # whether requests were pending as the period began, in this view
-
-    # View changes.
-    view_changes: Map[NodeId, ViewChange] = Map()  # the latest one of each replica
-    acks: Map[tuple[NodeId, NodeId], Vote] = Map()  # by author and replica
-    new_view: Stable[NewView | None] = None  # of this view, or of one that has yet to start
-    started: Map[NodeId, ViewStarted] = Map()  # the latest one of each replica
+    pace: Pace = Pace()
 
     @property
     def others(self) -> tuple[NodeId, ...]:
@@ -168,6 +167,15 @@ class Replica(Actor):
     def leads(self) -> bool:
         """Whether this replica is the primary of a view that has started."""
         return self.group.primary(self.view) == self.me and self.leaving is None
+
+    @property
+    def next_view(self) -> int:
+        """The lowest view that can still start here."""
+        return self.view if self.leaving else self.view + 1
+
+    def is_in_window(self, seq: int) -> bool:
+        """Return whether a sequence number is between the water marks."""
+        return 0 < seq - self.stable_seq <= self.group.window
 
     def accepted(self, seq: int) -> bytes | None:
         """The digest pre-prepared at `seq` in this view."""
@@ -194,7 +202,7 @@ class Replica(Actor):
         if self.group.resends:
             self.send_status(ctx)
         if self.leaving:
-            self.view_changes = self.view_changes.put(self.me, self.leaving)
+            self.view_changes = self.view_changes.add(self.leaving)
         if self.group.paced:
             self.start_period(ctx)
 
@@ -206,15 +214,17 @@ class Replica(Actor):
         if timer == "pace":
             return self.check_pace(ctx)
         self.timer_running = False
-        if self.group.clock and not self.leaving and self.is_catching_up():
+        is_late_itself = self.awaits_host() or (self.group.clock and self.is_catching_up())
+        if is_late_itself and not self.leaving:
             return self.start_timer(ctx)  # its requests wait for this replica, not for the primary
-        if not self.leaving and self.awaits_host():
-            return self.start_timer(ctx)
         self.start_view_change(ctx, self.view + 1)
 
-    def restart_timer(self, ctx: Context) -> None:
+    def stop_timer(self, ctx: Context) -> None:
         ctx.cancel_timer("view")
         self.timer_running = False
+
+    def restart_timer(self, ctx: Context) -> None:
+        self.stop_timer(ctx)
         self.start_timer(ctx)
 
     def start_timer(self, ctx: Context) -> None:
@@ -263,16 +273,16 @@ class Replica(Actor):
     def add_pending(self, ctx: Context, sealed: Sealed) -> bool:
         """Keep a request pending until it is executed; return False if it is not new."""
         operation = sealed.content
-        known = self.pending.get(operation.client)
+        known = self.pending.requests.get(operation.client)
         if known is not None and known.content.timestamp >= operation.timestamp:
             self.accuse(ctx, known, sealed)
             if known.content == operation and self.may_time(sealed) and not self.may_time(known):
-                self.pending = self.pending.put(operation.client, sealed)  # to outlast the view
+                self.pending = self.pending.put(sealed)  # to outlast the view
             return False
         if operation.timestamp > self.state.answer(operation.client).timestamp:
-            self.pending = self.pending.put(operation.client, sealed)
+            self.pending = self.pending.put(sealed)
             if self.group.clock:
-                self.arrivals = self.arrivals.put(operation.client, self.now_ms(ctx))
+                self.pending = self.pending.arrive(operation.client, self.now_ms(ctx))
             if self.leaving is None:
                 self.start_timer(ctx)
         return True
@@ -283,8 +293,14 @@ class Replica(Actor):
         if found is not None:
             ctx.output(found)
 
+    def queue(self) -> list[Sealed]:
+        """The pending requests, in the order in which they are proposed."""
+        return self.pending.in_order(self.group)
+
     def propose(self, ctx: Context) -> None:
-        """Assign the next sequence number to the pending requests."""
+        """As the primary, assign the next sequence number to the pending requests."""
+        if not self.leads:
+            return
         seq = self.last + 1
         if seq > min(self.stable_seq + self.group.window, self.state.seq + PIPELINE):
             return
@@ -305,8 +321,7 @@ class Replica(Actor):
     def on_pre_prepare(self, ctx: Context, src: NodeId, m: PrePrepare) -> None:
         if m.view != self.view or self.leaving or src != self.group.primary(m.view):
             return ctx.ignore("not from the primary of this view")
-        low = max(self.stable_seq, self.view_start.last)
-        if not low < m.seq <= self.stable_seq + self.group.window:
+        if m.seq <= self.view_start.last or not self.is_in_window(m.seq):
             return ctx.ignore("outside the window")
         if not m.batch or batch_digest(m.batch, m.stamp) != m.digest:
             return ctx.ignore("does not match its digest")
@@ -353,8 +368,7 @@ class Replica(Actor):
             ctx.broadcast(self.others, Prepare(self.view, seq, digest))
         self.advance(ctx, seq)
 
-    # Time (see `clock`). A tick is a request, so two rules about requests make a primary
-    # advance the time: no tick may wait for long, and no stamp be older than its requests.
+    # Time (see `clock` and `pending`).
 
     def now_ms(self, ctx: Context) -> int:
         """This replica's clock."""
@@ -371,64 +385,18 @@ class Replica(Actor):
         if clock is None or m.stamp is None:
             return clock is None and m.stamp is None
         now_ms = self.now_ms(ctx)
-        arrived_ms = max(self.arrived_ms(sealed.content, now_ms) for sealed in m.batch)
-        return clock.accepts(m.stamp, arrived_ms, now_ms)
-
-    def arrived_ms(self, operation: Operation, now_ms: int) -> int:
-        """A time by which an operation had certainly been requested."""
-        known = self.pending.get(operation.client)
-        if known is None or known.content != operation:
-            return now_ms
-        return self.arrivals[operation.client]
-
-    def queue(self) -> list[Sealed]:
-        """The pending requests; with a clock, ticks first and the others in order of arrival."""
-        clients = sorted(self.pending)
-        if self.group.clock:
-            clients.sort(key=lambda it: (not self.awaits_tick(it), self.arrivals[it]))
-        return [self.pending[client] for client in clients]
-
-    def awaits_tick(self, client: NodeId) -> bool:
-        """Return whether the pending request of a client is the tick of a replica."""
-        return client in self.group.nodes and self.pending[client].content.op == TICK
-
-    def waited_ms(self, ctx: Context) -> int:
-        """How long the oldest pending request has waited in this view."""
-        if not self.arrivals:
-            return 0
-        return self.now_ms(ctx) - max(min(self.arrivals.values()), self.entered_ms)
-
-    def first_arrival_ms(self, ctx: Context, clients: list[NodeId]) -> int:
-        """When the first of these clients' pending requests came; without any, the present."""
-        if self.group.clock is None:
-            return 0
-        return min(map(self.arrivals.__getitem__, clients), default=self.now_ms(ctx))
-
-    def is_starving(self, ctx: Context, served_ms: int) -> bool:
-        """Return whether it is no progress to execute a request that arrived at `served_ms`: it has
-        overtaken a much older one, or a tick has waited for long. Others may queue for longer."""
-        clock = self.group.clock
-        if clock is None:
-            return False
-        now_ms = self.now_ms(ctx)
-        return self.waited_ms(ctx) > clock.queue_ms or any(
-            (now_ms if self.awaits_tick(client) else served_ms) - max(since_ms, self.entered_ms)
-            > clock.patience_ms
-            for client, since_ms in self.arrivals.items()
-        )
+        return clock.accepts(m.stamp, self.pending.last_arrival_ms(m.batch, now_ms), now_ms)
 
     def remind_primary(self, ctx: Context) -> None:
         """Forward the oldest request again, so that one lost message costs no view change."""
         clock = self.group.clock
-        if clock and not (self.leads or self.leaving) and self.waited_ms(ctx) > clock.delay_ms // 2:
+        if clock is None or self.leads or self.leaving:
+            return
+        if self.pending.waited_ms(self.now_ms(ctx)) > clock.delay_ms // 2:
             ctx.send(self.group.primary(self.view), Request(self.queue()[0]))
 
-    def is_catching_up(self) -> bool:
-        """Return whether f + 1 replicas have a checkpoint that this one has not reached."""
-        return any(self.lacks(claim) for claims in self.claims.values() for claim in claims)
-
     def on_tick(self, ctx: Context, src: NodeId, m: Tick) -> None:
-        if src != self.me or self.me in self.pending:
+        if src != self.me or self.me in self.pending.requests:
             return ctx.ignore("not a new tick of its host")
         timestamp = self.state.answer(self.me).timestamp + 1
         request = Request(self.group.seal(ctx, Operation(self.me, timestamp, TICK)))
@@ -452,7 +420,7 @@ class Replica(Actor):
         known = votes.get((m.seq, src))
         if src not in self.group.nodes:
             ctx.ignore("not a replica")
-        elif not self.stable_seq < m.seq <= self.stable_seq + self.group.window:
+        elif not self.is_in_window(m.seq):
             ctx.ignore("outside the window")
         elif known is not None and m.view <= known.view:
             ctx.ignore("already voted")
@@ -475,27 +443,30 @@ class Replica(Actor):
             ctx.broadcast(self.others, Commit(self.view, seq, accepted))
         self.execute(ctx)
         self.reply_tentatively(ctx)
-        if self.leads:
-            self.propose(ctx)
+        self.propose(ctx)
 
     # Execution.
 
     def execute(self, ctx: Context) -> None:
         """Execute the committed requests that are next."""
-        while self.is_host_ready():
+        while self.host.is_ready():
             chosen = self.committed(self.state.seq + 1)
             if chosen is None or (chosen != NULL and chosen not in self.batches):
                 break  # its status asks for a missing batch
             self.execute_batch(ctx, chosen)
-        if self.readers and not self.restoring:
+        if self.readers and not self.host.restoring:
             self.answer_reads(ctx)
 
     def committed(self, seq: int) -> bytes | None:
         """The digest that is committed at `seq`, if this replica knows it."""
         if seq in self.decisions.known:
             return self.decisions.known[seq]
+        return None if self.leaving else self.committed_in_view(seq)
+
+    def committed_in_view(self, seq: int) -> bytes | None:
+        """The digest that is prepared at `seq` in this view, if a quorum has sent its commit."""
         vote = self.prepared.get(seq)
-        if self.leaving or vote is None or vote.view != self.view:
+        if vote is None or vote.view != self.view:
             return None
         voters = self.voters(self.commits, seq, vote) | {self.me}
         return vote.digest if self.group.strong.won(voters) else None
@@ -512,20 +483,17 @@ class Replica(Actor):
             self.pass_on(ctx, seq, chosen)
         due = seq % self.group.interval == 0
         if self.group.served and (operations or due):
-            self.running = operations
-            self.turn += 1
-            return ctx.output(Ordered(self.turn, seq, operations, due, self.stamps.get(chosen)))
+            self.host = self.host.execute(operations)
+            stamp = self.stamps.get(chosen)
+            return ctx.output(Ordered(self.host.turn, seq, operations, due, stamp))
         self.finish_batch(ctx, operations, (), b"")
 
     def on_executed(self, ctx: Context, src: NodeId, m: Executed) -> None:
-        if src != self.me or self.running is None or m.turn != self.turn:
+        if src != self.me or self.host.running is None or m.turn != self.host.turn:
             return ctx.ignore("not the answer that the host owes")
-        operations = self.running
-        self.running = None
-        self.finish_batch(ctx, operations, m.results, m.digest)
+        self.finish_batch(ctx, self.host.running, m.results, m.digest)
         self.execute(ctx)
-        if self.leads:
-            self.propose(ctx)
+        self.propose(ctx)
 
     def finish_batch(
         self,
@@ -536,7 +504,7 @@ class Replica(Actor):
     ) -> None:
         """Record the results of the next batch, and reply to its clients. `service`: the digest of
         the host's checkpoint, if it took one."""
-        self.lagged = 0
+        self.host = self.host.executed()
         answered = self.replied_tentatively(self.state.seq + 1)
         self.state, done = self.state.after(operations, results, service or self.state.service)
         for each in done:
@@ -554,23 +522,18 @@ class Replica(Actor):
     def drop_answered(self, ctx: Context, done: tuple[Performed, ...]) -> None:
         """Drop answered requests from the pending ones, and restart the timer if there was
         progress. `done`: the latest ones, of which the state may not have room for all."""
-        last = {each.client: each.timestamp for each in (*self.state.latest, *done)}
-        answered = [
-            client
-            for client, sealed in self.pending.items()
-            if sealed.content.timestamp <= last.get(client, 0)
-        ]
-        served_ms = self.first_arrival_ms(ctx, answered)
-        self.drop_pending(answered)
-        if self.group.forwards and self.leaving:
+        answered = self.pending.answered_by((*self.state.latest, *done))
+        before = self.pending
+        self.pending = before.drop(answered)
+        if not done or (self.group.forwards and self.leaving):
             return  # the progress of a view that it has left says nothing about the next one
-        if done and not self.is_starving(ctx, served_ms):
-            self.attempts = 0
-            self.restart_timer(ctx)
-
-    def drop_pending(self, clients: list[NodeId]) -> None:
-        self.pending = self.pending.drop(clients)
-        self.arrivals = self.arrivals.drop(clients)
+        if clock := self.group.clock:
+            now_ms = self.now_ms(ctx)
+            served_ms = before.first_arrival_ms(answered, now_ms)
+            if self.pending.is_starving(self.group, clock, served_ms, now_ms):
+                return
+        self.attempts = 0
+        self.restart_timer(ctx)
 
     # Checkpoints (section 4.3): the log is truncated once a quorum has the state.
 
@@ -578,42 +541,38 @@ class Replica(Actor):
         if self.state.seq % self.group.interval:
             return
         self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        ctx.broadcast(self.others, Checkpoint(self.state.seq, own_digest(self.state)))
+        ctx.broadcast(self.others, Checkpoint(*claim_of(self.state)))
         self.stabilize(ctx)
 
     def on_checkpoint(self, ctx: Context, src: NodeId, m: Checkpoint) -> None:
         if src not in self.group.nodes:
             return ctx.ignore("not a replica")
-        known = dict(((m.seq, m.digest), *(self.claims.get(src) or ())))  # the first one counts
-        most = self.group.window // self.group.interval + 1
-        # Between two regular checkpoints, only the latest claim is kept.
-        kept = [
-            c for c in sorted(known.items()) if c[0] % self.group.interval == 0 or c[0] == m.seq
-        ]
-        self.claims = self.claims.put(src, tuple(kept)[-most:])
+        self.claims = self.claims.add(self.group, src, m)
         self.stabilize(ctx)
         if m.seq > self.stable_seq + self.group.window:
             self.fetch(ctx)
 
-    def claimants(self, claim: tuple[int, bytes]) -> frozenset[NodeId]:
+    def claimants(self, claim: Claim) -> frozenset[NodeId]:
         """The replicas that have this checkpoint."""
-        others = frozenset(node for node, claims in self.claims.items() if claim in claims)
+        others = self.claims.claimants(claim)
         mine = self.checkpoints.get(claim[0])
         return others | {self.me} if mine is not None and own_digest(mine) == claim[1] else others
 
     def stabilize(self, ctx: Context) -> None:
         """Truncate the log at the highest checkpoint that a quorum shares with this replica."""
-        if self.restoring and self.is_stable_without_me((self.state.seq, own_digest(self.state))):
+        if self.host.restoring and self.is_stable_without_me(claim_of(self.state)):
             # Its window moves at once, so that it has the later batches when its host is done.
             self.checkpoints = self.checkpoints.put(self.state.seq, self.state)
-        own = [(seq, own_digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()]
+        own = claims_of(self.checkpoints)
         shared = [claim[0] for claim in own[1:] if self.group.strong.won(self.claimants(claim))]
         seq = max(shared, default=0)
         if seq > self.stable_seq:
             self.collect_garbage(seq)
-            self.window_moved(ctx)
+            if not self.leaving:  # the window has moved
+                self.vote_for_view_start(ctx)
+                self.propose(ctx)
 
-    def is_stable_without_me(self, claim: tuple[int, bytes]) -> bool:
+    def is_stable_without_me(self, claim: Claim) -> bool:
         """Return whether a checkpoint is stable, whether or not this replica has its data."""
         return self.group.strong.won(self.claimants(claim) - {self.me})
 
@@ -632,7 +591,7 @@ class Replica(Actor):
 
     # State transfer (section 4.6): any replica can send a state, since f + 1 vouch for its digest.
 
-    def lacks(self, claim: tuple[int, bytes]) -> bool:
+    def lacks(self, claim: Claim) -> bool:
         """Return whether this replica lacks a checkpoint that f + 1 replicas, or the new view,
         vouch for."""
         mine = self.checkpoints.get(claim[0])
@@ -640,7 +599,11 @@ class Replica(Actor):
         starts_view = claim == (self.view_start.seq, self.view_start.checkpoint)
         return is_new and (starts_view or self.group.weak.won(self.claimants(claim)))
 
-    def wants(self, claim: tuple[int, bytes]) -> bool:
+    def is_catching_up(self) -> bool:
+        """Return whether f + 1 replicas have a checkpoint that this one has not reached."""
+        return any(map(self.lacks, self.claims.distinct()))
+
+    def wants(self, claim: Claim) -> bool:
         """Return whether to fetch a checkpoint. A host's state is fetched only if the log will not
         lead there, and a transfer is not redirected by each checkpoint that the others take."""
         if not self.lacks(claim):
@@ -648,16 +611,16 @@ class Replica(Actor):
         if not self.group.served:
             return True
         is_far = claim[0] > max(self.stable_seq, self.state.seq) + self.group.window
-        if not self.restoring:
-            return is_far or self.lagged >= LAG_PERIODS
-        is_other = claim[0] >= self.state.seq and claim[1] != own_digest(self.state)
-        return is_other and (is_far or self.lagged >= RESTORING_PERIODS)
+        if not (is_far or self.host.is_stuck()):
+            return False
+        if self.host.restoring:
+            return claim[0] >= self.state.seq and claim[1] != own_digest(self.state)
+        return True
 
     def fetch(self, ctx: Context) -> None:
         """Request the highest state that this replica wants."""
-        claims = {claim for _, claims in self.claims.items() for claim in claims}
-        wanted = filter(self.wants, claims | {(self.view_start.seq, self.view_start.checkpoint)})
-        seq, _ = max(wanted, default=(0, NULL))
+        claims = self.claims.distinct() | {(self.view_start.seq, self.view_start.checkpoint)}
+        seq, _ = max(filter(self.wants, claims), default=(0, NULL))
         if seq:
             ctx.broadcast(self.others, Fetch(seq))
 
@@ -675,9 +638,9 @@ class Replica(Actor):
         if not self.wants(m.claim):
             return ctx.ignore("not a confirmed state, or not a new one")
         self.restore(ctx, m.snapshot)
-        if self.restoring:
-            self.pending = Map()  # the state may have forgotten their answers; clients ask again
-            self.arrivals = Map()
+        if self.host.restoring:
+            # The state may have forgotten their answers. Clients ask again.
+            self.pending = self.pending.drop(self.pending.requests.keys())
             return self.stabilize(ctx)
         self.drop_answered(ctx, self.state.latest)
         self.take_checkpoint(ctx)
@@ -686,42 +649,30 @@ class Replica(Actor):
     def restore(self, ctx: Context, snapshot: Snapshot) -> None:
         """Continue from a checkpoint, and drop what the host is executing."""
         self.state = snapshot
-        self.running = None
-        self.lagged = 0
-        self.restoring = snapshot.service != NULL
-        if self.restoring:
-            self.turn += 1
-            ctx.output(StateNeeded(self.turn, snapshot.seq, snapshot.service))
+        if snapshot.service == NULL:
+            self.host = self.host.done()
+        else:
+            self.host = self.host.restore()
+            ctx.output(StateNeeded(self.host.turn, snapshot.seq, snapshot.service))
 
     def on_restored(self, ctx: Context, src: NodeId, m: Restored) -> None:
-        if src != self.me or not self.restoring or not self.is_current(m.turn):
+        if src != self.me or not self.host.restoring or not self.host.is_current(m.turn):
             return ctx.ignore("not the answer that the host owes")
-        self.restoring = False
-        self.lagged = 0
+        self.host = self.host.done()
         # The time that this took, and the operations that it skipped, say nothing of the primary.
-        self.count_before_period = self.state.count
-        self.required = 1
+        self.pace = self.pace.skip_to(self.state.count)
         if self.group.clock:
-            self.entered_ms = self.now_ms(ctx)
+            self.pending = self.pending.count_from(self.now_ms(ctx))
         if not self.leaving:
             self.restart_timer(ctx)
         self.take_checkpoint(ctx)
         self.execute(ctx)
-        if self.leads:
-            self.propose(ctx)
-
-    def is_current(self, turn: int) -> bool:
-        """Return whether the host has answered the latest thing that it was asked."""
-        return turn == self.turn
-
-    def is_host_ready(self) -> bool:
-        """Return whether the host has the state, and has answered the last batch."""
-        return self.running is None and not self.restoring
+        self.propose(ctx)
 
     def awaits_host(self) -> bool:
         """Return whether the host is restoring or writing a checkpoint, which no primary speeds."""
         is_due = (self.state.seq + 1) % self.group.interval == 0
-        return self.restoring or (self.running is not None and is_due)
+        return self.host.restoring or (self.host.running is not None and is_due)
 
     def on_missing_batch(self, ctx: Context, src: NodeId, m: MissingBatch) -> None:
         if batch_digest(m.batch, m.stamp) not in self.missing():
@@ -740,9 +691,8 @@ class Replica(Actor):
         self.unverified = Map()
         self.attempts += 1
         self.leaving = ViewChange(self.group.seal(ctx, self.view_change_body()))
-        self.view_changes = self.view_changes.put(self.me, self.leaving)
-        ctx.cancel_timer("view")
-        self.timer_running = False
+        self.view_changes = self.view_changes.add(self.leaving)
+        self.stop_timer(ctx)
         ctx.broadcast(self.others, self.leaving)
         self.try_new_view(ctx)
 
@@ -751,7 +701,7 @@ class Replica(Actor):
         return ViewChangeBody(
             self.view,
             self.stable_seq,
-            tuple((seq, own_digest(snapshot)) for seq, snapshot in self.checkpoints.sorted()),
+            claims_of(self.checkpoints),
             tuple(self.prepared.sorted()),
             tuple((seq, vote) for seq, votes in self.pre_prepared.sorted() for vote in votes),
         )
@@ -762,20 +712,14 @@ class Replica(Actor):
             return ctx.ignore("not from a replica")
         if not is_well_formed(self.group, body):
             return ctx.ignore("no correct replica would send this")
-        known = self.view_changes.get(src)
+        known = self.view_changes.latest.get(src)
         if known is not None and known.sealed.content.view >= body.view:
             self.accuse(ctx, known.sealed, m.sealed)
             return ctx.ignore("already has a view change to this view or a later one")
-        self.view_changes = self.view_changes.put(src, m)
+        self.view_changes = self.view_changes.add(m)
         self.acknowledge(ctx, self.group.primary(body.view), m)
-        higher = {
-            node: change.sealed.content.view
-            for node, change in self.view_changes.sorted()
-            if change.sealed.content.view > self.view
-        }
-        # One of f + 1 replicas is correct, so that there is no need to wait for the own timeout.
-        if self.group.weak.won(frozenset(higher)):
-            return self.start_view_change(ctx, min(higher.values()))
+        if (view := self.view_changes.view_to_join(self.group, self.view)) is not None:
+            return self.start_view_change(ctx, view)
         self.try_new_view(ctx)
 
     def acknowledge(self, ctx: Context, to: NodeId, m: ViewChange) -> None:
@@ -787,20 +731,13 @@ class Replica(Actor):
         ctx.send(to, ViewChangeAck(body.view, m.sealed.author, digest(body)))
 
     def on_view_change_ack(self, ctx: Context, src: NodeId, m: ViewChangeAck) -> None:
-        known = self.acks.get((m.origin, src))
+        known = self.view_changes.acks.get((m.origin, src))
         if not {src, m.origin} <= {*self.group.nodes}:
             return ctx.ignore("not a replica")
         if known is not None and known.view >= m.view:
             return ctx.ignore("already acknowledged")
-        self.acks = self.acks.put((m.origin, src), Vote(m.view, m.digest))
+        self.view_changes = self.view_changes.add_ack(src, m)
         self.try_new_view(ctx)
-
-    def vouchers(self, m: ViewChange) -> frozenset[NodeId]:
-        """The replicas that vouch for the author of a view change."""
-        body = m.sealed.content
-        origin = m.sealed.author
-        vote = Vote(body.view, digest(body))
-        return frozenset(node for node in self.group.nodes if self.acks.get((origin, node)) == vote)
 
     # The new primary starts the view, and the backups verify its choice.
 
@@ -809,20 +746,16 @@ class Replica(Actor):
         self.enter_if_verified(ctx)
         if self.leaving is None:
             return
-        views = {node: m.sealed.content.view for node, m in self.view_changes.items()}
-        # The primary of this view has itself left for a later one.
-        if views.get(self.group.primary(self.view), 0) > self.view:
+        primary = self.group.primary(self.view)
+        if primary in self.view_changes.beyond(self.view):  # it will never start this view
             return self.start_view_change(ctx, self.view + 1)
-        # Replicas in later views count too: their view changes for this one may have been lost.
-        if self.group.strong.won(frozenset(n for n, view in views.items() if view >= self.view)):
+        if self.view_changes.has_quorum(self.group, self.view):
             self.start_timer(ctx)
-        if self.group.primary(self.view) != self.me:
+        if primary != self.me:
             return
-        left = {n: m for n, m in self.view_changes.items() if views[n] == self.view}
-        verifiable = {n: m for n, m in left.items() if self.is_verifiable(m)}
-        view_start = self.choose_start({n: m.sealed.content for n, m in verifiable.items()})
+        votes = self.view_changes.verifiable(self.group, self.view)
+        view_start = self.choose_start(bodies_of(votes))
         if view_start is not None:
-            votes = tuple(m for _, m in sorted(verifiable.items()))
             self.new_view = NewView(self.view, votes, view_start)
             ctx.broadcast(self.others, self.new_view)
             self.enter_view(ctx, view_start)
@@ -831,29 +764,16 @@ class Replica(Actor):
         """Apply the primary's decision procedure. Mutants override this."""
         return choose(self.group, bodies)
 
-    def is_verifiable(self, m: ViewChange) -> bool:
-        """Return whether the other replicas can verify the author of a view change: a quorum
-        could."""
-        if isinstance(m.sealed, Signed) or m.sealed.author == self.me:
-            return True
-        return self.group.strong.won(self.vouchers(m) | {m.sealed.author, self.me})
-
     def on_new_view(self, ctx: Context, src: NodeId, m: NewView) -> None:
-        lowest = self.view if self.leaving else self.view + 1
-        if src != self.group.primary(m.view) or m.view < lowest:
+        if src != self.group.primary(m.view) or m.view < self.next_view:
             return ctx.ignore("not a later view, or not from its primary")
         if self.group.views_max and m.view > self.group.views_max:
             return ctx.ignore("no views left")
-        bodies = {vote.sealed.author: vote.sealed.content for vote in m.votes}
-        if not (
-            bodies.keys() <= {*self.group.nodes}
-            and all(body.view == m.view for body in bodies.values())
-            and all(is_well_formed(self.group, body) for body in bodies.values())
-            and self.choose_start(bodies) == m.view_start
-        ):
+        bodies = bodies_of(m.votes)
+        if not are_valid(self.group, bodies, m.view) or self.choose_start(bodies) != m.view_start:
             return ctx.ignore("not the state that the view must begin with")
         for vote in m.votes:
-            known = self.view_changes.get(vote.sealed.author)
+            known = self.view_changes.latest.get(vote.sealed.author)
             if known is not None:
                 self.accuse(ctx, known.sealed, vote.sealed)
         self.new_view = m
@@ -864,42 +784,30 @@ class Replica(Actor):
         m = self.new_view
         if m is None or (m.view == self.view and not self.leaving):
             return
-        primary = self.group.primary(m.view)
-        for vote in m.votes:
-            vouching = self.vouchers(vote) | {primary}
-            if not (vote.sealed.convinces(self.me) or self.group.weak.won(vouching)):
-                return
-        self.view = m.view
-        self.enter_view(ctx, m.view_start)
+        if self.view_changes.verifies(self.group, self.me, m):
+            self.view = m.view
+            self.enter_view(ctx, m.view_start)
 
     def enter_view(self, ctx: Context, view_start: ViewStart) -> None:
         """Start the view that this replica has been waiting for."""
         self.leaving = None
         self.view_start = view_start
-        self.was_pending = False
+        self.pace = self.pace.next_view()
         if self.group.clock:
-            self.entered_ms = self.now_ms(ctx)
+            self.pending = self.pending.count_from(self.now_ms(ctx))
         self.unverified = Map()
-        self.drop_pending([client for client, it in self.pending.items() if not self.may_time(it)])
+        untimed = [client for client, it in self.pending.requests.items() if not self.may_time(it)]
+        self.pending = self.pending.drop(untimed)
         self.restart_timer(ctx)
         self.vote_for_view_start(ctx)
         self.fetch(ctx)
-        if self.leads:
-            self.propose(ctx)
+        self.propose(ctx)
 
     def vote_for_view_start(self, ctx: Context) -> None:
         """Vote for the requests that the view started with, as far as the window permits."""
         for seq, chosen in enumerate(self.view_start.digests, self.view_start.seq + 1):
-            inside = self.stable_seq < seq <= self.stable_seq + self.group.window
-            if inside and self.accepted(seq) is None:
+            if self.is_in_window(seq) and self.accepted(seq) is None:
                 self.vote(ctx, seq, chosen)
-
-    def window_moved(self, ctx: Context) -> None:
-        """Use the sequence numbers that a new stable checkpoint has brought into the window."""
-        if not self.leaving:
-            self.vote_for_view_start(ctx)
-            if self.leads:
-                self.propose(ctx)
 
     # New keys (section 7). They void the proofs in a new view, so a replica that has missed it
     # takes the word of f + 1 others instead.
@@ -909,40 +817,31 @@ class Replica(Actor):
             return ctx.ignore("not a replica")
         if not self.may_join(m.view):
             return ctx.ignore("not a later view, or one in which it has forgotten its proposals")
-        self.started = self.started.put(src, m)
-        if self.is_confirmed(m):
+        self.view_changes = self.view_changes.add_start(src, m)
+        if self.view_changes.is_confirmed(self.group, m):
             self.view = m.view
             self.new_view = None
             self.enter_view(ctx, m.view_start)
 
     def may_join(self, view: int) -> bool:
         """Return whether a view is yet to start here, with this replica as a backup."""
-        lowest = self.view if self.leaving else self.view + 1
-        return view >= lowest and self.group.primary(view) != self.me
-
-    def is_confirmed(self, m: ViewStarted) -> bool:
-        """Return whether a correct replica has entered the view with this very start. The first
-        to do so has verified it, so it includes every batch that was committed before."""
-        return self.group.weak.won(frozenset(n for n, each in self.started.items() if each == m))
+        return view >= self.next_view and self.group.primary(view) != self.me
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
         """Forget what a replica has said. Its lies would add up with those of the next faulty
         replica, and claims about a far future would outrank all new ones."""
         if src != self.me:
             return ctx.ignore("not from its host")
-        self.claims = self.claims.drop([m.node])
-        self.view_changes = self.view_changes.drop([m.node])
-        self.started = self.started.drop([m.node])
+        self.claims = self.claims.without(m.node)
+        self.view_changes = self.view_changes.without(m.node)
         self.decisions = self.decisions.without(m.node)
         proposed = [seq for seq, (primary, _) in self.unverified.items() if primary == m.node]
         self.unverified = self.unverified.drop(proposed)
         if self.new_view and (self.leaving or self.new_view.view != self.view):
             self.new_view = None  # it is still unverified, and may rest on the old key
-        self.acks = self.acks.drop([key for key in self.acks if m.node in key])
         self.prepares = self.prepares.drop([key for key in self.prepares if key[1] == m.node])
         self.commits = self.commits.drop([key for key in self.commits if key[1] == m.node])
         self.pending = self.pending.drop([m.node])  # a tick, which nobody can verify any more
-        self.arrivals = self.arrivals.drop([m.node])
 
     # Retransmission: a waiting replica reports its status, and others resend what it may have
     # missed. With a host it always reports: after an absence, it cannot know that others went on.
@@ -971,16 +870,13 @@ class Replica(Actor):
         """Renew the allowances, and note whether this replica is stuck behind a checkpoint."""
         self.spent = allowance.after_period(self.spent)
         is_behind = self.is_catching_up() or self.state.seq < self.view_start.seq
-        self.lagged = self.lagged + 1 if is_behind and self.running is None else 0
+        self.host = self.host.after_period(is_behind)
 
     def reached(self) -> int:
         """The sequence number up to which this replica needs no votes: those that it has executed,
         and the committed ones that wait for its host."""
         seq = self.state.seq
-        while not self.is_host_ready() and (vote := self.prepared.get(seq + 1)) is not None:
-            voters = self.voters(self.commits, seq + 1, vote) | {self.me}
-            if vote.view != self.view or not self.group.strong.won(voters):
-                break
+        while not self.host.is_ready() and self.committed_in_view(seq + 1) is not None:
             seq += 1
         return seq
 
@@ -1032,7 +928,7 @@ class Replica(Actor):
             if self.group.served and not self.leaving:
                 ctx.send(to, ViewStarted(self.view, self.view_start))
         if status.view != self.view or status.waits or self.leaving:
-            for _, change in self.view_changes.sorted():
+            for _, change in self.view_changes.latest.sorted():
                 if change.sealed.content.view in (status.view, self.view):
                     self.acknowledge(ctx, to, change)
 
@@ -1054,7 +950,7 @@ class Replica(Actor):
     def ask_if_stalled(self, ctx: Context) -> None:
         """Ask for decisions if nothing was executed since the last call, but should have been."""
         seq = self.state.seq
-        if seq != self.decisions.checked or not self.is_host_ready():
+        if seq != self.decisions.checked or not self.host.is_ready():
             self.decisions = replace(self.decisions, checked=seq)
         elif self.is_waiting() or any((seq + 1, node) in self.commits for node in self.others):
             self.ask_for_decisions(ctx, seq)
@@ -1096,8 +992,7 @@ class Replica(Actor):
             if m.batch and name not in self.batches:
                 self.keep_batch(m.batch, m.stamp)
             self.execute(ctx)
-            if self.leads:
-                self.propose(ctx)
+            self.propose(ctx)
 
     # Tentative execution saves one message delay. A client waits for a quorum of tentative replies,
     # so that every later view includes the request.
@@ -1123,7 +1018,7 @@ class Replica(Actor):
     # Read-only operations save three message delays (see `reading`).
 
     def on_read(self, ctx: Context, src: NodeId, m: Read) -> None:
-        if not self.group.reads or self.restoring:
+        if not self.group.reads or self.host.restoring:
             return ctx.send(src, ReadReply(m.timestamp, None))
         barrier = self.read_barrier()
         if barrier <= self.state.seq:
@@ -1156,11 +1051,7 @@ class Replica(Actor):
             return ctx.ignore("not the answer that the host owes")
         ctx.send(m.client, m.reply)
 
-    # A primary that delays each request until just before the timeout is never suspected. So it
-    # has to reach half of the best throughput of earlier periods, and more from period to period
-    # until it is replaced. Periods without pending requests do not raise the requirement much above
-    # the actual throughput. Where nothing at all is executed, the timeout of the primary decides,
-    # which grows until it exceeds the delays that there are.
+    # The pace of the primary (see `pace`).
 
     def start_period(self, ctx: Context) -> None:
         period_ms = PERIOD_TIMEOUTS * self.group.timeout_ms
@@ -1168,18 +1059,15 @@ class Replica(Actor):
 
     def check_pace(self, ctx: Context) -> None:
         """End a period, and leave the view if the primary was too slow."""
-        done = self.state.count - self.count_before_period
-        busy = self.was_pending and bool(self.pending)
-        self.count_before_period = self.state.count
-        self.was_pending = bool(self.pending)
+        count = self.state.count
+        is_pending = bool(self.pending)
+        is_slow = not self.leaving and self.pace.is_missed(count, is_pending)
+        if not self.leaving:
+            self.pace = self.pace.adjust(count, is_pending)
+        self.pace = self.pace.next_period(count, is_pending)
         self.start_period(ctx)
-        if self.leaving:
-            return
-        if busy and 0 < done < self.required:
-            self.required = max(self.required // 2, 1)
+        if is_slow:
             self.start_view_change(ctx, self.view + 1)
-        else:
-            self.required = min(max(self.required, done // 2), done) + 1
 
 
 class TimedReplica(Replica, Timed):

@@ -9,13 +9,15 @@ from __future__ import annotations
 from functools import partial
 from itertools import product
 
-import msgspec
+from msgspec.structs import replace
 
 from quorate.kernel import Byzantine, Context, Map, Message, NodeId, Signed, Threshold, World
 from quorate.protocols import pbft
 from quorate.protocols.pbft import Client
+from quorate.protocols.pbft.claims import Claim
 from quorate.protocols.pbft.clock import Clock
 from quorate.protocols.pbft.forwarding import Decisions
+from quorate.protocols.pbft.host import Host
 from quorate.protocols.pbft.messages import (
     Commit,
     FetchDecisions,
@@ -33,6 +35,7 @@ from quorate.protocols.pbft.messages import (
     ViewStarted,
 )
 from quorate.protocols.pbft.new_view import ViewChangeBodies, checkpoint
+from quorate.protocols.pbft.pending import Pending
 from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.replica import Replica, Votes
 from quorate.protocols.pbft.state import (
@@ -44,14 +47,12 @@ from quorate.protocols.pbft.state import (
     batch_digest,
     digest,
 )
+from quorate.protocols.pbft.view_changes import ViewChanges
 from quorate.workbench import mutants
 from quorate.workbench.mutants.pbft_clock_worlds import (
     CLOCK,
-    Advocate,
     Backup,
-    Busy,
     Dater,
-    Queuer,
     Waiter,
     early_expiry,
     false_appeal,
@@ -113,7 +114,7 @@ def with_byzantine_primary(
 ) -> World:
     """r1 and c1 are Byzantine; c2 has one request."""
     base = pbft.world(nodes, clients=2, operations=1, signed=True)
-    return msgspec.structs.replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
+    return replace(base, byzantine={"r1": lies(nodes, batches), "c1": ()})
 
 
 def with_byzantine_backup(tentative: bool = False) -> World:
@@ -128,7 +129,7 @@ def with_byzantine_backup(tentative: bool = False) -> World:
         said += [(to, Prepare(0, seq, name)), (to, Commit(0, seq, name))]
         said.append((to, ViewChange(Signed("r4", ViewChangeBody(1, 0, (GENESIS,), (), ())))))
     byzantine = {"r4": tuple(dict.fromkeys(said))}
-    return msgspec.structs.replace(base, byzantine=byzantine)
+    return replace(base, byzantine=byzantine)
 
 
 mutant = partial(mutants.mutant, world=with_byzantine_primary, found_by="seeds")
@@ -205,7 +206,7 @@ class ForgetsAnswers(Replica):
     """The latest replies are not part of the replicated state."""
 
     def execute_batch(self, ctx: Context, chosen: bytes) -> None:
-        self.state = msgspec.structs.replace(self.state, latest=())
+        self.state = replace(self.state, latest=())
         Replica.execute_batch(self, ctx, chosen)
 
 
@@ -215,7 +216,7 @@ class TakesAnyVote(Replica):
 
     def choose_start(self, bodies: ViewChangeBodies) -> ViewStart | None:
         free = {
-            node: msgspec.structs.replace(body, prepared=())
+            node: replace(body, prepared=())
             if body.prepared and body.prepared != max(p.prepared for p in bodies.values())
             else body
             for node, body in bodies.items()
@@ -235,7 +236,7 @@ class TakesUnvouched(Replica):
         vouched = tuple(sorted(claims))
         return Replica.choose_start(
             self,
-            {n: msgspec.structs.replace(p, pre_prepared=vouched) for n, p in bodies.items()},
+            {n: replace(p, pre_prepared=vouched) for n, p in bodies.items()},
         )
 
 
@@ -370,19 +371,19 @@ class ExpectsNoTick(Waiter):
 
 
 @mutants.mutant(breaks="no request starves", world=neglect)
-class TimesAnyRequest(Waiter):
+class TimesAnyRequest(Pending, frozen=True):
     """Any request that is executed restarts the timeout, however long another has waited."""
 
-    def is_starving(self, ctx: Context, served_ms: int) -> bool:
+    def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
         return False
 
 
 @mutants.mutant(breaks="no request is overtaken for long", world=unfairness)
-class TimesOnlyTicks(Advocate):
+class TimesOnlyTicks(Pending, frozen=True):
     """Requests may overtake each other at will, as long as no tick waits."""
 
-    def is_starving(self, ctx: Context, served_ms: int) -> bool:
-        return Replica.is_starving(self, ctx, 0)
+    def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
+        return Pending.is_starving(self, group, clock, 0, now_ms)
 
 
 @mutants.mutant(breaks="no backup waits for a correct primary in vain", world=false_appeal)
@@ -403,18 +404,18 @@ class WaitsInAnyQueue(Clock, frozen=True):
 
 
 @mutants.mutant(breaks="serving a queue in order is progress", world=queueing)
-class BlamesForQueues(Queuer):
+class BlamesForQueues(Pending, frozen=True):
     """A backup counts a long wait against the primary, although nothing was overtaken."""
 
-    def is_starving(self, ctx: Context, served_ms: int) -> bool:
-        return Replica.is_starving(self, ctx, self.now_ms(ctx))
+    def is_starving(self, group: Group, clock: Clock, served_ms: int, now_ms: int) -> bool:
+        return Pending.is_starving(self, group, clock, now_ms, now_ms)
 
 
 @mutants.mutant(breaks="no tick queues behind requests", world=rush)
-class QueuesTicks(Busy):
+class QueuesTicks(Pending, frozen=True):
     """A primary orders ticks like other requests."""
 
-    def awaits_tick(self, client: NodeId) -> bool:
+    def is_tick(self, group: Group, client: NodeId) -> bool:
         return False
 
 
@@ -442,7 +443,7 @@ class TakesAnySettings(Clock, frozen=True):
     """A backup accepts a stamp that names other settings than its own."""
 
     def accepts(self, stamp: Stamp, arrived_ms: int, now_ms: int) -> bool:
-        own = msgspec.structs.replace(stamp, settings=self.settings)
+        own = replace(stamp, settings=self.settings)
         return Clock.accepts(self, own, arrived_ms, now_ms)
 
 
@@ -453,20 +454,20 @@ class TakesAnySettings(Clock, frozen=True):
 class BelievesOneClaim(Hosted):
     """A replica restores a checkpoint that a single replica claims."""
 
-    def lacks(self, claim: tuple[int, bytes]) -> bool:
+    def lacks(self, claim: Claim) -> bool:
         return self.state.seq < claim[0] and bool(self.claimants(claim))
 
 
 @mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
-class ExecutesWhileRestoring(Hosted):
+class ExecutesWhileRestoring(Host, frozen=True):
     """A replica gives its host the next batch before the host has the state."""
 
-    def is_host_ready(self) -> bool:
+    def is_ready(self) -> bool:
         return self.running is None
 
 
 @mutants.mutant(breaks="each batch finds the state before it", world=overtaken)
-class TakesLateAnswers(Hosted):
+class TakesLateAnswers(Host, frozen=True):
     """A replica goes on when its host has restored an earlier checkpoint than the latest."""
 
     def is_current(self, turn: int) -> bool:
@@ -477,7 +478,7 @@ class TakesLateAnswers(Hosted):
 class CountsItselfEarly(Hosted):
     """A replica counts itself among those that have a checkpoint while it still fetches it."""
 
-    def is_stable_without_me(self, claim: tuple[int, bytes]) -> bool:
+    def is_stable_without_me(self, claim: Claim) -> bool:
         return True
 
 
@@ -544,21 +545,21 @@ is_deceived = partial(mutants.mutant, breaks="lies under an old key do not count
 
 
 @contradicts(world=missed_view)
-class BelievesOneStart(Latecomer):
+class BelievesOneStart(ViewChanges, frozen=True):
     """A replica enters a view that a single other one claims to have entered."""
 
-    def is_confirmed(self, m: ViewStarted) -> bool:
+    def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
         return True
 
 
 @contradicts(world=missed_view)
-class ComparesNoStart(Latecomer):
+class ComparesNoStart(ViewChanges, frozen=True):
     """A replica enters a view that f + 1 others have entered, although they name different
     starts."""
 
-    def is_confirmed(self, m: ViewStarted) -> bool:
+    def is_confirmed(self, group: Group, m: ViewStarted) -> bool:
         entered = frozenset(node for node, each in self.started.items() if each.view == m.view)
-        return self.group.weak.won(entered)
+        return group.weak.won(entered)
 
 
 @contradicts(world=missed_view)
@@ -582,7 +583,7 @@ class JoinsAsPrimary(Voter):
     """A replica leads a view that it knows only from others, and so proposes a second time."""
 
     def may_join(self, view: int) -> bool:
-        return view >= (self.view if self.leaving else self.view + 1)
+        return view >= self.next_view
 
 
 @is_deceived()
@@ -590,9 +591,9 @@ class KeepsOldStarts(Target):
     """A replica still counts the start of a view that was named under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
-        kept = self.started
+        kept = self.view_changes.started
         Target.on_rekeyed(self, ctx, src, m)
-        self.started = kept
+        self.view_changes = replace(self.view_changes, started=kept)
 
 
 @is_deceived()
@@ -640,9 +641,9 @@ class KeepsOldViewChanges(Target):
     """A replica still counts a view change that was sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
-        kept = self.view_changes
+        kept = self.view_changes.latest
         Target.on_rekeyed(self, ctx, src, m)
-        self.view_changes = kept
+        self.view_changes = replace(self.view_changes, latest=kept)
 
 
 @is_deceived(world=usurpation)
@@ -650,9 +651,9 @@ class KeepsOldAcks(Target):
     """A replica still counts the acknowledgements that were sent under a replaced key."""
 
     def on_rekeyed(self, ctx: Context, src: NodeId, m: Rekeyed) -> None:
-        kept = self.acks
+        kept = self.view_changes.acks
         Target.on_rekeyed(self, ctx, src, m)
-        self.acks = kept
+        self.view_changes = replace(self.view_changes, acks=kept)
 
 
 @is_deceived(world=usurpation)

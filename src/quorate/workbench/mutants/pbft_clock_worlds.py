@@ -26,10 +26,11 @@ from quorate.kernel import (
     sometimes,
 )
 from quorate.properties.replication import Committed, request_committed
+from quorate.protocols.pbft.claims import Claims
 from quorate.protocols.pbft.client import Client
 from quorate.protocols.pbft.clock import TICK, Clock
 from quorate.protocols.pbft.messages import Commit, PrePrepare, Request, Tick, group_of
-from quorate.protocols.pbft.replica import Claims, Replica, TimedReplica
+from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.protocols.pbft.state import BATCH_MAX, Batch, Operation, Stamp, batch_digest
 
 CLOCK = Clock(skew_ms=1, delay_ms=1)
@@ -257,7 +258,7 @@ def rush() -> World:
 def straggler() -> World:
     """r2 requests a tick, but lacks a checkpoint that the others have, and so executes nothing."""
     others = "r1", "r3", "r4"
-    claims: Map[NodeId, Claims] = Map.fromkeys(others, ((GROUP.interval, b"state"),))
+    claims = Claims(Map.fromkeys(others, ((GROUP.interval, b"state"),)))
     return World(
         processes=tuple(Waiter(name, GROUP, claims=claims) for name in GROUP.nodes),
         properties=(no_blame_from_behind,),

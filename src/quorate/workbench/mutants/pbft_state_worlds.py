@@ -10,6 +10,7 @@ import msgspec
 
 from quorate.kernel import Context, Map, Message, NodeId, Output, Signed, World, always, sometimes
 from quorate.protocols.pbft import allowance
+from quorate.protocols.pbft.claims import Claims
 from quorate.protocols.pbft.messages import (
     Checkpoint,
     PrePrepare,
@@ -20,7 +21,7 @@ from quorate.protocols.pbft.messages import (
     Status,
     group_of,
 )
-from quorate.protocols.pbft.replica import Claims, Replica
+from quorate.protocols.pbft.replica import Replica
 from quorate.protocols.pbft.state import Operation, Snapshot, Vote, batch_digest
 
 GROUP = msgspec.structs.replace(group_of(4, True, 1, 1, 1, False), served=True)
@@ -76,8 +77,8 @@ class Hosted(Replica):
 
     def restore(self, ctx: Context, snapshot: Snapshot) -> None:
         Replica.restore(self, ctx, snapshot)
-        if self.restoring:
-            ctx.send(self.me, Arrived(self.turn, snapshot.service))
+        if self.host.restoring:
+            ctx.send(self.me, Arrived(self.host.turn, snapshot.service))
 
     def on_arrived(self, ctx: Context, src: NodeId, m: Arrived) -> None:
         if m.turn < self.installed:
@@ -101,7 +102,7 @@ class Hosted(Replica):
             ctx.output(Truncated(len(others) + (self.store == TRUE_STATES.get(self.stable_seq))))
 
     def start_view_change(self, ctx: Context, view: int) -> None:
-        ctx.output(Left(self.restoring))
+        ctx.output(Left(self.host.restoring))
 
     def resend_view_change(self, ctx: Context, to: NodeId, status: Status) -> None:
         self.answered += 1
@@ -165,7 +166,7 @@ def overtaken() -> World:
     name = batch_digest(batch)
     others = GROUP.nodes[:3]
     votes = Map.fromkeys([(5, node) for node in others], Vote(0, name))
-    claims = Map.fromkeys(others, tuple(state.claim for state in states))
+    claims = Claims(Map.fromkeys(others, tuple(state.claim for state in states)))
     returned = Hosted("r4", GROUP, claims=claims, prepares=votes, commits=votes)
     return World(
         processes=(*(Hosted(node, GROUP) for node in others), returned),
@@ -179,7 +180,7 @@ def early_read() -> World:
     """r4 has heard of checkpoint 2, and has yet to get the state. A read arrives at any time."""
     group = msgspec.structs.replace(GROUP, reads=True)
     state = State(Snapshot(2, service=TRUE_STATES[2]))
-    claims: Map[NodeId, Claims] = Map.fromkeys(group.nodes[:3], (state.claim,))
+    claims = Claims(Map.fromkeys(group.nodes[:3], (state.claim,)))
     return World(
         processes=tuple(Hosted(name, group, claims=claims) for name in group.nodes),
         properties=(fresh_reads, late_read),

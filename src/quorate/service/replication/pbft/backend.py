@@ -11,6 +11,7 @@ from collections.abc import Callable
 from msgspec.structs import replace
 
 from quorate.kernel import Actor, Map, Message, NodeId, Output
+from quorate.protocols.pbft.claims import claims_of
 from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick, ViewStart
 from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.protocols.pbft.state import Snapshot, digest
@@ -117,8 +118,8 @@ class PbftBackend(Backend):
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
         replica = self.node.actor
         assert isinstance(replica, Replica)
-        claims = dict(replica.claims.items())
-        claims[replica.me] = tuple((seq, digest(it)) for seq, it in replica.checkpoints.items())
+        claims = dict(replica.claims.latest.items())
+        claims[replica.me] = claims_of(replica.checkpoints)
         return {
             node: {seq: each[:DIGEST_BYTES_SHOWN].hex() for seq, each in its}
             for node, its in claims.items()

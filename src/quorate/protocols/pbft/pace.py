@@ -1,0 +1,58 @@
+"""The throughput that a primary has to reach.
+
+A primary that delays each request until just before the timeout is never suspected. So it has to
+reach half of the best throughput of earlier periods, and more from period to period until it is
+replaced. Periods without pending requests do not raise the requirement much above the actual
+throughput. If nothing at all is executed, the timeout of the primary decides, which grows until it
+exceeds the delays of the network.
+
+Source: Clement et al., Making Byzantine Fault Tolerant Systems Tolerate Byzantine Faults, NSDI
+2009, section 4.2.
+"""
+
+from __future__ import annotations
+
+from typing import Self
+
+import msgspec
+from msgspec.structs import replace
+
+PERIOD_TIMEOUTS = 2
+"""The period in which the pace of the primary is measured, in timeouts."""
+
+
+class Pace(msgspec.Struct, frozen=True, cache_hash=True, gc=False):
+    """The current period. A `count` is the number of operations that have ever been executed.
+
+    Attributes:
+        count_before: The count when the period began.
+        required: The operations that a primary has to execute in a period.
+        was_pending: Whether requests were pending as the period began, in this view.
+    """
+
+    count_before: int = 0
+    required: int = 1
+    was_pending: bool = False
+
+    def is_missed(self, count: int, is_pending: bool) -> bool:
+        """Return whether the primary had work throughout the period, and did too little of it."""
+        return self.was_pending and is_pending and 0 < count - self.count_before < self.required
+
+    def adjust(self, count: int, is_pending: bool) -> Self:
+        """Require more after a period that was good enough, and less of the next primary."""
+        if self.is_missed(count, is_pending):
+            return replace(self, required=max(self.required // 2, 1))
+        done = count - self.count_before
+        return replace(self, required=min(max(self.required, done // 2), done) + 1)
+
+    def next_period(self, count: int, is_pending: bool) -> Self:
+        """Begin a period."""
+        return replace(self, count_before=count, was_pending=is_pending)
+
+    def next_view(self) -> Self:
+        """Do not judge a new primary by the period in which it took over."""
+        return replace(self, was_pending=False)
+
+    def skip_to(self, count: int) -> Self:
+        """Start afresh after a state transfer: the skipped operations show nothing of the pace."""
+        return replace(self, count_before=count, required=1)
