@@ -186,4 +186,4 @@ def test_a_deeply_nested_hello_is_a_bad_message() -> None:
 def test_a_short_secret_is_refused_and_a_secret_is_never_shown() -> None:
     with pytest.raises(UsageError, match="has 5 bytes; give it 16 or more"):
         Cluster("c", b"short")
-    assert "secret" not in repr(Cluster("c", b"a secret that is long"))
+    assert "is long" not in repr(Cluster("c", b"a secret that is long"))

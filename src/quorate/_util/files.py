@@ -34,7 +34,7 @@ def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
 
     The file belongs to the owner of the former file, or else of the directory. Raises OSError.
     """
-    temporary = f".{path.name}.{secrets.token_hex(4)}.new"
+    temporary = temporary_beside(path).name
     with _opened(path.parent) as directory:
         try:
             owner = os.stat(path.name, dir_fd=directory, follow_symlinks=False)
@@ -55,6 +55,11 @@ def write_file(path: Path, data: bytes, *, mode: int = 0o600) -> None:
             with contextlib.suppress(FileNotFoundError):
                 os.unlink(temporary, dir_fd=directory)
         os.fsync(directory)
+
+
+def temporary_beside(path: Path) -> Path:
+    """A hidden, unique name under which to prepare what is then renamed to `path`."""
+    return path.with_name(f".{path.name}.{secrets.token_hex(4)}.unfinished")
 
 
 def read_file(path: Path) -> bytes:
@@ -82,6 +87,12 @@ def check_links(path: Path) -> None:
     if is_root():
         with contextlib.suppress(FileNotFoundError), _opened(path):
             pass
+
+
+def make_directory(path: Path) -> None:
+    """Create a directory that only its owner can use, unless it exists. Raises OSError."""
+    check_links(path)
+    path.mkdir(mode=0o700, parents=True, exist_ok=True)
 
 
 def is_root() -> bool:

@@ -19,6 +19,8 @@ from quorate.errors import StorageError
 with contextlib.suppress(ImportError):  # Windows cannot run nodes, but simulations
     import fcntl
 
+LOCK_FILE = "lock"
+"""The file in a data directory that its node keeps locked."""
 PART_BYTES = 1 << 20
 GET_VERSION = 0x80087601  # FS_IOC_GETVERSION on most architectures
 
@@ -183,7 +185,7 @@ def open_directory(path: Path, disk: Disk) -> int:
             path.mkdir(mode=0o700, parents=True)
             disk.sync_directory(path.parent)
         _make_private(path)
-        lock = open_file(path / "lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+        lock = open_file(path / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:

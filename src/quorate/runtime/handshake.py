@@ -26,6 +26,7 @@ from collections.abc import Callable, Iterator
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.redaction import Redacted
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.keys import Keys, key_in
@@ -39,7 +40,7 @@ _LENGTH = struct.Struct(">I")
 _NUMBER = struct.Struct(">Q")
 
 
-class Cluster(msgspec.Struct, frozen=True):
+class Cluster(Redacted, msgspec.Struct, frozen=True):
     """The name and the credentials of a cluster. Its nodes accept connections from no others.
 
     Connections are authenticated, but not encrypted.
@@ -63,9 +64,6 @@ class Cluster(msgspec.Struct, frozen=True):
                 f"the secret of cluster {self.id!r} has {len(self.secret)} bytes; give it "
                 f"{SECRET_BYTES_MIN} or more, from secrets.token_bytes(32)"
             )
-
-    def __repr__(self) -> str:
-        return f"Cluster({self.id!r})"
 
 
 class _Hello(msgspec.Struct, frozen=True, array_like=True):
@@ -128,7 +126,6 @@ class Link:
         self._stage = _Stage.HELLO
         self._hello = b""
         self._transcript = b""
-        self._proof = b""
         self._reply: list[bytes] = []
         self._partial = bytearray()
         self._needed = 0

@@ -38,7 +38,8 @@ connect to `peer`. With `signed = true`, messages have signatures instead of MAC
 The `cluster.toml` of a cluster has only the fields of `Members`, and so no secret.
 
 To add a setting, add a field with a default to `Config` or to one of its tables. It is then read,
-written, and taken from the environment (see `environment`).
+written, and taken from the environment (see `environment`). Its type states its range, and a rule
+that involves several settings goes into `validate`.
 """
 
 from __future__ import annotations
@@ -53,7 +54,8 @@ from typing import Annotated, Any, Literal, TypeVar
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.files import read_file, write_file
+from quorate._util.files import explain_os_errors, read_file, write_file
+from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
 from quorate.service import environment
 from quorate.service.addresses import Address, address, client_address
@@ -236,8 +238,16 @@ class Members(msgspec.Struct, frozen=True, forbid_unknown_fields=True, kw_only=T
         """The public key of each replica."""
         return {node: bytes.fromhex(replica.key) for node, replica in self.replicas.items()}
 
+    def validate(self) -> None:
+        """Raise UsageError for a mistake that the types of the fields do not rule out."""
+        for node, replica in self.replicas.items():
+            address(replica.peer)
+            address(replica.client)
+            if self.protocol == "pbft":
+                _check_key(f"the key of {node}", replica.key)
 
-class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
+
+class Config(Redacted, Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     """One replica and the cluster it belongs to."""
 
     node: str
@@ -253,8 +263,26 @@ class Config(Members, frozen=True, forbid_unknown_fields=True, kw_only=True):
     limits: Limits = Limits()
     log: Log = Log()
 
-    def __repr__(self) -> str:
-        return f"Config(cluster={self.cluster!r}, node={self.node!r})"  # without the secret
+    def validate(self) -> None:
+        super().validate()
+        if self.node not in self.replicas:
+            raise UsageError(f"node {self.node!r} is not among the replicas")
+        if not re.fullmatch("([0-9a-f]{64})?", self.first_state):
+            raise UsageError("first_state is not the digest that `quorate restore` wrote")
+        if self.protocol == "pbft":
+            _check_key("the secret", self.secret)
+            if self.auth is not None and not self.operator:
+                raise UsageError("[auth] needs `operator`: make the cluster with `quorate init`")
+            if self.timing != Timing():
+                raise UsageError("pbft has no heartbeats: remove the table [timing]")
+            if self.etcd is not None:
+                raise UsageError("pbft does not serve etcd's API: remove the table [etcd]")
+        elif self.clocks != Clocks():
+            raise UsageError("only pbft compares clocks: remove the table [clocks]")
+        elif len(self.secret) < SECRET_MIN:
+            raise UsageError(f"the secret has fewer than {SECRET_MIN} characters")
+        if self.listen.etcd and self.etcd is None:
+            raise UsageError("[listen] has an address for etcd's API: add the table [etcd]")
 
     def peer_listener(self) -> Address:
         """The address to bind for other replicas. The host "" stands for all interfaces."""
@@ -320,27 +348,7 @@ def load_config(path: Path | None, environ: Mapping[str, str] | None = None) -> 
 
 def read_config(path: Path | None, environ: Mapping[str, str] | None = None) -> Config:
     """Like `load_config`, but with paths as they are written, so that it can be saved again."""
-    config = _read(path, Config, environ)
-    source = path or "the environment"
-    if config.node not in config.replicas:
-        raise UsageError(f"{source}: node {config.node!r} is not among the replicas")
-    if not re.fullmatch("([0-9a-f]{64})?", config.first_state):
-        raise UsageError(f"{source}: first_state is not the digest that `quorate restore` wrote")
-    if config.protocol == "pbft" and config.auth is not None and not config.operator:
-        raise UsageError(f"{source}: [auth] needs `operator`: make the cluster with `quorate init`")
-    if config.protocol == "pbft" and config.timing != Timing():
-        raise UsageError(f"{source}: pbft has no heartbeats: remove the table [timing]")
-    if config.protocol == "pbft" and config.etcd is not None:
-        raise UsageError(f"{source}: pbft does not serve etcd's API: remove the table [etcd]")
-    if config.listen.etcd and config.etcd is None:
-        raise UsageError(f"{source}: [listen] has an address for etcd's API: add the table [etcd]")
-    if config.protocol != "pbft" and config.clocks != Clocks():
-        raise UsageError(f"{source}: only pbft compares clocks: remove the table [clocks]")
-    if config.protocol == "pbft":
-        _check_key(source, "the secret", config.secret)
-    elif len(config.secret) < SECRET_MIN:
-        raise UsageError(f"{source}: the secret has fewer than {SECRET_MIN} characters")
-    return config
+    return _read(path, Config, environ)
 
 
 def load_members(path: Path) -> Members:
@@ -351,34 +359,28 @@ def load_members(path: Path) -> Members:
 def _read(
     path: Path | None, kind: type[ConfigT], environ: Mapping[str, str] | None = None
 ) -> ConfigT:
-    source = path or "the environment"
+    with explain_os_errors(f"cannot read {path}"):
+        content = read_file(path) if path else b""
     try:
-        fields = tomllib.loads(read_file(path).decode("utf-8-sig")) if path else {}
+        fields = tomllib.loads(content.decode("utf-8-sig"))
         if environ:
             environment.override(fields, kind, environ)
         if kind is Members:  # a replica's own file will do, too
             fields = {name: it for name, it in fields.items() if name not in Config.__annotations__}
         config = msgspec.convert(fields, kind)
-        for replica in config.replicas.values():
-            address(replica.peer)  # raises UsageError if it is invalid
-            address(replica.client)
-    except OSError as error:
-        raise UsageError(f"cannot read {path}: {error.strerror}") from error
+        config.validate()
     except (tomllib.TOMLDecodeError, *DECODE_ERRORS, UsageError) as error:
-        raise UsageError(f"{source}: {error}") from error
-    for node, replica in config.replicas.items():
-        if config.protocol == "pbft":
-            _check_key(source, f"the key of {node}", replica.key)
+        raise UsageError(f"{path or 'the environment'}: {error}") from error
     return config
 
 
-def _check_key(source: Path | str, what: str, text: str) -> None:
+def _check_key(what: str, text: str) -> None:
     try:
         is_valid = len(bytes.fromhex(text)) == KEY_BYTES
     except ValueError:
         is_valid = False
     if not is_valid:
-        raise UsageError(f"{source}: {what} is not {2 * KEY_BYTES} hexadecimal digits")
+        raise UsageError(f"{what} is not {2 * KEY_BYTES} hexadecimal digits")
 
 
 def save_config(members: Members, path: Path) -> None:

@@ -14,6 +14,7 @@ from urllib.parse import parse_qsl, quote, unquote
 
 import msgspec
 
+from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
 from quorate.service.addresses import client_address, redact
 from quorate.service.config import Members
@@ -33,7 +34,7 @@ _FINGERPRINT = re.compile(r"sha256:[0-9a-f]{64}")
 _OPERATOR = re.compile(r"([0-9]{1,18}):([0-9a-f]{64})")
 
 
-class Credentials(msgspec.Struct, frozen=True, kw_only=True):
+class Credentials(Redacted, msgspec.Struct, frozen=True, kw_only=True):
     """How a client and a cluster recognize each other.
 
     Attributes:
@@ -61,9 +62,6 @@ class Credentials(msgspec.Struct, frozen=True, kw_only=True):
     def uses_tls(self) -> bool:
         """Whether connections are encrypted."""
         return bool(self.ca or self.ca_file)
-
-    def __repr__(self) -> str:
-        return f"Credentials(token={'***' if self.token else None}, uses_tls={self.uses_tls})"
 
 
 NO_CREDENTIALS = Credentials()

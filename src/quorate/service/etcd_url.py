@@ -13,6 +13,7 @@ from urllib.parse import parse_qsl, unquote
 
 import msgspec
 
+from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
 from quorate.service.addresses import address, needs_tls
 
@@ -29,8 +30,8 @@ _MALFORMED = (
 )
 
 
-class EtcdUrl(msgspec.Struct, frozen=True):
-    """A parsed URL. Its `str` and `repr` have only the addresses.
+class EtcdUrl(Redacted, msgspec.Struct, frozen=True):
+    """A parsed URL. Its `str` has only the addresses, and its `repr` hides the password.
 
     Attributes:
         endpoints: The addresses of etcd's members, as host:port.
@@ -85,9 +86,6 @@ class EtcdUrl(msgspec.Struct, frozen=True):
 
     def __str__(self) -> str:
         return SCHEME + ",".join(self.endpoints)
-
-    def __repr__(self) -> str:
-        return f"EtcdUrl({str(self)!r})"
 
 
 def _endpoint(host: str) -> str:

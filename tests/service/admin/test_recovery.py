@@ -185,13 +185,13 @@ def test_an_old_key_is_refused_by_replicas_and_clients() -> None:
 
 
 def test_an_earlier_roster_does_not_bring_a_key_back() -> None:
-    _, configs, operator_key = with_keys(
-        Members(cluster="c", protocol="pbft", replicas=replicas_on(NAMES))
-    )
-    first = configs[0].public()
+    cluster = with_keys(Members(cluster="c", protocol="pbft", replicas=replicas_on(NAMES)))
+    first = cluster.members
 
     def epoch_after_hearing_the_first() -> int:
-        keyring = Keyring(roster.signed_by(operator_key, first), mock.Mock(), lambda _: None)
+        keyring = Keyring(
+            roster.signed_by(cluster.operator_key, first), mock.Mock(), lambda _: None
+        )
         keyring.adopt(roster.encode_roster(first))
         return keyring.roster.epoch
 

@@ -9,9 +9,8 @@ from typing import Annotated
 import typer
 
 from quorate._util import terminal
-from quorate._util.files import write_file
+from quorate._util.files import explain_os_errors, write_file
 from quorate.cli.service.init import DEFAULT_DIRECTORY
-from quorate.errors import UsageError
 from quorate.service.admin.provisioning import checked_name, hosts_of
 from quorate.service.api.errors import Unsupported
 from quorate.service.config import CLUSTER_FILE, load_config, load_members
@@ -80,7 +79,5 @@ def issue_command(
 
 
 def _write(file: Path, pem: bytes) -> None:
-    try:
+    with explain_os_errors(f"cannot write {file}"):
         write_file(file, pem)
-    except OSError as error:
-        raise UsageError(f"cannot write {file}: {error.strerror}") from error

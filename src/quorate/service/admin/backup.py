@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import time
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from quorate._util.progress import OnProgress, no_progress
-from quorate.errors import UsageError
 from quorate.service.addresses import client_address
-from quorate.service.admin.backup_file import BackupInfo, BackupWriter
+from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unavailable
 from quorate.service.client.rpc.connection import Link
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
-from quorate.service.config import Members
 from quorate.service.location import (
-    Location,
     Where,
     find_members,
     locate,
@@ -28,7 +23,7 @@ from quorate.service.location import (
 )
 from quorate.service.replication.snapshot_streams import snapshot_parts
 from quorate.service.server.folder_daemon import folder_config
-from quorate.service.store.state_machine import StateMachine, encode
+from quorate.service.store.state_machine import StateMachine
 
 SILENCE_S = 10.0
 """How long a replica may take for one answer before the backup begins again at another."""
@@ -53,7 +48,9 @@ async def back_up(
     target = resolve(location)
     members = find_members(location)
     if target.credentials.operator or (members and members.protocol == "pbft"):
-        return await _back_up_pbft(location, members, file, timeout_s, on_progress)
+        from quorate.service.admin.pbft_backup import back_up_pbft  # it loads the protocol
+
+        return await back_up_pbft(location, members, file, timeout_s, on_progress)
     if isinstance(location, str) and members is None:
         folder_config(Path(location))  # raises UsageError at once if it has lost its data
     addresses = [client_address(endpoint) for endpoint in target.endpoints]
@@ -72,34 +69,10 @@ async def back_up(
     raise Unavailable(": ".join(filter(None, ("no answer in time", search.problem))))
 
 
-async def _back_up_pbft(
-    location: Location,
-    members: Members | None,
-    file: Path,
-    timeout_s: float,
-    on_progress: OnProgress,
-) -> BackupInfo:
-    # These are slow to import, because they run the protocol.
-    from quorate.service.admin.pbft_backup import copy_store
-    from quorate.service.client.rpc.pbft.link import PbftConnector, check_usable
-    from quorate.service.replication.pbft import state_tree
-
-    check_usable(members)
-    connector = PbftConnector(members, resolve(location).endpoints, ClusterPin(location))
-    cluster, tree = await copy_store(connector, timeout_s, on_progress)
-    header = state_tree.header_of(tree)
-    info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())
-    with _writing(file, info) as writer:
-        writer.add(encode(header))
-        for chunk in state_tree.chunks_of(tree):
-            writer.add(encode(chunk))
-    return info
-
-
 def save_store(store: StateMachine, cluster: str, file: Path) -> BackupInfo:
     """Save a store that is in memory. Raises UsageError if the file cannot be written."""
     info = BackupInfo(cluster, store.revision, len(store.keyspace), time.time())
-    with _writing(file, info) as writer:
+    with write_backup(file, info) as writer:
         for part in snapshot_parts(store):
             if part.body:
                 writer.add(part.body)
@@ -145,20 +118,9 @@ async def _download(link: Link, inbox: _Inbox, file: Path, on_progress: OnProgre
     await inbox.ask(link, messages.Query(1, [messages.Get(b"")]))
     part: messages.SnapshotPart = await inbox.ask(link, messages.ReadSnapshot())
     info = BackupInfo(link.hello.cluster, part.revision, part.keys, time.time())
-    with _writing(file, info) as writer:
+    with write_backup(file, info) as writer:
         while part.body:
             writer.add(part.body)
             on_progress("saving the keys", part.keys_sent, part.keys)
             part = await inbox.ask(link, messages.ReadSnapshot())
     return info
-
-
-@contextlib.contextmanager
-def _writing(file: Path, info: BackupInfo) -> Iterator[BackupWriter]:
-    """Yield a writer, and finish the backup if the block succeeds."""
-    try:
-        with contextlib.closing(BackupWriter(file, info)) as writer:
-            yield writer
-            writer.finish()
-    except OSError as error:
-        raise UsageError(f"cannot write the backup to {file.parent}: {error.strerror}") from error

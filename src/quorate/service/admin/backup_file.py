@@ -8,9 +8,9 @@ precedes it.
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import os
-import secrets
 from collections.abc import Iterator
 from pathlib import Path
 from typing import BinaryIO
@@ -18,7 +18,7 @@ from typing import BinaryIO
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.files import open_file
+from quorate._util.files import explain_os_errors, open_file, temporary_beside
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import UsageError
 from quorate.runtime.disk import Disk, write_all
@@ -50,35 +50,24 @@ class BackupInfo(msgspec.Struct, frozen=True):
 
 
 class BackupWriter:
-    """Writes a backup under a temporary name. Only its owner can read it. Raises OSError."""
+    """Appends records to an open file, and keeps their checksum. Raises OSError."""
 
-    def __init__(self, path: Path, info: BackupInfo) -> None:
-        self._path = path
-        self._temporary = path.with_name(f".{path.name}.{secrets.token_hex(4)}.unfinished")
-        self._disk = Disk()
+    def __init__(self, disk: Disk, fd: int) -> None:
+        self._disk = disk
+        self._fd = fd
         self._checksum = hashlib.sha256()
         self._end = 0
-        self._pending = MAGIC + _record(msgspec.msgpack.encode(info))
-        flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC
-        self._fd = open_file(self._temporary, flags, 0o600)
+        self._write(MAGIC)
 
     def add(self, body: bytes) -> None:
-        """Add a record of the snapshot."""
-        self._write(self._pending + _record(body))
-        self._pending = b""
+        """Add a record."""
+        self._write(len(body).to_bytes(LENGTH_BYTES, "big") + body)
 
     def finish(self) -> None:
-        """Make the backup durable, and give it its name."""
+        """Add the empty record and the checksum, and sync the file."""
         self.add(b"")
         self._write(self._checksum.digest())
         self._disk.sync(self._fd)
-        os.rename(self._temporary, self._path)
-        self._disk.sync_directory(self._path.parent)
-
-    def close(self) -> None:
-        """Close the file, and remove it unless it was finished."""
-        os.close(self._fd)
-        self._temporary.unlink(missing_ok=True)
 
     def _write(self, data: bytes) -> None:
         write_all(self._disk, self._fd, data, self._end)
@@ -86,8 +75,28 @@ class BackupWriter:
         self._end += len(data)
 
 
-def _record(body: bytes) -> bytes:
-    return len(body).to_bytes(LENGTH_BYTES, "big") + body
+@contextlib.contextmanager
+def write_backup(path: Path, info: BackupInfo) -> Iterator[BackupWriter]:
+    """Yield a writer for the records of a snapshot. The backup appears if the block succeeds, and
+    only its owner can read it.
+
+    Raises:
+        UsageError: If the file cannot be written.
+    """
+    disk = Disk()
+    temporary = temporary_beside(path)
+    with explain_os_errors(f"cannot write the backup to {path.parent}"):
+        fd = open_file(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_CLOEXEC)
+        try:
+            writer = BackupWriter(disk, fd)
+            writer.add(msgspec.msgpack.encode(info))
+            yield writer
+            writer.finish()
+            os.rename(temporary, path)
+            disk.sync_directory(path.parent)
+        finally:
+            os.close(fd)
+            temporary.unlink(missing_ok=True)
 
 
 def read_backup(

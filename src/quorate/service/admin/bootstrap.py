@@ -11,18 +11,15 @@ from collections.abc import Container
 from pathlib import Path
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
-from quorate._util.files import check_links
+from quorate._util.files import explain_os_errors, make_directory
 from quorate.errors import UsageError
 from quorate.service.addresses import DEFAULT_PORT, address, client_address
-from quorate.service.admin.provisioning import save_cluster, with_etcd, with_http, with_keys
+from quorate.service.admin.provisioning import with_etcd, with_http, with_keys
 from quorate.service.api.folder_layout import data_directories, lock_directory, missing_data
 from quorate.service.config import (
     ETCD_PORT_OFFSET,
     PEER_PORT_OFFSET,
     Config,
-    Etcd,
     Members,
     Protocol,
     Replica,
@@ -74,13 +71,10 @@ def prepare(
     """
     if etcd:
         require_extra()
-    try:
-        check_links(directory)
-        directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+    with explain_os_errors(f"cannot write to {directory}"):
+        make_directory(directory)
         # If the lock stays taken, another process runs the cluster, so the files exist.
         lock = lock_directory(directory)
-    except OSError as error:
-        raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
     wanted = _Settings(nodes, protocol, signed, port, secure, etcd)
     with lock:
         files = sorted(path for path in directory.glob("n*.toml") if path.stem[1:].isdecimal())
@@ -109,7 +103,8 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
         return valid
     if conflicts == ["--etcd False"] and config.protocol != "pbft":  # it changes no data
         for file in valid:
-            _turn_on_etcd(file)
+            with explain_os_errors(f"cannot write {file}"):
+                save_config(with_etcd(read_config(file)), file)
         return valid
     if not _has_never_run(files, config):
         raise UsageError(
@@ -130,13 +125,6 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
     return _create(directory, merged, http)
 
 
-def _turn_on_etcd(file: Path) -> None:
-    try:
-        save_config(replace(read_config(file), etcd=Etcd()), file)
-    except OSError as error:
-        raise UsageError(f"cannot write {file}: {error.strerror}") from error
-
-
 def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
     if data_directories(directory) or missing_data(directory):
         raise UsageError(
@@ -145,24 +133,26 @@ def _create(directory: Path, settings: _Settings, http: bool) -> list[Path]:
         )
     if settings.signed and settings.protocol != "pbft":
         raise UsageError("only the messages of pbft can be signed: add --protocol pbft")
-    members, configs, operator_key = with_keys(_new_cluster(settings))
-    initial_state(configs[0])  # raises if the cluster is impossible
-    files = {node: directory / f"{node}.toml" for node in members.replicas}
+    cluster = with_keys(_new_members(settings))
+    replicas = cluster.members.replicas
+    initial_state(cluster.configs[0])  # raises if the cluster is impossible
     if settings.etcd:
-        configs = list(map(with_etcd, configs))
+        cluster.configs = list(map(with_etcd, cluster.configs))
     if http and settings.port == 0:
-        taken = {address(at)[1] for it in members.replicas.values() for at in (it.peer, it.client)}
+        taken = {address(at)[1] for it in replicas.values() for at in (it.peer, it.client)}
         taken |= {port + ETCD_PORT_OFFSET for port in taken}
-        configs = list(map(with_http, configs, _free_ports(len(configs), taken)))
+        cluster.configs = list(map(with_http, cluster.configs, _free_ports(len(replicas), taken)))
     elif http:
-        configs = list(map(with_http, configs))
-    try:
-        save_cluster(directory, members, configs, secure=settings.secure, operator_key=operator_key)
-    except OSError as error:
-        for file in files.values():  # some of them alone would look like a whole cluster
-            file.unlink(missing_ok=True)
-        raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
-    return list(files.values())
+        cluster.configs = list(map(with_http, cluster.configs))
+    files = [directory / f"{node}.toml" for node in replicas]
+    with explain_os_errors(f"cannot write to {directory}"):
+        try:
+            cluster.save(directory, secure=settings.secure)
+        except OSError:
+            for file in files:  # some of them alone would look like a whole cluster
+                file.unlink(missing_ok=True)
+            raise
+    return files
 
 
 def _has_never_run(files: list[Path], config: Config) -> bool:
@@ -181,7 +171,7 @@ def _is_valid(file: Path) -> bool:
     return True
 
 
-def _new_cluster(settings: _Settings) -> Members:
+def _new_members(settings: _Settings) -> Members:
     """Return the public configuration of a new cluster, as yet without keys."""
     is_pbft = settings.protocol == "pbft"
     count = settings.nodes or (4 if is_pbft else 3)

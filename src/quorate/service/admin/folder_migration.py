@@ -4,24 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import importlib
-import secrets
 from collections.abc import Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
 
+from quorate._util.files import explain_os_errors
 from quorate.errors import UsageError
-from quorate.service.admin.provisioning import is_local, replicas_on, save_cluster, with_http
+from quorate.service.admin.provisioning import is_local, replicas_on, with_http, with_keys
 from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import MemberAction, Reconfigure, Refused
 from quorate.service.client.rpc.admin import send_request, status
-from quorate.service.config import (
-    CLUSTER_FILE,
-    KEY_BYTES,
-    Config,
-    Members,
-    Replica,
-)
+from quorate.service.config import CLUSTER_FILE, Members, Replica
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.folder_daemon import folder_config, kill_server
 
@@ -57,13 +51,13 @@ async def grow(folder: Path, hosts: Sequence[str], *, insecure: bool = False) ->
         if isinstance(answer, Refused):
             raise UsageError(f"{change.action} {change.node}: {answer.message}")
     members = Members(cluster=folder_config(folder).cluster, insecure=insecure, replicas=replicas)
-    try:
-        configs = _configs(members, bootstrap=report.revision == 0)
-        connection = save_cluster(folder, members, configs, secure=secure)
-    except OSError as error:
-        raise UsageError(
-            f"cannot write to {folder}: {error.strerror}; when this is fixed, run this again"
-        ) from error
+    cluster = with_keys(members)
+    first, *others = (
+        replace(with_http(config), bootstrap=report.revision == 0) for config in cluster.configs
+    )
+    cluster.configs = [replace(first, directory=members.cluster), *others]
+    with explain_os_errors(f"cannot write to {folder}", "when this is fixed, run this again"):
+        connection = cluster.save(folder, secure=secure)
     kill_server(folder)
     return connection
 
@@ -94,12 +88,3 @@ def _changes(endpoints: dict[str, str], replicas: dict[str, Replica]) -> list[Re
         for node, client in sorted(wanted - present)
     ]
     return removals + additions
-
-
-def _configs(members: Members, bootstrap: bool) -> list[Config]:
-    secret = secrets.token_hex(KEY_BYTES)
-    first, *others = (
-        replace(with_http(members.of(node, secret)), bootstrap=bootstrap)
-        for node in members.replicas
-    )
-    return [replace(first, directory=members.cluster), *others]

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from quorate._util.files import check_links
+from quorate._util.files import check_links, explain_os_errors, is_root
 from quorate.errors import StorageError, UsageError
-from quorate.runtime.disk import Disk, open_directory
+from quorate.runtime.disk import LOCK_FILE, Disk, open_directory
 from quorate.service.admin.provisioning import with_certificate, with_http
 from quorate.service.config import (
     CLUSTER_FILE,
@@ -40,9 +40,12 @@ def authority_beside(template: Path) -> Authority | None:
 
 
 def check_data_directory(file: Path, directory: Path) -> None:
-    """Raise OSError if another user's file or link would lead root to a directory not theirs."""
+    """As root, raise OSError unless the owner of a TOML file also owns its data directory.
+
+    Otherwise a user could edit the file, and so make root move the files of another user.
+    """
     check_links(directory)
-    if os.geteuid() != 0 or not directory.exists():
+    if not is_root() or not directory.exists():
         return
     if file.stat().st_uid not in (0, directory.stat().st_uid):
         raise PermissionError(errno.EACCES, f"it does not belong to the owner of {file}")
@@ -74,10 +77,8 @@ def create_config_file(
     if config.listen.http:
         new = with_http(new)
     if authority is not None:
-        try:
+        with explain_os_errors(f"cannot write to {template.parent}"):
             new = with_certificate(new, authority, template.parent)
-        except OSError as error:
-            raise UsageError(f"cannot write to {template.parent}: {error.strerror}") from error
     elif new.tls is not None:
         new = replace(new, tls=replace(new.tls, cert=f"{node}.pem", key=""))
     _save(new, template.with_name(f"{node}.toml"))
@@ -114,7 +115,7 @@ def move_data_aside(node: str, directory: Path) -> Path:
         aside = next(path for path in candidates if not path.exists())
         aside.mkdir(mode=0o700)
         files = [file for file in directory.iterdir() if file.suffix in ("", ".wal", ".state")]
-        for file in sorted(files, key=lambda file: file.name == "lock"):  # the lock file last
+        for file in sorted(files, key=lambda file: file.name == LOCK_FILE):  # the lock file last
             if file.is_file():
                 file.rename(aside / file.name)
     finally:
@@ -123,9 +124,5 @@ def move_data_aside(node: str, directory: Path) -> Path:
 
 
 def _save(config: Members, file: Path) -> None:
-    try:
+    with explain_os_errors(f"cannot write {file}", "fix this, and run the command again"):
         save_config(config, file)
-    except OSError as error:
-        raise UsageError(
-            f"cannot write {file}: {error.strerror}; fix this, and run the command again"
-        ) from error

@@ -9,22 +9,48 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
+from pathlib import Path
 from typing import Any
 
 from quorate._util.progress import OnProgress
 from quorate.kernel import NodeId
+from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
+from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S
-from quorate.service.client.rpc.pbft.link import PbftConnector, QuorumLink
+from quorate.service.client.rpc.pbft.link import PbftConnector, QuorumLink, check_usable
+from quorate.service.config import Members
+from quorate.service.location import Location, resolve
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
 from quorate.service.replication.pbft.merkle import Branch
+from quorate.service.store.state_machine import encode
 
 log = logging.getLogger(__name__)
 
 SILENCE_S = 10.0
 """How long no true piece may arrive before the backup begins again."""
+
+
+async def back_up_pbft(
+    location: Location,
+    members: Members | None,
+    file: Path,
+    timeout_s: float,
+    on_progress: OnProgress,
+) -> BackupInfo:
+    """Do what `backup.back_up` does, for a Byzantine cluster."""
+    check_usable(members)
+    connector = PbftConnector(members, resolve(location).endpoints, ClusterPin(location))
+    cluster, tree = await copy_store(connector, timeout_s, on_progress)
+    header = state_tree.header_of(tree)
+    info = BackupInfo(cluster, header.revision, state_tree.key_count(tree), time.time())
+    with write_backup(file, info) as writer:
+        writer.add(encode(header))
+        for chunk in state_tree.chunks_of(tree):
+            writer.add(encode(chunk))
+    return info
 
 
 async def copy_store(

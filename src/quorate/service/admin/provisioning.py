@@ -6,11 +6,13 @@ import re
 import secrets
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
+import msgspec
 from msgspec.structs import replace
 
-from quorate._util.files import check_links, write_file
+from quorate._util.files import explain_os_errors, make_directory, write_file
+from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
 from quorate.service.addresses import address, client_address, is_loopback
 from quorate.service.api.errors import Unsupported
@@ -45,19 +47,50 @@ NAME = re.compile(r"\w[\w.-]{0,62}", re.ASCII)
 RESERVED_NAMES = "ca", "cluster", CONNECTION_FILE
 
 
-class Keyed(NamedTuple):
-    """A new cluster: its public configuration, each replica's, and its operator's private key."""
+class NewCluster(Redacted, msgspec.Struct):
+    """The configuration of a cluster that has not been written yet.
+
+    Attributes:
+        members: Its public part.
+        configs: That of each replica.
+        operator_key: With PBFT, the private key that signs `members`.
+    """
 
     members: Members
     configs: list[Config]
     operator_key: str = ""
 
+    def save(self, directory: Path, *, secure: bool) -> ConnectionString:
+        """Write all files, and return root's connection string. Raises OSError.
 
-def with_keys(members: Members) -> Keyed:
+        If it is `secure`, the cluster gets a new CA and a first token.
+        """
+        configs = self.configs
+        connection = ConnectionString.of(self.members)
+        if self.operator_key:
+            write_file(directory / OPERATOR_KEY_FILE, f"{self.operator_key}\n".encode())
+        if secure:
+            from quorate.service.admin.certificates import Authority  # needs the extra "server"
+
+            ca = Authority.create(self.members.cluster)
+            credentials = replace(connection.credentials, token=new_token(), ca=(ca.fingerprint,))
+            connection = replace(connection, credentials=credentials)
+            auth = Auth(hash_token(credentials.token))
+            configs = [replace(with_certificate(it, ca, directory), auth=auth) for it in configs]
+            ca.save(directory)
+            save_connection(connection, directory)
+        for config in configs:
+            save_config(config, directory / f"{config.node}.toml")
+        # This file comes last: once it exists, no new process serves the directory as a folder.
+        save_config(self.members, directory / CLUSTER_FILE)
+        return connection
+
+
+def with_keys(members: Members) -> NewCluster:
     """Give a new cluster its secrets. Raises UsageError if it has too few replicas for PBFT."""
     if members.protocol != "pbft":
         secret = secrets.token_hex(KEY_BYTES)
-        return Keyed(members, [members.of(node, secret) for node in members.replicas])
+        return NewCluster(members, [members.of(node, secret) for node in members.replicas])
     from quorate.service.api.pbft.credentials import replica_group  # it loads the protocol
 
     replica_group(members)
@@ -68,7 +101,7 @@ def with_keys(members: Members) -> Keyed:
     }
     operator_key = new_private_key()
     roster = signed_by(operator_key, replace(members, replicas=replicas))
-    return Keyed(roster, [roster.of(*each) for each in secret_of.items()], operator_key)
+    return NewCluster(roster, [roster.of(*each) for each in secret_of.items()], operator_key)
 
 
 def init_cluster(
@@ -95,70 +128,41 @@ def init_cluster(
         insecure=insecure,
         replicas=replicas_on(hosts),
     )
-    members, configs, operator_key = with_keys(members)
-    configs = [replace(with_http(config), first_state=first_state) for config in configs]
+    cluster = with_keys(members)
+    cluster.configs = [replace(with_http(it), first_state=first_state) for it in cluster.configs]
     if etcd:
-        configs = list(map(with_etcd, configs))
-    try:
-        check_links(directory)
-        directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+        cluster.configs = list(map(with_etcd, cluster.configs))
+    with explain_os_errors(f"cannot write to {directory}"):
+        make_directory(directory)
         if any(path.name != "lost+found" for path in directory.iterdir()):
             raise UsageError(
                 f"{directory} is not empty: name a new directory with --dir. To turn a folder "
                 "that programs have used into a cluster, use `quorate grow`"
             )
-        return save_cluster(
-            directory, members, configs, secure=not insecure, operator_key=operator_key
-        )
-    except OSError as error:
-        raise UsageError(f"cannot write to {directory}: {error.strerror}") from error
+        return cluster.save(directory, secure=not insecure)
 
 
-def save_cluster(
-    directory: Path,
-    members: Members,
-    configs: Sequence[Config],
-    *,
-    secure: bool,
-    operator_key: str = "",
-) -> ConnectionString:
-    """Write all files of a cluster, and return root's connection string. Raises OSError.
+def save_connection(connection: ConnectionString, directory: Path) -> None:
+    """Write root's connection string into the directory of a cluster. Raises OSError."""
+    write_file(directory / CONNECTION_FILE, f"{connection.reveal()}\n".encode())
 
-    If it is `secure`, the cluster gets a new CA and a first token.
-    """
-    connection = ConnectionString.of(members)
-    if operator_key:
-        write_file(directory / OPERATOR_KEY_FILE, f"{operator_key}\n".encode())
-    if secure:
-        from quorate.service.admin.certificates import Authority  # needs the extra "server"
 
-        authority = Authority.create(members.cluster)
-        credentials = replace(
-            connection.credentials, token=new_token(), ca=(authority.fingerprint,)
-        )
-        connection = replace(connection, credentials=credentials)
-        auth = Auth(hash_token(credentials.token))
-        configs = [replace(with_certificate(it, authority, directory), auth=auth) for it in configs]
-        authority.save(directory)
-        write_file(directory / CONNECTION_FILE, f"{connection.reveal()}\n".encode())
-    for config in configs:
-        save_config(config, directory / f"{config.node}.toml")
-    # This file comes last: once it exists, no new process serves the directory as a folder.
-    save_config(members, directory / CLUSTER_FILE)
-    return connection
+def save_certificate(config: Config, authority: Authority, directory: Path) -> Path:
+    """Issue a replica's certificate, and return the file that has it. Raises OSError."""
+    file = directory / f"{config.node}.pem"
+    is_byzantine = config.protocol == "pbft"
+    write_file(file, authority.issue_replica(config.node, hosts_of(config), byzantine=is_byzantine))
+    return file
 
 
 def with_certificate(config: Config, authority: Authority, directory: Path) -> Config:
     """Write a replica's certificate, and return its configuration for TLS. Raises OSError."""
-    file = f"{config.node}.pem"
-    hosts = hosts_of(config)
-    pem = authority.issue_replica(config.node, hosts, byzantine=config.protocol == "pbft")
-    write_file(directory / file, pem)
+    file = save_certificate(config, authority, directory)
     # A host's name may stand for an address that it does not have, as behind NAT, or for loopback.
     listen = config.listen
-    if not all(map(is_loopback, hosts)):
+    if not all(map(is_loopback, hosts_of(config))):
         listen = Listen(ALL_INTERFACES, ALL_INTERFACES, listen.http and ALL_INTERFACES)
-    return replace(config, tls=Tls(file), listen=listen)
+    return replace(config, tls=Tls(file.name), listen=listen)
 
 
 def with_http(config: Config, port: int | None = None) -> Config:

@@ -13,11 +13,11 @@ from pathlib import Path
 
 from msgspec.structs import asdict, replace
 
-from quorate._util.files import read_file, write_file
+from quorate._util.files import explain_os_errors, read_file
 from quorate.errors import UsageError
 from quorate.service.admin.byzantine_diagnosis import agreed
 from quorate.service.admin.member_configs import authority_beside
-from quorate.service.admin.provisioning import hosts_of
+from quorate.service.admin.provisioning import save_certificate, save_connection
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable, Unsupported
 from quorate.service.api.pbft.credentials import WINDOW
@@ -100,8 +100,8 @@ class OperatorFiles:
         replica = replace(self.roster.replicas[node], key=public_key(config.secret))
         authority = authority_beside(self.directory / f"{node}.toml")
         if authority is not None:
-            pem = authority.issue_replica(node, hosts_of(config), byzantine=True)
-            self._write(f"{node}.pem", pem)
+            with explain_os_errors(f"cannot write to {self.directory}"):
+                save_certificate(config, authority, self.directory)
         self.roster = replace(self.roster, replicas=self.roster.replicas | {node: replica})
         self.sign(config)
 
@@ -111,24 +111,15 @@ class OperatorFiles:
         configs |= {config.node: config for config in changed}
         connection = read_connection_string(str(self.directory / CONNECTION_FILE))
         self.roster = signed_by(self._key, self.roster)
-        try:
+        with explain_os_errors(f"cannot write to {self.directory}"):
             # This file comes first: if a later one fails, its epoch is never signed again.
             save_config(self.roster, self.directory / CLUSTER_FILE)
             for node, config in configs.items():
                 public = asdict(self.roster) | {"insecure": config.insecure}
                 save_config(replace(config, **public), self.directory / f"{node}.toml")
-        except OSError as error:
-            raise UsageError(f"cannot write to {self.directory}: {error.strerror}") from error
-        if connection is not None:
-            credentials = replace(connection.credentials, epoch=self.roster.epoch)
-            text = replace(connection, credentials=credentials).reveal()
-            self._write(CONNECTION_FILE, f"{text}\n".encode())
-
-    def _write(self, name: str, content: bytes) -> None:
-        try:
-            write_file(self.directory / name, content)
-        except OSError as error:
-            raise UsageError(f"cannot write {self.directory / name}: {error.strerror}") from error
+            if connection is not None:
+                credentials = replace(connection.credentials, epoch=self.roster.epoch)
+                save_connection(replace(connection, credentials=credentials), self.directory)
 
 
 async def check_is_latest(roster: Members, credentials: Credentials) -> None:

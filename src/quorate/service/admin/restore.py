@@ -11,7 +11,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from quorate._util.files import check_links, write_file
+from quorate._util.files import check_links, temporary_beside, write_file
 from quorate._util.progress import OnProgress, no_progress
 from quorate.errors import StorageError, UsageError
 from quorate.protocols.multi_paxos import Snapshot
@@ -102,7 +102,7 @@ def _check_is_new(folder: Path) -> None:
 @contextlib.contextmanager
 def _staged(folder: Path) -> Iterator[Path]:
     """Yield an empty directory, which becomes `folder` if the block succeeds."""
-    staging = folder.with_name(f".{folder.name}.{secrets.token_hex(4)}.unfinished")
+    staging = temporary_beside(folder)
     try:
         check_links(folder)
         staging.mkdir(mode=0o700)

@@ -22,6 +22,7 @@ from quorate.kernel import Actor, Flexible, Majority, plan_of
 from quorate.protocols.multi_paxos import Vote
 from quorate.protocols.reconfigurable_paxos import Replica, members_in
 from quorate.runtime import wal_segment
+from quorate.runtime.disk import LOCK_FILE
 from quorate.runtime.state_codec import Image
 from quorate.runtime.wal import Wal
 from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
@@ -136,7 +137,7 @@ def _apply_votes(store: StateMachine, votes: dict[int, Vote]) -> int:
 @contextlib.contextmanager
 def _locked(directory: Path) -> Iterator[None]:
     """Hold the directory's lock, so that no replica runs there. Raises UsageError if one does."""
-    path = directory / "lock"
+    path = directory / LOCK_FILE
     with open(path, "rb", opener=open_file) if path.exists() else contextlib.nullcontext() as lock:
         try:
             if lock is not None:

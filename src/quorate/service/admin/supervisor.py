@@ -21,7 +21,7 @@ from typing import Any, BinaryIO, ClassVar, TypeVar
 
 from quorate._util.backoff import Backoff
 from quorate._util.clock import now, use_boot_clock
-from quorate._util.files import open_file, read_file
+from quorate._util.files import explain_os_errors, open_file, read_file
 from quorate.errors import UsageError
 from quorate.kernel import NodeId
 from quorate.service.addresses import address
@@ -269,10 +269,8 @@ class Supervisor:
 
     def _open_log(self, node: NodeId) -> BinaryIO:
         path = self.directory / f"{node}.log"
-        try:
+        with explain_os_errors(f"cannot write to {path}"):
             return open(path, "ab", opener=open_file)
-        except OSError as error:
-            raise UsageError(f"cannot write to {path}: {error.strerror}") from error
 
     async def _poll_for_leader(
         self, addresses: Callable[[], list[str]], cancel: threading.Event

@@ -14,6 +14,7 @@ from urllib.parse import quote
 
 import msgspec
 
+from quorate._util.redaction import Redacted
 from quorate.errors import BadMessage
 from quorate.service.api import users
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
@@ -639,7 +640,7 @@ class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=Fals
     client: str = ""
 
 
-class Voucher(msgspec.Struct, frozen=True, array_like=True, gc=False):
+class Voucher(Redacted, msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The credentials of a client for which a replica acts, and the proof that a replica says so:
     a MAC of both under the cluster's secret."""
 
@@ -648,7 +649,7 @@ class Voucher(msgspec.Struct, frozen=True, array_like=True, gc=False):
     proof: bytes
 
 
-class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
+class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     """The first frame each way, which all versions can read. A replica adds the reading of its
     clock, whether it leads, and if not, the leader's address for clients. A client that cannot
     reach the leader asks for a `relay`: the replica confirms that, and both begin anew. A client's
@@ -673,9 +674,6 @@ class Hello(msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
     token_hash: str = ""
     proof: bytes = b""
     voucher: Voucher | None = None
-
-    def __repr__(self) -> str:
-        return f"Hello(version={self.version}, cluster={self.cluster!r}, node={self.node!r})"
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):

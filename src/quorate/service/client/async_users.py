@@ -5,10 +5,10 @@ from __future__ import annotations
 import builtins
 import time
 from collections.abc import Iterable
-from typing import Any
 
 import msgspec
 
+from quorate._util.redaction import Redacted
 from quorate.service.api import messages
 from quorate.service.api.tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, Role, Token, User
@@ -16,7 +16,7 @@ from quorate.service.api.values import Duration, as_bytes, seconds
 from quorate.service.client.store import Store
 
 
-class NewToken(msgspec.Struct, frozen=True):
+class NewToken(Redacted, msgspec.Struct, frozen=True):
     """A token that was just created. Its `repr` does not show the secret.
 
     Created by `AsyncUsers.create_token`.
@@ -28,12 +28,6 @@ class NewToken(msgspec.Struct, frozen=True):
 
     id: str
     secret: str
-
-    def __repr__(self) -> str:
-        return f"NewToken(id={self.id!r})"
-
-    def __rich_repr__(self) -> builtins.list[tuple[str, Any]]:
-        return [("id", self.id)]
 
 
 class AsyncUsers:

@@ -114,13 +114,16 @@ class Backend(abc.ABC):
         cluster = Cluster(config.cluster, config.secret.encode())
         return Credentials(cluster, None, Limits(guests=GUESTS_MAX))
 
-    def load(self) -> None:  # noqa: B027
-        """Load the store from disk, unless the protocol stores it. Raises StorageError."""
+    @abc.abstractmethod
+    def load(self) -> None:
+        """Load the store from disk. Raises StorageError."""
 
-    def start(self) -> None:  # noqa: B027
+    @abc.abstractmethod
+    def start(self) -> None:
         """Start, now that the node is running."""
 
-    async def stop(self) -> None:  # noqa: B027
+    @abc.abstractmethod
+    async def stop(self) -> None:
         """Stop everything that was started in addition to the node."""
 
     # Requests of clients.
@@ -140,16 +143,16 @@ class Backend(abc.ABC):
     def query(self, requester: Requester, query: messages.Query) -> None:
         """Accept linearizable reads."""
 
+    @abc.abstractmethod
     def watch(self, requester: Requester, watch: messages.Watch) -> None:
         """Begin a watch."""
-        raise Unsupported(f"{self.config.protocol} has no watches")
 
     def unwatch(self, requester: Requester, id: int) -> None:  # noqa: B027
         """End a watch."""
 
+    @abc.abstractmethod
     def read_snapshot(self, requester: Requester) -> None:
         """Send the next part of a snapshot."""
-        raise Unsupported(f"{self.config.protocol} has no backups")
 
     def forget(self, requester: Requester) -> None:  # noqa: B027
         """Drop the reads and watches of a client that has gone."""
@@ -171,7 +174,8 @@ class Backend(abc.ABC):
     def on_output(self, role: NodeId, output: Output) -> None:
         """Handle an output of the protocol, which is already safe on disk."""
 
-    def on_message(self, peer: NodeId, message: Message) -> None:  # noqa: B027
+    @abc.abstractmethod
+    def on_message(self, peer: NodeId, message: Message) -> None:
         """Handle one of `host_messages`, from the backend of another replica."""
 
     def on_sync(self, duration_s: float) -> None:
@@ -216,9 +220,9 @@ class Backend(abc.ABC):
         return 0
 
     @property
+    @abc.abstractmethod
     def watches(self) -> int:
         """How many watches are open."""
-        return 0
 
     def unready_reason(self) -> str | None:
         """Why the cluster cannot count on this replica at the moment, or None if it can."""
@@ -231,12 +235,12 @@ class Backend(abc.ABC):
         """What the checks of the files have found."""
         return messages.ScrubStatus()
 
+    @abc.abstractmethod
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
         """The snapshot that this replica is copying from another, if any."""
-        return None
 
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
-        """The digests of the checkpoints that each replica has announced, if there are such."""
+        """The digests of the checkpoints that each replica has announced. Only PBFT has these."""
         return {}
 
     def leader_address(self) -> str:

@@ -49,8 +49,8 @@ HISTORY_WORTH_DROPPING_BYTES = 64 << 10
 
 
 class PaxosBackend(Backend):
-    """Passes each request to the part that holds it, and each output of the protocol to the part
-    that waits for it."""
+    """Connects the parts of a Paxos replica: it routes the requests of clients and the outputs of
+    the protocol to them, and decides when the next round of writes or reads begins."""
 
     host_messages = (FetchRecord, Record, Digest, Call, Present)
 
@@ -309,8 +309,9 @@ class PaxosBackend(Backend):
         if self._proposals.ready:
             replica = self.replica
             if self.machine.slot < replica.decided + len(replica.in_flight):
-                # Behind entries that the store has not applied, the time of an entry does not
-                # count. Writes would make the clock start again, and a tick does not.
+                # The store ignores the time of an entry that was proposed before the earlier ones
+                # were applied. If that entry had writes, the lease clock would also lose the time
+                # that it has counted. So catch up with a tick first.
                 self._proposals.propose_tick()
             elif delay_s := self._proposals.delay_s(now):
                 delays_s.append(delay_s)

@@ -4,11 +4,12 @@ from typing import Any, Protocol
 
 import msgspec
 
+from quorate._util.redaction import Redacted
 from quorate.service.etcd.schema import Method
 
 
-class Caller(msgspec.Struct, frozen=True):
-    """The things that a transport knows about the sender of a call.
+class Caller(Redacted, msgspec.Struct, frozen=True):
+    """The sender of a call, as far as the transport knows it.
 
     Attributes:
         token: The token from ``Authenticate`` that came with the call, or "".

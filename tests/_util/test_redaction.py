@@ -1,0 +1,55 @@
+"""No struct shows its secrets, in a log or in a traceback."""
+
+from __future__ import annotations
+
+import ast
+
+import pytest
+from rich.pretty import pretty_repr
+
+from meta.source import files, label, tree
+from quorate._util.redaction import SECRET_FIELDS
+from quorate.runtime import Cluster
+from quorate.service.admin.provisioning import NewCluster
+from quorate.service.api.messages import Hello, Voucher
+from quorate.service.client.async_users import NewToken
+from quorate.service.config import Members
+from quorate.service.connection_string import ConnectionString
+from quorate.service.etcd_url import EtcdUrl
+
+SECRET = "open-sesame-0123456789"
+MEMBERS = Members(cluster="orders", replicas={})
+
+
+@pytest.mark.parametrize(
+    "holder",
+    [
+        ConnectionString.parse(f"quorate://{SECRET}@host1/orders"),
+        EtcdUrl.parse(f"etcd://orders:{SECRET}@localhost"),
+        NewCluster(MEMBERS, [MEMBERS.of("n1", SECRET)], SECRET),
+        Hello(token=SECRET, voucher=Voucher("", "orders", SECRET.encode())),
+        NewToken("orders", SECRET),
+        Cluster("orders", SECRET.encode()),
+    ],
+    ids=lambda holder: type(holder).__name__,
+)
+def test_a_struct_shows_all_but_its_secrets(holder: object) -> None:
+    for shown in (repr(holder), pretty_repr(holder)):
+        assert "orders" in shown
+        assert SECRET not in shown
+
+
+def test_each_class_with_a_secret_field_is_redacted() -> None:
+    offenders = [
+        f"{label(file)}: {node.name}"
+        for file in files()
+        # The classes in schema.py are replaced with those of protobuf.
+        if label(file).startswith(("service/", "runtime/")) and file.name != "schema.py"
+        for node in tree(file).body
+        if isinstance(node, ast.ClassDef) and "Redacted" not in map(ast.unparse, node.bases)
+        for field in node.body
+        if isinstance(field, ast.AnnAssign)
+        and ast.unparse(field.target) in SECRET_FIELDS
+        and ast.unparse(field.annotation) in ("str", "bytes")
+    ]
+    assert offenders == []
