@@ -86,7 +86,7 @@ class StrictStruct(
     some replicas could read them, and others could not."""
 
 
-class Put(StrictStruct, frozen=True, array_like=True, tag=1, gc=False):
+class Put(StrictStruct, frozen=True, tag=1):
     """Set `key` to `value`.
 
     Attributes:
@@ -120,7 +120,7 @@ def sequential_key(prefix: bytes, revision: int) -> bytes:
     return b"%s%0*x" % (prefix, SEQUENCE_DIGITS, revision)
 
 
-class Delete(StrictStruct, frozen=True, array_like=True, tag=2, gc=False):
+class Delete(StrictStruct, frozen=True, tag=2):
     """Remove a key or a range of keys. Succeeds if there was one.
 
     Attributes:
@@ -138,7 +138,7 @@ class Delete(StrictStruct, frozen=True, array_like=True, tag=2, gc=False):
     store_id: int = 0
 
 
-class Range(StrictStruct, frozen=True, array_like=True, tag=3, gc=False):
+class Range(StrictStruct, frozen=True, tag=3):
     """Read a page of a range, in a Query or a Txn. The result is a RangeResult.
 
     Attributes:
@@ -181,7 +181,7 @@ class Relation(enum.IntEnum):
     GREATER_OR_EQUAL = 5
 
 
-class Compare(StrictStruct, frozen=True, array_like=True, gc=False):
+class Compare(StrictStruct, frozen=True):
     """A condition on a key, or on every key of a range (`end` is as in Delete).
 
     If there is no such key, any comparison of the value is false, and the other fields are 0.
@@ -194,7 +194,7 @@ class Compare(StrictStruct, frozen=True, array_like=True, gc=False):
     end: bytes | None = None
 
 
-class Txn(StrictStruct, frozen=True, array_like=True, tag=11, gc=False):
+class Txn(StrictStruct, frozen=True, tag=11):
     """Apply the operations in `success` if all comparisons hold, otherwise those in `failure`.
 
     All comparisons, also nested ones, see the store as it was before the command. Operations see
@@ -220,20 +220,20 @@ def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
     return Txn([compare], [Put(key, value)])
 
 
-class OpenSession(StrictStruct, frozen=True, array_like=True, tag=4, gc=False):
+class OpenSession(StrictStruct, frozen=True, tag=4):
     """Begin the session of the batch. This is always command number 1."""
 
 
-class CloseSession(StrictStruct, frozen=True, array_like=True, tag=5, gc=False):
+class CloseSession(StrictStruct, frozen=True, tag=5):
     """End the session of the batch: the client no longer needs the results of its commands."""
 
 
-class NoOp(StrictStruct, frozen=True, array_like=True, tag=6, gc=False):
+class NoOp(StrictStruct, frozen=True, tag=6):
     """Replace the command with this number, which its caller has given up. The result is that of
     the command if it was applied before; otherwise Code.ABANDONED, and it never will be."""
 
 
-class Grant(StrictStruct, frozen=True, array_like=True, tag=7, gc=False):
+class Grant(StrictStruct, frozen=True, tag=7):
     """Begin a lease of `ttl_ms`. The result has its id, which was never used before.
 
     With `ends_with_keys`, it ends when it loses its last key, so that its holder learns of that.
@@ -247,7 +247,7 @@ class Grant(StrictStruct, frozen=True, array_like=True, tag=7, gc=False):
     id: int = 0
 
 
-class KeepAlive(StrictStruct, frozen=True, array_like=True, tag=8, gc=False):
+class KeepAlive(StrictStruct, frozen=True, tag=8):
     """Renew a lease for its full duration. Succeeds unless it has ended. `guest` is as in Revoke;
     the result for a guest has `granted_ms`."""
 
@@ -255,7 +255,7 @@ class KeepAlive(StrictStruct, frozen=True, array_like=True, tag=8, gc=False):
     guest: bool = False
 
 
-class Revoke(StrictStruct, frozen=True, array_like=True, tag=9, gc=False):
+class Revoke(StrictStruct, frozen=True, tag=9):
     """End a lease, and delete the keys that are bound to it. Succeeds unless it had ended.
 
     A `guest` is a client of another protocol, which knows nothing of locks and jobs. Its command
@@ -266,7 +266,7 @@ class Revoke(StrictStruct, frozen=True, array_like=True, tag=9, gc=False):
     guest: bool = False
 
 
-class TimeToLive(StrictStruct, frozen=True, array_like=True, tag=12, gc=False):
+class TimeToLive(StrictStruct, frozen=True, tag=12):
     """Ask how long a lease has left. Succeeds unless it has ended. This goes through the log
     because the store's time is only as recent as the latest entry. With `keys`, the result's
     `previous` has the lease's items, without their values."""
@@ -275,7 +275,7 @@ class TimeToLive(StrictStruct, frozen=True, array_like=True, tag=12, gc=False):
     keys: bool = False
 
 
-class Compact(StrictStruct, frozen=True, array_like=True, tag=13, gc=False):
+class Compact(StrictStruct, frozen=True, tag=13):
     """Forget the history before `revision`, which can still be read. With `keep_changes`, a watch
     can also still get the changes that made it. Succeeds unless that was done before."""
 
@@ -283,12 +283,12 @@ class Compact(StrictStruct, frozen=True, array_like=True, tag=13, gc=False):
     keep_changes: bool = False
 
 
-class LeaveRevisionZero(StrictStruct, frozen=True, array_like=True, tag=15, gc=False):
+class LeaveRevisionZero(StrictStruct, frozen=True, tag=15):
     """Move a store that has never changed to revision 1, where etcd's begins: to etcd's clients,
     revision 0 means "now". Any other store stays as it is."""
 
 
-class SetLimits(StrictStruct, frozen=True, array_like=True, tag=14, gc=False):
+class SetLimits(StrictStruct, frozen=True, tag=14):
     """Change the limits of the store that are not None; see StoreInfo."""
 
     quota_bytes: int | None = None
@@ -296,37 +296,37 @@ class SetLimits(StrictStruct, frozen=True, array_like=True, tag=14, gc=False):
     history_bytes: int | None = None
 
 
-class RaiseTokens(StrictStruct, frozen=True, array_like=True, tag=20, gc=False):
+class RaiseTokens(StrictStruct, frozen=True, tag=20):
     """Make all later fencing tokens greater than `above`. The store gets a new id for that."""
 
     above: int
 
 
-class SetUser(StrictStruct, frozen=True, array_like=True, tag=30):
+class SetUser(StrictStruct, frozen=True, tag=30):
     """Create a user, or replace its roles."""
 
     user: users.User
 
 
-class RemoveUser(StrictStruct, frozen=True, array_like=True, tag=31, gc=False):
+class RemoveUser(StrictStruct, frozen=True, tag=31):
     """Remove a user and its tokens. Succeeds if there was one."""
 
     name: str
 
 
-class SetRole(StrictStruct, frozen=True, array_like=True, tag=32):
+class SetRole(StrictStruct, frozen=True, tag=32):
     """Create a role, or replace its rights."""
 
     role: users.Role
 
 
-class RemoveRole(StrictStruct, frozen=True, array_like=True, tag=33, gc=False):
+class RemoveRole(StrictStruct, frozen=True, tag=33):
     """Remove a role, also from its users. Succeeds if there was one."""
 
     name: str
 
 
-class AddToken(StrictStruct, frozen=True, array_like=True, tag=34, gc=False):
+class AddToken(StrictStruct, frozen=True, tag=34):
     """Let the token with this hash name a user, until `expires` (seconds since 1970)."""
 
     hash: str
@@ -334,13 +334,13 @@ class AddToken(StrictStruct, frozen=True, array_like=True, tag=34, gc=False):
     expires: float | None = None
 
 
-class RevokeToken(StrictStruct, frozen=True, array_like=True, tag=35, gc=False):
+class RevokeToken(StrictStruct, frozen=True, tag=35):
     """Remove a token. Succeeds if there was one."""
 
     id: str
 
 
-class AdoptRootToken(StrictStruct, frozen=True, array_like=True, tag=36, gc=False):
+class AdoptRootToken(StrictStruct, frozen=True, tag=36):
     """Make root an administrator with this token, unless the hash was adopted before. Only a
     replica writes this, with the hash in its configuration."""
 
@@ -508,7 +508,7 @@ def encoded_size(command: Command) -> int:
     return len(_encoder.encode(command))
 
 
-class Write(StrictStruct, frozen=True, array_like=True, tag="w", gc=False):
+class Write(StrictStruct, frozen=True, tag="w"):
     """Commands `first`, `first` + 1, … of a session. The client needs no more results of commands
     below `floor`. A leader refuses the batch after `expires_ms` on its own clock (0: no limit),
     which the client knows from the leader's Hello."""

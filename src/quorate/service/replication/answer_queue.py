@@ -10,6 +10,7 @@ from typing import Any
 
 from quorate.service.api import messages
 from quorate.service.replication.backend import Requester
+from quorate.service.store.cursor import VALUE
 from quorate.service.store.state_machine import StateMachine
 
 TIME_SLICE_S = 0.02
@@ -109,7 +110,7 @@ class AnswerQueue:
             results.append(result)
             if result is not None:
                 # Any other result is not measured: it always ends its frame.
-                size += len(result[0]) if type(read) is messages.Get else FRAME_BYTES
+                size += len(result[VALUE]) if type(read) is messages.Get else FRAME_BYTES
             if size >= FRAME_BYTES or count == len(query.reads):
                 yield messages.Answer(query.id, first, machine.revision, results, machine.store_id)
                 results = []

@@ -15,6 +15,7 @@ from quorate.service.api.errors import Compacted
 from quorate.service.replication.answer_queue import TimeSlice
 from quorate.service.replication.backend import Requester, not_leader
 from quorate.service.replication.range_index import IndexedRange, RangeIndex
+from quorate.service.store.cursor import MOD_REVISION, VALUE
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
 
@@ -292,7 +293,9 @@ class Watchers:
     def _snapshot(self, request: messages.Watch, revision: int) -> _Pages:
         """All items of a watch's range at one revision, however long it takes to send them."""
         with self._machine.keyspace.cursor(request.start, request.end, revision) as chunks:
-            items = ((key, item, item[2], None) for chunk in chunks for key, item in chunk)
+            items = (
+                (key, item, item[MOD_REVISION], None) for chunk in chunks for key, item in chunk
+            )
             yield from self._paginate(request, items, revision, is_snapshot=True)
 
     def _paginate(
@@ -314,5 +317,6 @@ class Watchers:
                 size = 0
             previous = replaced if request.previous else None
             events.append((key, item, changed_at, previous))
-            size += len(key) + (len(item[0]) if item else 0) + (len(previous[0]) if previous else 0)
+            size += len(key) + (len(item[VALUE]) if item else 0)
+            size += len(previous[VALUE]) if previous else 0
         yield messages.Changes(request.id, revision, is_snapshot, events, False, store_id)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Any
+from typing import Any, Final
 
 from sortedcontainers import SortedDict
 
@@ -13,6 +13,12 @@ CHUNK_ITEMS = 500
 
 StoredItem = tuple[bytes, int, int, int, int]
 """Value, create revision, mod revision, version and lease. A plain tuple takes the least memory."""
+VALUE: Final = 0
+CREATE_REVISION: Final = 1
+MOD_REVISION: Final = 2
+VERSION: Final = 3
+LEASE: Final = 4
+"""The positions of these fields. They equal `messages.Target`, whose members are slower to use."""
 Chunk = list[tuple[bytes, StoredItem]]
 """Keys with their items, in key order."""
 
@@ -66,7 +72,7 @@ class Cursor:
         size = 0
         for key in islice(remaining, CHUNK_ITEMS):
             keys.append(key)
-            size += len(key) + len(self._items[key][0])
+            size += len(key) + len(self._items[key][VALUE])
             if size > CHUNK_BYTES:
                 return keys, key
         return keys, keys[-1] if len(keys) == CHUNK_ITEMS else None
@@ -80,7 +86,7 @@ class Cursor:
             if last is not None and key > last:
                 break
             keys.append(key)
-            size += len(key) + (len(item[0]) if item else 0)
+            size += len(key) + (len(item[VALUE]) if item else 0)
             if size > CHUNK_BYTES:
                 return keys, key
         return keys, last

@@ -10,7 +10,10 @@ from bisect import bisect_right
 from collections.abc import Iterable
 from operator import itemgetter
 
-from quorate.service.store.cursor import StoredItem
+from quorate.service.store.cursor import (
+    VALUE,
+    StoredItem,
+)
 
 HISTORY_MAX = 100_000
 HISTORY_BYTES_MAX = 64 << 20
@@ -108,4 +111,4 @@ class History:
 def change_size(change: Change) -> int:
     """The size of the key and the old value of a change."""
     key, _, _, old = change
-    return len(key) if old is None else len(key) + len(old[0])
+    return len(key) if old is None else len(key) + len(old[VALUE])

@@ -13,7 +13,15 @@ from sortedcontainers import SortedDict
 
 from quorate.service.api.items import Item
 from quorate.service.api.messages import PAGE_MAX, Range
-from quorate.service.store.cursor import Chunk, Cursor, StoredItem
+from quorate.service.store.cursor import (
+    CREATE_REVISION,
+    LEASE,
+    VALUE,
+    VERSION,
+    Chunk,
+    Cursor,
+    StoredItem,
+)
 from quorate.service.store.history import History
 
 ITEM_BYTES = 300
@@ -77,7 +85,9 @@ class Keyspace:
         if old is None:
             self._replace(key, old, (value, revision, revision, 1, lease))
         else:
-            self._replace(key, old, (value, old[1], revision, old[3] + 1, lease))
+            self._replace(
+                key, old, (value, old[CREATE_REVISION], revision, old[VERSION] + 1, lease)
+            )
         return old
 
     def delete(self, key: bytes) -> StoredItem:
@@ -104,7 +114,7 @@ class Keyspace:
         key_size = len(key)
         old_size = key_size
         if old is not None:
-            old_size += len(old[0])
+            old_size += len(old[VALUE])
             self.memory_bytes -= old_size + ITEM_BYTES
         digest = crc32(key, self.digest) ^ key_size
         if new is None:
@@ -114,8 +124,8 @@ class Keyspace:
                 self._items[key] = new
             else:  # the order of keys stays, so skip the Python code of SortedDict
                 dict.__setitem__(self._items, key, new)
-            self.memory_bytes += key_size + len(new[0]) + ITEM_BYTES
-            digest = crc32(new[0], digest + 1) ^ new[4]
+            self.memory_bytes += key_size + len(new[VALUE]) + ITEM_BYTES
+            digest = crc32(new[VALUE], digest + 1) ^ new[LEASE]
         self.digest = digest & 0xFFFFFFFF
         self.revision = self.next_revision
         self.history.append((key, new, self.revision, old), old_size)
@@ -154,7 +164,7 @@ class Keyspace:
             if len(page) == limit or room <= 0:
                 return page, True
             page.append(Item(key, *item))
-            room -= len(key) + len(item[0])
+            room -= len(key) + len(item[VALUE])
         return page, False
 
     def count(self, query: Range) -> int:

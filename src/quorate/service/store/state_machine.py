@@ -22,7 +22,11 @@ from quorate.service.api.users import Directory, Identity
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor
 from quorate.service.store.budget import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, Budget
-from quorate.service.store.cursor import StoredItem
+from quorate.service.store.cursor import (
+    LEASE,
+    VALUE,
+    StoredItem,
+)
 from quorate.service.store.history import Change, History, change_size
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Lease, Leases
@@ -174,7 +178,7 @@ class StateMachine:
         self.sessions = Sessions()
         self.stamp = Stamp()  # other leases go on with the time that they had left
         for prefix in messages.LEASED_PREFIXES:
-            held = {item[4] for _, item in self.keyspace.items(prefix, prefix_end(prefix))}
+            held = {item[LEASE] for _, item in self.keyspace.items(prefix, prefix_end(prefix))}
             for id in sorted(held):
                 self._end_lease(id, Budget())
 
@@ -294,8 +298,8 @@ class StateMachine:
             return Transaction(self).run(put)
         # The most frequent command cannot fail from here on, and so needs no plan.
         old = keyspace.put(put.key, put.value)
-        if old is not None and old[4]:
-            self.leases.detach(put.key, old[4])
+        if old is not None and old[LEASE]:
+            self.leases.detach(put.key, old[LEASE])
             self.leases.end_emptied()
         keyspace.commit()
         return WriteResult(True, keyspace.revision, self.store_id)
@@ -530,8 +534,8 @@ class Restorer:
         for key in keys:
             if (item := self._items.pop(key, None)) is None:
                 continue
-            self._size_bytes -= len(key) + len(item[0])
-            if lease := item[4]:
+            self._size_bytes -= len(key) + len(item[VALUE])
+            if lease := item[LEASE]:
                 self._leased_keys[lease].remove(key)
                 if not self._leased_keys[lease]:
                     del self._leased_keys[lease]
@@ -542,9 +546,9 @@ class Restorer:
         """Take the next chunk."""
         self._items.update(chunk.items)
         for key, item in chunk.items:
-            self._size_bytes += len(key) + len(item[0])
-            if item[4]:
-                self._leased_keys.setdefault(item[4], set()).add(key)
+            self._size_bytes += len(key) + len(item[VALUE])
+            if item[LEASE]:
+                self._leased_keys.setdefault(item[LEASE], set()).add(key)
         self._leases.update((lease.id, lease) for lease in chunk.leases)
         self._undo += chunk.undo
 

@@ -15,7 +15,11 @@ from quorate.service.api.items import Item
 from quorate.service.api.messages import KEYS_MAX, Compare, Delete, Put, Range, Relation, Txn
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.store.budget import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
-from quorate.service.store.cursor import StoredItem
+from quorate.service.store.cursor import (
+    LEASE,
+    VALUE,
+    StoredItem,
+)
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Leases
 
@@ -146,7 +150,7 @@ class Transaction:
         if (code := self._machine.check_lease(put.lease, guest=put.guest)) is not None:
             raise error_for(code)
         old = None if put.sequential else self._keyspace.get(put.key)
-        if old is None or old[4] != put.lease:
+        if old is None or old[LEASE] != put.lease:
             gained = self._planned_keys.get(put.lease, 0) + 1
             self._planned_keys[put.lease] = gained
             if self._leases.key_count(put.lease) + gained > KEYS_MAX:
@@ -204,11 +208,11 @@ class Transaction:
         lease = granted or put.lease
         if put.keep_value or put.keep_lease:
             kept = self._keyspace.get(key) or _ABSENT  # an earlier operation may have deleted it
-            value = kept[0] if put.keep_value else value
-            lease = kept[4] if put.keep_lease else lease
+            value = kept[VALUE] if put.keep_value else value
+            lease = kept[LEASE] if put.keep_lease else lease
         old = self._keyspace.put(key, value, lease)
-        if old is not None and old[4]:
-            self._leases.detach(key, old[4])
+        if old is not None and old[LEASE]:
+            self._leases.detach(key, old[LEASE])
         if lease:
             self._leases.attach(key, lease)
         previous = self._fitting([(key, old)]) if put.previous and old is not None else ()
@@ -219,8 +223,8 @@ class Transaction:
         keys = self._keyspace.keys(delete.key, delete.end, delete.limit or len(self._keyspace))
         removed = [(key, self._keyspace.delete(key)) for key in keys]
         for key, old in removed:
-            if old[4]:
-                self._leases.detach(key, old[4])
+            if old[LEASE]:
+                self._leases.detach(key, old[LEASE])
         previous = self._fitting(removed) if delete.previous else ()
         return self._result(bool(keys), deleted=len(keys), previous=previous)
 
@@ -240,7 +244,7 @@ class Transaction:
                 self._truncated = True
                 break
             fitting.append(Item(key, *item))
-            self._room -= RESULT_ITEM_BYTES + len(key) + len(item[0])
+            self._room -= RESULT_ITEM_BYTES + len(key) + len(item[VALUE])
         return tuple(fitting)
 
     def _result(
