@@ -16,6 +16,7 @@ import time
 from collections import Counter
 from pathlib import Path
 
+from quorate.service.api.folder_layout import HEALTH_SOCKET, SOCKET
 from quorate.service.client.sync_client import Client
 from quorate.service.server.folder_daemon import lock_holder
 
@@ -37,6 +38,15 @@ def server_of(folder: Path) -> int:
         return 0
     with (folder / "lock").open("r+") as lock:
         return lock_holder(lock.fileno())
+
+
+def stop_server(folder: Path, timeout_s: float) -> None:
+    """Make the server of a folder stop cleanly, and wait for that up to `timeout_s` seconds."""
+    deadline = time.monotonic() + timeout_s
+    for name in (SOCKET, HEALTH_SOCKET):  # the server notices this within a second
+        (folder / name).unlink(missing_ok=True)
+    while server_of(folder) > 0 and time.monotonic() < deadline:
+        time.sleep(0.02)
 
 
 class Workers:

@@ -72,4 +72,4 @@ def test_status_says_how_far_a_replica_has_caught_up(capsys: pytest.CaptureFixtu
     answer = mock.Mock(endpoint="127.0.0.1:7003", report=report, error=None)
     with mock.patch.object(status, "survey_cluster", return_value=[answer]):
         quorate(["status", "--endpoints", answer.endpoint])
-    assert capsys.readouterr().err == "n3 is catching up: 42% of a snapshot of 50.0 MB from n1\n"
+    assert capsys.readouterr().err == "n3 is catching up: 42% of a snapshot of 47.7 MiB from n1\n"

@@ -46,7 +46,7 @@ def test_healthy_replicas_have_no_findings() -> None:
         ({"revision": 8}, "the replicas differ at slot 9: n3 against n1 n2"),
         ({"scrub": ScrubStatus(damaged=["1.wal"])}, "the file 1.wal of n3 is damaged"),
         ({"scrub": ScrubStatus(repaired=["1.wal"])}, "the file 1.wal of n3 was damaged"),
-        ({"disk_free": 5 << 20}, "the disk of n3 has 5 MB left"),
+        ({"disk_free": 5 << 20}, "the disk of n3 has 5.0 MiB left"),
         ({"clients_max": 128, "clients": 3}, "n3 can serve 128 clients, and has 3"),
         ({"clients": 60_000}, "n3 can serve 60000 clients, and has 60000"),
         ({"role": "joining"}, "n3 is running, but has no vote yet"),

@@ -25,7 +25,7 @@ from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.client.rpc import folder_launcher
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
-from service.counting import HANG_S, Workers, server_of
+from service.counting import HANG_S, Workers, server_of, stop_server
 
 pytestmark = pytest.mark.slow
 
@@ -68,7 +68,7 @@ def test_a_lock_runs_out_while_no_process_serves_the_folder(folder: Path) -> Non
     holder.start()
     holder.join()
     assert holder.exitcode == 0
-    serving.stop_server(folder, HANG_S)
+    stop_server(folder, HANG_S)
     time.sleep(ttl_s)
     with Client(folder, timeout=HANG_S) as client, client.lock("report", wait=0):
         pass
@@ -293,7 +293,7 @@ def test_clients_are_told_how_to_repair_a_damaged_folder(folder: Path) -> None:
     with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
     # A server that is killed would be replaced, and its successor might read the log first.
-    serving.stop_server(folder, HANG_S)
+    stop_server(folder, HANG_S)
     (log,) = folder.glob("*/*.wal")
     log.write_bytes(b"")
     expect_unavailable(folder, "`quorate restore` a backup")
@@ -305,7 +305,7 @@ def test_a_folder_that_has_lost_its_data_is_not_served_as_an_empty_store(
 ) -> None:
     with Client(folder, timeout=HANG_S) as client:
         client.put("colour", "green")
-    serving.stop_server(folder, HANG_S)
+    stop_server(folder, HANG_S)
     for path in [*folder.glob(lost)]:
         path.rename(folder.parent / path.name)
     backup = folder.with_name("backup")

@@ -11,7 +11,7 @@ from quorate.service.admin.backup import back_up
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.restore import restore
 from quorate.service.api.folder_layout import LOG_FILE
-from quorate.service.server.folder_daemon import stop_server
+from service.counting import stop_server
 from service.workload.journal import Journal
 from service.workload.setting import Setting, Violated
 

@@ -8,6 +8,7 @@ import msgspec
 import typer
 
 from quorate._util import terminal
+from quorate._util.sizes import format_size
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Timeout
 from quorate.cli.units import size_option
@@ -44,9 +45,9 @@ def limits_command(
         return
     print(f"keys: {info.keys:,}")
     print(f"leases: {info.leases:,}")
-    print(f"memory: {_mebibytes(info.used_bytes)} of {_mebibytes(info.quota_bytes)}")
+    print(f"memory: {format_size(info.used_bytes)} of {format_size(info.quota_bytes)}")
     print(f"history: revisions {info.compacted} to {info.revision}")
-    print(f"history limit: {info.history_changes:,} changes, {_mebibytes(info.history_bytes)}")
+    print(f"history limit: {info.history_changes:,} changes, {format_size(info.history_bytes)}")
 
 
 def compact_command(
@@ -57,7 +58,3 @@ def compact_command(
     """Forget the history before a revision. The store also does so when its history is full."""
     with connect(endpoints, timeout) as client:
         client.compact(revision)
-
-
-def _mebibytes(size: int) -> str:
-    return f"{size / 2**20:,.1f} MiB"

@@ -8,6 +8,7 @@ import msgspec
 
 from quorate._util import terminal
 from quorate._util.progress import percent
+from quorate._util.sizes import format_size
 from quorate.cli.service.failures import UNAVAILABLE
 from quorate.cli.service.options import Endpoints, resolve_store
 from quorate.service.api.messages import Report, SnapshotTransfer
@@ -61,7 +62,7 @@ def _show_etcd(url: EtcdUrl, json: bool) -> int:
             terminal.warn(f"quorate: etcd at {at}: {error}")
         members[at] = answer
         role = "leader" if answer.leads else "follower" if answer.leader else "has no leader"
-        counts = str(answer.term), str(answer.revision), f"{answer.size_bytes / 1e6:,.1f} MB"
+        counts = str(answer.term), str(answer.revision), format_size(answer.size_bytes)
         rows.append((at, answer.member, role, answer.version, *counts))
     if json:
         terminal.print_json(members)
@@ -72,7 +73,7 @@ def _show_etcd(url: EtcdUrl, json: bool) -> int:
 
 def _progress(transfer: SnapshotTransfer) -> str:
     done = percent(transfer.copied_bytes, transfer.total_bytes)
-    return f"{done}% of a snapshot of {transfer.total_bytes / 1e6:,.1f} MB from {transfer.source}"
+    return f"{done}% of a snapshot of {format_size(transfer.total_bytes)} from {transfer.source}"
 
 
 def _row(endpoint: str, report: Report | None) -> tuple[str, ...]:

@@ -113,7 +113,7 @@ def _reuse(directory: Path, files: list[Path], wanted: _Settings, http: bool) ->
         )
     for file in files:
         file.unlink()
-    keeps_protocol = wanted.protocol in (None, found.protocol)  # another has its own default size
+    keeps_protocol = wanted.protocol in (None, found.protocol)  # or the default size changes
     merged = _Settings(
         nodes=wanted.nodes or (found.nodes if keeps_protocol else 0),
         protocol=wanted.protocol or found.protocol,

@@ -8,6 +8,7 @@ from statistics import median_low
 
 import msgspec
 
+from quorate._util.sizes import format_size
 from quorate.service.api.errors import IncompatibleVersion, TlsError
 from quorate.service.api.messages import MemberRole, Report, Role
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in
@@ -113,8 +114,8 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
     joining = sorted({report.node for report in reports if report.role == Role.JOINING})
     blank = sorted({report.node for report in reports if not report.members} & {*voters})
     down = ", ".join(sorted({*voters} - {*up}))
-    traitors = (len(voters) - 1) // 3 if any(r.role == Role.BACKUP for r in reports) else 0
-    needed = (len(voters) + traitors) // 2 + 1
+    liars_max = (len(voters) - 1) // 3 if any(r.role == Role.BACKUP for r in reports) else 0
+    needed = (len(voters) + liars_max) // 2 + 1
     absent = sorted(known.keys() - {report.node for report in reports})
     # Replicas on copies of their data need all voters, and a majority of all members.
     copies_must_wait = len(up) < len(voters) or 2 * len(absent) >= len(known)
@@ -128,7 +129,7 @@ def _leadership(reports: Sequence[Report]) -> Iterator[Finding]:
         )
     elif len(up) < needed:
         advice = f"start at least {needed - len(up)} of: {down}"
-        if not traitors:  # with PBFT, no single disk can be trusted
+        if not liars_max:  # with PBFT, no single disk can be trusted
             advice += f"; {SALVAGE_ADVICE}"
         yield Finding(
             "there is no leader, so nothing can be written or read: "
@@ -295,7 +296,7 @@ def _clocks(answers: Sequence[ReplicaStatus]) -> Iterator[Finding]:
 def _resources(report: Report) -> Iterator[Finding]:
     if report.disk_free < DISK_FREE_MIN:
         yield Finding(
-            f"the disk of {report.node} has {report.disk_free >> 20} MB left",
+            f"the disk of {report.node} has {format_size(report.disk_free)} left",
             "free some space: otherwise, large writes are refused",
         )
     if report.clients_max < CLIENTS_MIN or report.clients > 0.9 * report.clients_max:

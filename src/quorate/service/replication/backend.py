@@ -49,7 +49,7 @@ class ProtocolStatus(msgspec.Struct, frozen=True):
     term: int = 0
 
 
-class Credentials(msgspec.Struct, frozen=True):
+class NodeSecurity(msgspec.Struct, frozen=True):
     """How a node authenticates itself and its messages, and how many connections it accepts."""
 
     cluster: Cluster
@@ -109,10 +109,10 @@ class Backend(abc.ABC):
         """The state of the protocol's replica with an empty disk."""
 
     @staticmethod
-    def credentials(config: Config) -> Credentials:
+    def security(config: Config) -> NodeSecurity:
         """How the node authenticates itself. By default, by a secret that all replicas share."""
         cluster = Cluster(config.cluster, config.secret.encode())
-        return Credentials(cluster, None, Limits(guests=GUESTS_MAX))
+        return NodeSecurity(cluster, None, Limits(guests=GUESTS_MAX))
 
     @abc.abstractmethod
     def load(self) -> None:

@@ -28,7 +28,7 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from quorate._util.files import check_links, open_file
+from quorate._util.files import open_file
 from quorate.service.api.folder_layout import (
     DATA_PREFIX,
     HEALTH_SOCKET,
@@ -94,17 +94,6 @@ def acquire_folder(lock: int) -> bool:
             return False
         time.sleep(POLL_INTERVAL_S)
     return False
-
-
-def stop_server(folder: Path, timeout_s: float) -> None:
-    """Make the server of a folder stop cleanly, and wait for that up to `timeout_s` seconds."""
-    check_links(folder)
-    deadline = time.monotonic() + timeout_s
-    for name in (SOCKET, HEALTH_SOCKET):  # the server notices this within a second
-        (folder / name).unlink(missing_ok=True)
-    with open(folder / LOCK_FILE, "r+", opener=open_file) as lock:
-        while lock_holder(lock.fileno()) > 0 and time.monotonic() < deadline:
-            time.sleep(POLL_INTERVAL_S)
 
 
 def kill_server(folder: Path) -> None:

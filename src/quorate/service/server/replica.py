@@ -82,19 +82,19 @@ class Server:
         self._reloading: asyncio.Task[None] | None = None
         self._listener: asyncio.Server | None = None
 
-        credentials = backend_class(config).credentials(config)
+        security = backend_class(config).security(config)
         files = raise_file_limit()
         spare_files = files - min(RESERVED_FILES, files // 2)
-        guests = min(credentials.limits.guests, spare_files // 2)  # they need files, too
+        guests = min(security.limits.guests, spare_files // 2)  # they need files, too
 
         def make_node(backend: Backend) -> Node:
             actor = backend.initial_state(config)
             return Node(
                 actor if wrap_actor is None else wrap_actor(actor),
                 directory=Path(config.directory),
-                cluster=credentials.cluster,
-                authenticator=credentials.authenticator,
-                limits=msgspec.structs.replace(credentials.limits, guests=guests),
+                cluster=security.cluster,
+                authenticator=security.authenticator,
+                limits=msgspec.structs.replace(security.limits, guests=guests),
                 peers={
                     name: address(replica.peer)
                     for name, replica in config.replicas.items()

@@ -23,7 +23,7 @@ from quorate.service.api.pbft.credentials import agreed_clock, node_credentials,
 from quorate.service.api.pbft.feeds import Received, Subscribe
 from quorate.service.api.pbft.pieces import FetchPieces, Pieces
 from quorate.service.config import Config
-from quorate.service.replication.backend import Backend, Credentials, ProtocolStatus, Requester
+from quorate.service.replication.backend import Backend, NodeSecurity, ProtocolStatus, Requester
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
@@ -78,9 +78,9 @@ class PbftBackend(Backend):
         )
 
     @staticmethod
-    def credentials(config: Config) -> Credentials:
+    def security(config: Config) -> NodeSecurity:
         cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
-        return Credentials(cluster, authenticator, Limits(guests=CLIENTS_MAX))
+        return NodeSecurity(cluster, authenticator, Limits(guests=CLIENTS_MAX))
 
     def load(self) -> None:
         self.checkpoints.load()

@@ -80,7 +80,7 @@ class EtcdApi:
             response = await self._answer(method, request, caller)
         except ServiceError as error:
             raise translate(error) from None
-        self._cluster.sign(response.header)
+        self._cluster.fill_header(response.header)
         return response
 
     async def _answer(self, method: Method, request: Any, caller: Caller) -> Any:
@@ -95,13 +95,13 @@ class EtcdApi:
     async def stream(self, method: Method, stream: Stream, caller: Caller) -> None:
         """Serve a stream until it ends, or raise `GrpcError`."""
         self._check_leader(caller)
-        signed = _SignedStream(stream, self._cluster)
+        stream = _StreamWithHeaders(stream, self._cluster)
         with self._sessions.of(await self._logins.principal_of(caller)) as session:
             try:
                 async with asyncio.TaskGroup() as tasks:
                     guard = tasks.create_task(self._watch_leader(caller))
                     await self._leave_revision_zero(session)
-                    await _STREAMS[method](session, signed).run()
+                    await _STREAMS[method](session, stream).run()
                     guard.cancel()
             except ExceptionGroup as errors:
                 error = _first_of(errors)
@@ -132,7 +132,7 @@ class EtcdApi:
                 raise Refusal.NO_LEADER.error()
 
 
-class _SignedStream:
+class _StreamWithHeaders:
     """A stream that completes the header of each response."""
 
     def __init__(self, stream: Stream, cluster: Cluster) -> None:
@@ -143,7 +143,7 @@ class _SignedStream:
         return await self._stream.receive()
 
     async def send(self, response: Any) -> None:
-        self._cluster.sign(response.header)
+        self._cluster.fill_header(response.header)
         await self._stream.send(response)
 
 

@@ -39,7 +39,7 @@ class Cluster:
         # The leader's store has left revision 0 by now, but this one may lag.
         return max(self._backend.machine.revision, 1)
 
-    def sign(self, header: schema.ResponseHeader) -> None:
+    def fill_header(self, header: schema.ResponseHeader) -> None:
         """Fill in all of a header but its revision."""
         header.cluster_id = self._cluster_id
         header.member_id = self._member_id

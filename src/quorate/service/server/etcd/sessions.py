@@ -22,8 +22,7 @@ TIMEOUT_S = 7.0
 """How long a request may take, as in etcd. It outlasts a change of the leader."""
 SESSIONS_MAX = 1024
 IDLE_S = 60.0
-"""A session that is not used is closed after this time at the earliest, and twice it at the
-latest."""
+"""The interval between searches for idle sessions. One is closed if it was idle throughout."""
 HELD_BYTES_MAX = 512 << 20
 """The most memory for the unfinished answers of all calls together."""
 
@@ -51,7 +50,7 @@ class Session:
 
     Attributes:
         dispatcher: Carries the requests and watches.
-        memory: That of unfinished answers, which all sessions share.
+        memory: Counts the unfinished answers of all sessions.
         calls: How many calls and streams use the session now.
         was_used: Whether any has since the last search for idle sessions.
     """
