@@ -75,13 +75,13 @@ class _Hello(msgspec.Struct, frozen=True, array_like=True):
     announcement: bytes = b""
 
 
-class _Welcome(msgspec.Struct, frozen=True, array_like=True):
+class _Welcome(Redacted, msgspec.Struct, frozen=True, array_like=True):
     nonce: bytes
     proof: bytes
     announcement: bytes = b""
 
 
-class _Confirm(msgspec.Struct, frozen=True, array_like=True):
+class _Confirm(Redacted, msgspec.Struct, frozen=True, array_like=True):
     proof: bytes
 
 
