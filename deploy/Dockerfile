@@ -6,7 +6,7 @@ COPY src /source/src
 # The lock file gives the versions that the tests ran with. Its hashes cannot be constraints.
 RUN sed -n 's/^\([a-z].*==.*\) \\$/\1/p' /source/requirements.lock > /source/constraints.txt \
     && python -m venv /opt/quorate \
-    && /opt/quorate/bin/pip install --no-cache-dir --constraint /source/constraints.txt "/source[server]"
+    && /opt/quorate/bin/pip install --no-cache-dir --constraint /source/constraints.txt "/source[server,etcd]"
 
 FROM python:3.13-slim
 COPY --from=build /opt/quorate /opt/quorate
