@@ -33,11 +33,12 @@ check: $(READY)
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
-	nightly-soak nightly-commit nightly-etcd nightly-byzantine
+	nightly-soak nightly-commit nightly-etcd nightly-byzantine nightly-package
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
 APPLICATIONS := tests/service/applications
+PACKAGE := tests/meta/test_packages.py
 .PHONY: $(NIGHTLY)
 
 nightly: $(NIGHTLY)
@@ -46,7 +47,9 @@ nightly-checker: $(READY)
 nightly-simulator: $(READY)
 	$(LARGE) $(SIMULATOR)
 nightly-rest: $(READY)
-	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR) $(APPLICATIONS))
+	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR) $(APPLICATIONS) $(PACKAGE))
+nightly-package: $(READY)
+	$(LARGE) $(PACKAGE)
 nightly-campaigns: $(READY)
 	$(PY) -m benchmarks.campaigns seeds traitors ablation coverage
 nightly-seeds: $(READY)
@@ -115,7 +118,6 @@ fmt: $(READY)
 LOCK := .venv/bin/uv pip compile -q --universal --generate-hashes --no-emit-index-url --no-header
 
 lock: $(READY)
-	$(PY) -m pip install -q uv
 	$(LOCK) --group dev --all-extras pyproject.toml -o requirements.lock
 	$(LOCK) --group run pyproject.toml -c requirements.lock -o requirements-run.lock
-	$(LOCK) --group installer -o requirements-installer.lock
+	$(LOCK) --group installer -c requirements.lock -o requirements-installer.lock

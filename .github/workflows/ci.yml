@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call: # from release.yml
 
 permissions:
   contents: read
@@ -17,8 +18,9 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # A bare Debian, so that each run also shows that the Makefile installs all that it needs.
+    # This release of it has the oldest Python that we support.
     container:
-      image: debian:stable
+      image: debian:12
       options: --init # some tests wait until orphaned processes have been reaped
     steps:
       - name: Install Python, git and make
