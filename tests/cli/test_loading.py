@@ -61,6 +61,7 @@ def test_a_server_loads_no_extra() -> None:
     ("package", "extra", "command"),
     [
         ("numpy", "lab", ["check", "paxos"]),
+        ("matplotlib", "lab", ["bench", "timeouts", "--seeds", "1000000", "--plot", "times.svg"]),
         ("aiohttp", "server", ["ui"]),
         ("cryptography", "byzantine", ["up", "--protocol", "pbft", "--dir", "data"]),
     ],

@@ -25,7 +25,7 @@ from quorate.protocols import build_world
 from quorate.workbench.sim.fault_schedule import Act, Action
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.sim.single_run import Run, simulate
-from quorate.workbench.studies.plots import log_log
+from quorate.workbench.studies.plots import check_can_plot, log_log
 
 TIMEOUTS_MS = (20, 40, 60, 80, 120, 160, 240, 320, 640, 1_280, 2_560, 5_120)
 DELAY_US = (5_000, 45_000)
@@ -103,7 +103,11 @@ def timeouts_command(
     seeds: Annotated[int, typer.Option(min=10, help="Runs of each timeout.")] = SEEDS,
     plot: Annotated[
         Path | None,
-        typer.Option(metavar="FILE", help="Draw times against timeouts: .svg, .png, .pdf."),
+        typer.Option(
+            metavar="FILE",
+            help="Draw times against timeouts: .svg, .png, .pdf.",
+            callback=check_can_plot,
+        ),
     ] = None,
     json: terminal.Json = False,
 ) -> int:
@@ -145,7 +149,7 @@ def show(rows: Sequence[DecisionTimes]) -> None:
 
 
 def draw(rows: Sequence[DecisionTimes], path: Path) -> None:
-    """Draw times against timeouts, both logarithmic. Raises UsageError without matplotlib."""
+    """Draw times against timeouts, both logarithmic."""
     with log_log(
         path, "timeout of a proposer, at least, ms", "time until some node decides, ms"
     ) as axes:

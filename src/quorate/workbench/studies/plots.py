@@ -4,10 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
 from quorate.errors import UsageError
+
+
+def check_can_plot(path: Path | None) -> Path | None:
+    """The callback of an option --plot. Without matplotlib, it raises UsageError before the
+    measurement has begun."""
+    if path is not None and find_spec("matplotlib") is None:
+        raise UsageError("this needs matplotlib: pip install 'quorate[lab]'")
+    return path
 
 
 @contextmanager
@@ -24,13 +33,10 @@ def log_log(path: Path, across: str, up: str) -> Iterator[Any]:
 
 @contextmanager
 def picture(path: Path, inches: tuple[float, float]) -> Iterator[Any]:
-    """A figure to draw on, which is then written, in the format of its name. Raises UsageError
-    without matplotlib."""
-    try:
-        import matplotlib as mpl
-        from matplotlib.figure import Figure
-    except ImportError:
-        raise UsageError("plots take matplotlib: pip install 'quorate[lab]'") from None
+    """A figure to draw on, which is then written, in the format of its name."""
+    import matplotlib as mpl
+    from matplotlib.figure import Figure
+
     figure = Figure(figsize=inches, layout="constrained")
     yield figure
     with mpl.rc_context({"svg.hashsalt": "quorate", "svg.fonttype": "none"}):

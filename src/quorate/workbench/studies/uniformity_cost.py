@@ -28,7 +28,7 @@ from quorate.workbench.sim.failure_free import failure_free_diagram
 from quorate.workbench.sim.faults import Faults
 from quorate.workbench.studies.cost import expected, size_rows
 from quorate.workbench.studies.output_recorder import recorded
-from quorate.workbench.studies.plots import picture
+from quorate.workbench.studies.plots import check_can_plot, picture
 from quorate.workbench.traces.cost import loads
 
 NODES = 5
@@ -177,7 +177,11 @@ def uniformity_command(
     seeds: Annotated[int, typer.Option(min=1, help="Runs of each protocol.")] = SEEDS,
     plot: Annotated[
         Path | None,
-        typer.Option(metavar="FILE", help="Draw the latency of a sender: .svg, .png, .pdf."),
+        typer.Option(
+            metavar="FILE",
+            help="Draw the latency of a sender: .svg, .png, .pdf.",
+            callback=check_can_plot,
+        ),
     ] = None,
     json: terminal.Json = False,
 ) -> int:
@@ -233,7 +237,7 @@ def show(figures: UniformityFigures) -> None:
 
 
 def draw(rows: Sequence[DeliveryCost], path: Path) -> None:
-    """Draw the latency of each flavour. Raises UsageError without matplotlib."""
+    """Draw the latency of each flavour."""
     names = list(dict.fromkeys(row.flavour for row in rows))
     with picture(path, (7, 4)) as figure:
         axes = figure.add_subplot()

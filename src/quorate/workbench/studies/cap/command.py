@@ -19,7 +19,7 @@ from quorate.workbench.studies.cap.experiment import (
 )
 from quorate.workbench.studies.cap.live import run_all
 from quorate.workbench.studies.cap.stores import STORES
-from quorate.workbench.studies.plots import picture
+from quorate.workbench.studies.plots import check_can_plot, picture
 
 Live = Annotated[bool, typer.Option("--live", help="For cap: use real processes and disks.")]
 Runs = Annotated[
@@ -28,7 +28,9 @@ Runs = Annotated[
 Plot = Annotated[
     Path | None,
     typer.Option(
-        metavar="FILE", help="For cap: draw the share of calls answered: .svg, .png, .pdf."
+        metavar="FILE",
+        help="For cap: draw the share of calls answered: .svg, .png, .pdf.",
+        callback=check_can_plot,
     ),
 ]
 
