@@ -17,6 +17,7 @@ from hypothesis import settings
 from quorate.protocols import names
 from quorate.service.admin import bootstrap
 from quorate.service.config import ETCD_PORT_OFFSET
+from servers.ports import CLUSTER_PORTS
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser
@@ -42,10 +43,8 @@ def pytest_configure() -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def _ports_of_this_worker() -> Iterator[None]:
-    """A port that a cluster has chosen looks free until its replica starts, and while that is
-    killed. So each process that runs tests chooses from a range of its own."""
-    first = 10_000 + 1_000 * int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
-    with mock.patch.object(bootstrap, "FREE_PORTS", range(first, first + 1_000 - ETCD_PORT_OFFSET)):
+    """Let a cluster with `port=0` choose ports that no other worker of pytest does."""
+    with mock.patch.object(bootstrap, "FREE_PORTS", CLUSTER_PORTS[:-ETCD_PORT_OFFSET]):
         yield
 
 

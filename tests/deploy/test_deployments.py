@@ -10,7 +10,6 @@ import os
 import re
 import subprocess
 import sys
-import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -23,8 +22,8 @@ from quorate import Client, Unauthenticated
 from quorate.cli import run as quorate
 from quorate.service.addresses import DEFAULT_PORT
 from quorate.service.config import load_config
-from service.cluster import free_port
-from service.counting import HANG_S
+from servers.ports import free_port
+from waiting import HANG_S, wait_until
 
 Describe = Callable[[Path], Deployment]
 PROGRAMS = {"quorate": [sys.executable, "-m", "quorate"], "python": [sys.executable]}
@@ -103,11 +102,8 @@ def test_the_replicas_form_a_secured_cluster_and_stop_on_sigterm(
         without_token = re.sub(r"qrt_\w+@", "", connection)
         with pytest.raises(Unauthenticated), Client(without_token, timeout=HANG_S) as stranger:
             stranger.get("colour")
-        deadline = time.monotonic() + HANG_S
         for host in hosts:
-            while not host.is_healthy():
-                assert time.monotonic() < deadline
-                time.sleep(0.1)
+            wait_until(host.is_healthy)
         for process in processes:
             process.terminate()
         assert [process.wait(HANG_S) for process in processes] == [0, 0, 0]

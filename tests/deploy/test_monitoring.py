@@ -17,8 +17,10 @@ import pytest
 from meta.source import ROOT
 from quorate import LocalCluster
 from quorate.service.admin.bootstrap import prepare
-from service.cluster import free_port
-from service.monitored import eventually, fetch, monitored_replica
+from servers.ports import free_port
+from servers.process import Process
+from service.monitored import fetch, monitored_replica
+from waiting import wait_until
 
 MONITORING = ROOT / "deploy" / "monitoring"
 RULES = (MONITORING / "alerts.yml").read_text()
@@ -89,11 +91,8 @@ def prometheus(directory: Path, targets: list[str], rules: str) -> Iterator[Prom
         f"--web.listen-address=127.0.0.1:{port}",
         "--log.level=warn",
     ]
-    with subprocess.Popen(command, cwd=directory) as process:
-        try:
-            yield Prometheus(port)
-        finally:
-            process.kill()
+    with Process(command, directory / "prometheus.log", cwd=directory):
+        yield Prometheus(port)
 
 
 @pytest.mark.slow
@@ -113,20 +112,20 @@ def test_prometheus_scrapes_a_cluster_and_alerts_when_it_has_no_leader(
     with prometheus(tmp_path, list(targets.values()), rules) as server, cluster:
         with cluster.client(timeout=60) as client:
             client.put("colour", "green")
-        eventually(server.is_ready)
-        eventually(lambda: server.query("sum(quorate_server_has_leader) == 3"))
-        eventually(lambda: not server.firing("QuorateNoLeader"))
+        wait_until(server.is_ready)
+        wait_until(lambda: server.query("sum(quorate_server_has_leader) == 3"))
+        wait_until(lambda: not server.firing("QuorateNoLeader"))
         for panel in json.loads(DASHBOARD)["panels"]:
             for target in panel["targets"]:
                 query = target["expr"].replace("$job", "quorate").replace("$__rate_interval", "1m")
-                eventually(lambda query=query: server.query(query))  # type: ignore[misc]
+                wait_until(lambda query=query: server.query(query))  # type: ignore[misc]
 
         leader = cluster.leader()
         follower, survivor = targets.keys() - {leader}
         cluster.crash(leader)
         cluster.crash(follower)
-        eventually(lambda: server.firing("QuorateNoLeader") == {targets[survivor]})
-        eventually(lambda: server.firing("QuorateMajorityDown"))
+        wait_until(lambda: server.firing("QuorateNoLeader") == {targets[survivor]})
+        wait_until(lambda: server.firing("QuorateMajorityDown"))
         assert fetch(f"http://{targets[survivor]}/livez").status == 200
         assert fetch(f"http://{targets[survivor]}/readyz") == (
             503,
@@ -136,5 +135,5 @@ def test_prometheus_scrapes_a_cluster_and_alerts_when_it_has_no_leader(
         assert re.search(rf"^\d{{4}}-\S+Z INFO {survivor}: lost the leader n\d$", log, re.MULTILINE)
 
         cluster.start()
-        eventually(lambda: fetch(f"http://{targets[survivor]}/readyz").status == 200)
-        eventually(lambda: not server.firing("QuorateNoLeader"))
+        wait_until(lambda: fetch(f"http://{targets[survivor]}/readyz").status == 200)
+        wait_until(lambda: not server.firing("QuorateNoLeader"))

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from deploy.files import COMPOSE, DEPLOY, DOCKERFILE, KUBERNETES, UNIT
-from service.counting import HANG_S
+from waiting import HANG_S
 
 
 def program(package: str, name: str) -> str:

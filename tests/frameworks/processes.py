@@ -2,25 +2,20 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import signal
-import subprocess
 import sys
-import time
 import urllib.request
-from collections.abc import Callable
 from pathlib import Path
-from typing import Self, TypeVar
+from typing import Self
 
 from quorate import Client
+from servers.process import Process
+from waiting import HANG_S, wait_until
 
-T = TypeVar("T")
-PATIENCE_S = 60.0
 
-
-class Process:
-    """A Python program in its own session, whose output goes to a file."""
+class Program(Process):
+    """A Python program in its own session, which uses the store of its folder."""
 
     def __init__(self, arguments: list[str], folder: Path, log: Path) -> None:
         environment = {
@@ -30,34 +25,15 @@ class Process:
             "CELERY_BROKER_URL": "filesystem://",
             "XDG_RUNTIME_DIR": str(folder),  # for gunicorn's control socket
         }
-        self._log = log
-        with log.open("wb") as output:
-            self._popen = subprocess.Popen(
-                [sys.executable, *arguments],
-                cwd=folder,
-                env=environment,
-                stdout=output,
-                stderr=output,
-                start_new_session=True,
-            )
-        self.pid = self._popen.pid
+        command = [sys.executable, *arguments]
+        super().__init__(command, log, cwd=folder, env=environment, start_new_session=True)
 
-    @property
-    def output(self) -> str:
-        return self._log.read_text()
-
-    def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
+    def stop(self, how: signal.Signals = signal.SIGTERM) -> int:
         """Send a signal, and check that the program ends in order."""
-        self._popen.send_signal(how)
-        code = self._popen.wait(PATIENCE_S)
+        code = super().stop(how)
         assert code in (0, -how)  # uvicorn raises the signal again when it has stopped
         assert "Traceback" not in self.output
-
-    def kill(self) -> None:
-        """End the program and its children."""
-        with contextlib.suppress(ProcessLookupError):
-            os.killpg(self.pid, signal.SIGKILL)
-        self._popen.wait()
+        return code
 
 
 class Project:
@@ -68,7 +44,7 @@ class Project:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self.client = Client(folder / ".quorate", timeout=PATIENCE_S)
+        self.client = Client(folder / ".quorate", timeout=HANG_S)
         self._processes: list[Process] = []
 
     def __enter__(self) -> Self:
@@ -84,26 +60,20 @@ class Project:
     def start(self, command: str) -> Process:
         """Start `python` with these arguments."""
         log = self.folder / f"{len(self._processes)}.log"
-        self._processes.append(Process(command.split(), self.folder, log))
+        self._processes.append(Program(command.split(), self.folder, log))
+        self._processes[-1].start()
         return self._processes[-1]
 
     def wait_for_workers(self, name: str, count: int) -> None:
         """Wait until this many processes offer to run a job."""
-        until(lambda: any((job.name, job.workers) == (name, count) for job in self.client.jobs()))
+        wait_until(
+            lambda: any((job.name, job.workers) == (name, count) for job in self.client.jobs())
+        )
 
     def holder(self, name: str) -> int | None:
         """The id of the process that runs a job."""
         holders = (job.holder for job in self.client.jobs() if job.name == name)
         return next((holder.pid for holder in holders if holder), None)
-
-
-def until(condition: Callable[[], T | None]) -> T:
-    """Wait until a function returns something true, however slow the machine is."""
-    deadline = time.monotonic() + PATIENCE_S
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"still false after {PATIENCE_S} s"
-        time.sleep(0.05)
-    return result
 
 
 def request(port: int, method: str, path: str, body: str = "") -> str:
@@ -112,5 +82,5 @@ def request(port: int, method: str, path: str, body: str = "") -> str:
     url = f"http://127.0.0.1:{port}{path}"
     message = urllib.request.Request(url, body.encode() or None, headers, method=method)
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with opener.open(message, timeout=PATIENCE_S) as response:
+    with opener.open(message, timeout=HANG_S) as response:
         return response.read().decode()

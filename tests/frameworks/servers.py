@@ -18,9 +18,11 @@ from typing import Any, NamedTuple
 
 from benchmarks.machine import describe_machine
 from frameworks import probe
-from frameworks.processes import Process, Project, until
+from frameworks.processes import Project
 from meta.source import ROOT
 from meta.test_guides import BLOCK
+from servers.process import Process
+from waiting import wait_until
 
 GUIDE = ROOT / "docs/guides/frameworks.md"
 
@@ -103,7 +105,7 @@ class Deployment:
             starts = probe.events(self._project.folder, "loop started")
             return next((event for event in starts if event.server == server.pid), None)
 
-        return until(find)
+        return wait_until(find)
 
 
 def measure(name: str, times: int) -> dict[str, Any]:

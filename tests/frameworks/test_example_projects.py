@@ -13,10 +13,11 @@ import sys
 
 import pytest
 
-from frameworks.processes import Project, request, until
+from frameworks.processes import Project, request
 from meta.source import ROOT
 from meta.test_guides import BLOCK
-from service.cluster import free_port
+from servers.ports import free_port
+from waiting import wait_until
 
 SHOP = ROOT / "examples/django_shop"
 MONITOR = ROOT / "examples/fastapi_monitor"
@@ -35,7 +36,7 @@ class Shop:
         """Add an invoice, wait until it has a number, and return the numbers of all."""
         wait_for_port(self.port)
         request(self.port, "POST", "/invoices", "amount=30")
-        until(lambda: all(self._numbers()))
+        wait_until(lambda: all(self._numbers()))
         return self._numbers()
 
     def _numbers(self) -> list[int]:
@@ -49,7 +50,7 @@ def is_listening(port: int) -> bool:
 
 
 def wait_for_port(port: int) -> None:
-    until(lambda: is_listening(port))
+    wait_until(lambda: is_listening(port))
 
 
 def test_the_tutorial_shows_the_files_of_the_django_example() -> None:
@@ -74,7 +75,7 @@ def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Proj
     assert project.holder("numbering") in workers
 
     project.client.trigger_job("nightly_report")
-    (run,) = until(lambda: project.client.job_runs("nightly_report"))
+    (run,) = wait_until(lambda: project.client.job_runs("nightly_report"))
     with contextlib.closing(sqlite3.connect(project.folder / "db.sqlite3")) as database:
         reports = database.execute("SELECT run_id, total FROM billing_report").fetchall()
     assert reports == [(run.id, 60)]
@@ -111,5 +112,5 @@ def test_the_fastapi_example_checks_its_targets(project: Project) -> None:
         request(port, "PUT", f"/targets/{name}", json.dumps({"host": "127.0.0.1", "port": target}))
     request(port, "POST", "/checks")
     expected = {"myself": "up", "nobody": "down"}
-    until(lambda: json.loads(request(port, "GET", "/results")) == expected)
+    wait_until(lambda: json.loads(request(port, "GET", "/results")) == expected)
     server.stop()

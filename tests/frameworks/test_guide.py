@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from frameworks.processes import Project, request, until
+from frameworks.processes import Project, request
 from frameworks.servers import SERVERS, write_programs
-from service.cluster import free_port
+from servers.ports import free_port
+from waiting import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -22,19 +23,19 @@ def test_flask_takes_a_lock_and_runs_its_job(project: Project) -> None:
     project.wait_for_workers("nightly", 1)
     assert request(port, "POST", "/export") == "one export at a time"
     project.client.trigger_job("nightly")
-    until(lambda: "the report" in server.output)
+    wait_until(lambda: "the report" in server.output)
 
 
 def test_one_of_the_celery_workers_sends_the_task(project: Project) -> None:
     workers = [project.start(SERVERS["celery"].command) for _ in range(2)]
     project.wait_for_workers("nightly", len(workers))
     project.client.trigger_job("nightly")
-    (run,) = until(lambda: project.client.job_runs("nightly"))
+    (run,) = wait_until(lambda: project.client.job_runs("nightly"))
 
     def logged(text: str) -> int:
         return sum(worker.output.count(text) for worker in workers)
 
-    until(lambda: logged(f"Task tasks.report[{run.id}] succeeded"))
+    wait_until(lambda: logged(f"Task tasks.report[{run.id}] succeeded"))
     assert logged("] received") == 1
 
 
@@ -43,9 +44,9 @@ def test_one_process_runs_apscheduler_and_another_takes_over(project: Project) -
     program.write_text(program.read_text().replace('"cron", hour=3', '"interval", seconds=0.05'))
     processes = [project.start("scheduler.py") for _ in range(2)]
     project.wait_for_workers("scheduler", len(processes))
-    until(lambda: any("the report" in process.output for process in processes))
+    wait_until(lambda: any("the report" in process.output for process in processes))
     (active,) = [process for process in processes if "the report" in process.output]
     (standby,) = set(processes) - {active}
     assert project.holder("scheduler") == active.pid
     active.stop()
-    until(lambda: "the report" in standby.output)
+    wait_until(lambda: "the report" in standby.output)

@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 
 from frameworks import probe
-from frameworks.processes import PATIENCE_S, Project, until
+from frameworks.processes import Project
 from frameworks.servers import SERVERS, Deployment, Server
 from quorate import RunOutcome
+from waiting import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -26,7 +27,7 @@ def test_a_job_that_blocks_for_three_times_its_ttl_runs_once(
 ) -> None:
     Deployment(project, server).add_server()
     project.client.trigger_job("blocker")
-    (run,) = until(lambda: project.client.job_runs("blocker"))
+    (run,) = wait_until(lambda: project.client.job_runs("blocker"))
     assert (run.outcome, run.attempts) == (RunOutcome.DONE, 1)
     start, end = probe.events(project.folder, "blocker")
     assert end.at - start.at >= 3 * probe.SHORT_TTL_S
@@ -38,4 +39,4 @@ def test_after_sigterm_another_server_takes_over_long_before_the_ttl_ends(
 ) -> None:
     deployment = Deployment(project, server)
     hand_over = deployment.hand_over(deployment.add_server())
-    assert 0 < hand_over.after_signal_s < PATIENCE_S <= probe.LONG_TTL_S / 10
+    assert 0 < hand_over.after_signal_s < probe.LONG_TTL_S / 10

@@ -26,7 +26,7 @@ from quorate import protocols
 from quorate.cli import run
 from quorate.workbench import mutants
 from servers.etcd import Etcd
-from service.cluster import free_port
+from servers.ports import free_port
 
 GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md")])
 BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)

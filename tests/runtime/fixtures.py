@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import errno
 import os
-import socket
 
 from quorate.kernel import Actor, Context, Lazy, Map, Message, NodeId, Output, Receive, Stable
 from quorate.runtime import Address, Cluster, Disk
+from servers.ports import HOST, free_port
 
 CLUSTER = Cluster("test", b"a secret that only the tests have")
 
@@ -83,11 +83,7 @@ def after(box: Box, *messages: Message) -> Box:
 
 def free_addresses(*names: NodeId) -> dict[NodeId, Address]:
     """A free loopback port for each name."""
-    opened = {name: socket.create_server(("127.0.0.1", 0)) for name in names}
-    addresses = {name: server.getsockname()[:2] for name, server in opened.items()}
-    for server in opened.values():
-        server.close()
-    return addresses
+    return {name: (HOST, free_port(1)) for name in names}
 
 
 class FakeDisk(Disk):

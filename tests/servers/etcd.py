@@ -8,34 +8,26 @@ import os
 import shutil
 import subprocess
 import tempfile
-import time
 from pathlib import Path
 from typing import Self
 
 from quorate.service.admin.certificates import Authority
-from servers.server import HOST, START_MAX_S, Process
-from service.cluster import free_port
+from servers.ports import HOST, free_port
+from servers.process import Process
+from waiting import StillFalse, wait_until
 
 ROOT_PASSWORD = "root-secret"
 
 
 class Member(Process):
-    """One process of etcd, which can be killed, restarted, paused and resumed."""
+    """One process of etcd. It serves clients once a majority of the members runs."""
 
     def __init__(self, name: str, directory: Path) -> None:
+        super().__init__((), directory / f"{name}.log", cwd=directory)
         self.name = name
-        self.directory = directory
-        port = free_port(1)  # one that the system assigns may be taken before etcd has started
+        port = free_port(1)
         self.endpoint = f"{HOST}:{port}"
         self.peer_url = f"http://{HOST}:{port + 100}"
-        self.command: list[str] = []
-
-    def start(self) -> None:
-        """Start the process. It serves clients once a majority of the members runs."""
-        with (self.directory / f"{self.name}.log").open("a") as log:
-            self._process = subprocess.Popen(
-                self.command, cwd=self.directory, stdin=subprocess.DEVNULL, stdout=log, stderr=log
-            )
 
 
 class Etcd:
@@ -109,16 +101,15 @@ class Etcd:
 
     def leader(self) -> Member:
         """Wait until a member that is neither killed nor paused leads, and return it."""
-        deadline = time.monotonic() + START_MAX_S
-        while time.monotonic() < deadline:
-            for member in self.members:
-                if member.is_running and self._leads(member):
-                    return member
-            time.sleep(0.1)
-        logs = "\n".join(log.read_text()[-2000:] for log in self.directory.glob("*.log"))
-        raise RuntimeError(f"etcd has no leader:\n{logs}")
+        try:
+            return wait_until(lambda: next(filter(self._leads, self.members), None))
+        except StillFalse:
+            logs = "\n".join(member.output[-2000:] for member in self.members)
+            raise RuntimeError(f"etcd has no leader:\n{logs}") from None
 
     def _leads(self, member: Member) -> bool:
+        if not member.is_running:
+            return False
         try:
             (answer,) = json.loads(self.ctl("endpoint", "status", "-w", "json", member=member))
         except subprocess.CalledProcessError:

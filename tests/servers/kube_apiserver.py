@@ -6,18 +6,16 @@ import contextlib
 import json
 import secrets
 import ssl
-import subprocess
-import time
 import urllib.request
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import Any, Self
+from typing import Any
 from urllib.error import HTTPError
 
-from servers.server import HOST, Process, free_port
+from servers.ports import HOST, free_port
+from servers.process import Process
 
 PROGRAM = Path(__file__).parents[2] / "build/kubernetes/bin/kube-apiserver"
-START_MAX_S = 300
 
 
 class KubeApiserver(Process):
@@ -32,6 +30,8 @@ class KubeApiserver(Process):
         flags: More arguments.
     """
 
+    start_max_s = 300.0
+
     def __init__(
         self,
         directory: Path,
@@ -41,9 +41,8 @@ class KubeApiserver(Process):
         server_pem: Path,
         flags: Sequence[str] = (),
     ) -> None:
-        port = free_port()
+        port = free_port(1)
         self._url = f"https://{HOST}:{port}"
-        self._log = directory / "kube-apiserver.out"
         self._token = secrets.token_hex()
         self._context = ssl.create_default_context(cafile=ca)
         tokens = directory / "tokens.csv"
@@ -65,26 +64,9 @@ class KubeApiserver(Process):
             "service-cluster-ip-range": "10.0.0.0/24",
             "endpoint-reconciler-type": "none",  # it refuses the loopback address
         }
-        self._command = [str(PROGRAM), *(f"--{it}={options[it]}" for it in options), *flags]
-
-    def __enter__(self) -> Self:
-        self.start()
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.kill()
-
-    def start(self) -> None:
-        """Start the server, and wait until it is ready."""
         assert PROGRAM.exists(), "kube-apiserver is missing: scripts/kube-apiserver installs it"
-        with self._log.open("a") as output:
-            self._process = subprocess.Popen(self._command, stdout=output, stderr=output)
-        deadline = time.monotonic() + START_MAX_S
-        while not self.is_ready():
-            if self._process.poll() is not None or time.monotonic() > deadline:
-                self.kill()
-                raise RuntimeError(f"it did not start:\n{self._log.read_text()[-10_000:]}")
-            time.sleep(0.5)
+        command = [str(PROGRAM), *(f"--{it}={options[it]}" for it in options), *flags]
+        super().__init__(command, directory / "kube-apiserver.out")
 
     def is_ready(self) -> bool:
         """Whether all its checks pass, including those of its store."""
@@ -108,7 +90,7 @@ class KubeApiserver(Process):
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(self._url + path, data, headers, method=method)
         try:
-            return urllib.request.urlopen(request, timeout=START_MAX_S, context=self._context)
+            return urllib.request.urlopen(request, timeout=self.start_max_s, context=self._context)
         except HTTPError as error:
             error.close()
             raise

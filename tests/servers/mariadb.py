@@ -8,7 +8,8 @@ from typing import Any, ClassVar
 
 import pymysql
 
-from servers.server import HOST, Server
+from servers.ports import HOST
+from servers.server import Server
 
 PROGRAM = Path("/usr/sbin/mariadbd")
 
@@ -52,7 +53,7 @@ class MariaDB(Server):
         options = [f"--{name}={value}" for name, value in settings.items()]
         return [str(PROGRAM), "--no-defaults", *options]
 
-    def _is_ready(self) -> bool:
+    def is_ready(self) -> bool:
         try:
             with socket.create_connection((HOST, self.port)) as probe:
                 return bool(probe.recv(1))  # its greeting

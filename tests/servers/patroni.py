@@ -13,8 +13,8 @@ from subprocess import TimeoutExpired
 import psutil
 from psycopg import OperationalError
 
+from servers.ports import HOST, free_port
 from servers.postgres import Postgres, program
-from servers.server import HOST, free_port
 
 SCOPE = "shop"
 LEADER_KEY = f"/service/{SCOPE}/leader"
@@ -47,16 +47,11 @@ class Patroni(Postgres):
     @property
     def remote_ports(self) -> list[int]:
         """The ports to which Patroni is connected."""
-        links = psutil.Process(self._process.pid).net_connections()
+        links = psutil.Process(self.pid).net_connections()
         return [link.raddr.port for link in links if link.status == psutil.CONN_ESTABLISHED]
 
-    @property
-    def log(self) -> str:
-        """The output of both programs."""
-        return (self.directory / "log").read_text()
-
     def _initialize(self) -> None:
-        api = f"{HOST}:{free_port()}"
+        api = f"{HOST}:{free_port(1)}"
         address = f"{HOST}:{self.port}"
         config = {
             "scope": SCOPE,
@@ -99,7 +94,6 @@ class Patroni(Postgres):
 
     def _stop(self) -> None:
         self.resume()
-        self._process.terminate()  # it stops PostgreSQL, which then frees its shared memory
         with contextlib.suppress(TimeoutExpired):
-            self._process.wait(TTL_S)
+            self.stop()  # it stops PostgreSQL, which then frees its shared memory
         self.kill()

@@ -8,7 +8,8 @@ from typing import Any, ClassVar
 
 import psycopg
 
-from servers.server import HOST, Server
+from servers.ports import HOST
+from servers.server import Server
 
 
 class Postgres(Server):
@@ -35,7 +36,7 @@ class Postgres(Server):
         address = ["-h", HOST, "-p", str(self.port), "-k", ""]
         return [program("postgres"), "-D", "data", *address, *settings]
 
-    def _is_ready(self) -> bool:
+    def is_ready(self) -> bool:
         try:
             self.connect(None).close()
         except psycopg.OperationalError:
@@ -44,8 +45,7 @@ class Postgres(Server):
 
     def _stop(self) -> None:
         self.resume()
-        self._process.send_signal(signal.SIGQUIT)  # unlike SIGKILL, this frees its shared memory
-        self._process.wait()
+        self.stop(signal.SIGQUIT)  # unlike SIGKILL, this frees its shared memory
 
 
 def program(name: str) -> str:

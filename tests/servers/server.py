@@ -6,79 +6,21 @@ import abc
 import contextlib
 import itertools
 import os
+import secrets
 import shutil
-import signal
-import socket
 import subprocess
 import tempfile
-import time
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, ClassVar, Self
 
-HOST = "127.0.0.1"
-START_MAX_S = 120
+from servers.ports import HOST, free_port
+from servers.process import Process
+
 ACCOUNT = "nobody" if os.getuid() == 0 else None  # the servers refuse to run as root
 
 
-class Process(abc.ABC):
-    """The process of a server, and the faults that a test can cause in it."""
-
-    _process: subprocess.Popen[bytes]
-    _is_paused = False
-
-    @property
-    def pid(self) -> int:
-        """The id of its main process."""
-        return self._process.pid
-
-    @property
-    def is_running(self) -> bool:
-        """Whether it is neither killed nor paused."""
-        return self._process.poll() is None and not self._is_paused
-
-    @abc.abstractmethod
-    def start(self) -> None:
-        """Start the server."""
-
-    def kill(self) -> None:
-        """Kill all processes of the server. Its data stays."""
-        pids = self._signal(signal.SIGKILL)
-        self._process.wait()
-        self._is_paused = False
-        while any(map(_is_alive, pids)):  # they would keep a new server from starting
-            time.sleep(0.01)
-
-    def restart(self) -> None:
-        """Kill the server, and let it recover."""
-        self.kill()
-        self.start()
-
-    def pause(self) -> None:
-        """Stop all processes of the server. Its connections stay open."""
-        self._signal(signal.SIGSTOP)
-        self._is_paused = True
-
-    def resume(self) -> None:
-        """Let a paused server continue."""
-        self._signal(signal.SIGCONT)
-        self._is_paused = False
-
-    def _signal(self, number: signal.Signals) -> list[int]:
-        """Send a signal to all processes of the server, and return their ids."""
-        if self._process.poll() is not None:
-            return []
-        main = self._process.pid
-        os.kill(main, signal.SIGSTOP)  # so that it forks no more
-        children = Path(f"/proc/{main}/task/{main}/children").read_text().split()
-        pids = [*map(int, children), main]
-        for pid in pids:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, number)
-        return pids
-
-
-class Server(Process):
+class Server(Process, abc.ABC):
     """A server on a free port, with its data in a temporary folder. It runs in a `with` block.
 
     The fixtures `postgres` and `mariadb` share one server among the tests of a pytest worker. A
@@ -97,12 +39,16 @@ class Server(Process):
 
     def __init__(self, **settings: object) -> None:
         self.settings = {**self.defaults, **settings}
-        self.port = free_port()
+        self.port = free_port(1)
+        self.directory = Path(
+            tempfile.gettempdir(), f"quorate-{self.scheme}-{secrets.token_hex(4)}"
+        )
+        super().__init__((), self.directory / "log", user=ACCOUNT, cwd=self.directory)
         self._numbers = itertools.count(1)
 
     def __enter__(self) -> Self:
         with contextlib.ExitStack() as stack:
-            self.directory = Path(tempfile.mkdtemp(prefix=f"quorate-{self.scheme}-"))
+            self.directory.mkdir(0o700)
             stack.callback(shutil.rmtree, self.directory)
             if ACCOUNT:
                 shutil.chown(self.directory, ACCOUNT)
@@ -123,15 +69,8 @@ class Server(Process):
 
     def start(self) -> None:
         """Start the server with the present `settings`, and wait until it accepts connections."""
-        deadline = time.monotonic() + START_MAX_S
-        log = self.directory / "log"
-        with log.open("a") as output:
-            self._process = self._spawn(self._command(), stdout=output, stderr=output)
-        while not self._is_ready():
-            if self._process.poll() is not None or time.monotonic() > deadline:
-                self.kill()
-                raise RuntimeError(f"{self.scheme} did not start:\n{log.read_text()}")
-            time.sleep(0.05)
+        self.command = self._command()
+        super().start()
 
     @abc.abstractmethod
     def connect(self, database: str | None, **options: Any) -> Any:
@@ -144,21 +83,12 @@ class Server(Process):
     @abc.abstractmethod
     def _command(self) -> list[str]: ...
 
-    @abc.abstractmethod
-    def _is_ready(self) -> bool: ...
-
     def _stop(self) -> None:
         self.kill()
 
     def _run(self, command: list[str]) -> None:
-        process = self._spawn(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        output, _ = process.communicate()
-        assert process.returncode == 0, output.decode()
-
-    def _spawn(self, command: list[str], **options: Any) -> subprocess.Popen[bytes]:
-        return subprocess.Popen(
-            command, user=ACCOUNT, cwd=self.directory, stdin=subprocess.DEVNULL, **options
-        )
+        done = subprocess.run(command, input=b"", capture_output=True, **self._options)
+        assert done.returncode == 0, (done.stdout + done.stderr).decode()
 
 
 @dataclass(frozen=True)
@@ -183,17 +113,3 @@ class Database:
             for statement in statements:
                 cursor.execute(statement)
             return list(cursor.fetchall()) if cursor.description else []
-
-
-def free_port() -> int:
-    """A port that the system chooses, so that test runs side by side get different ones."""
-    with socket.create_server((HOST, 0)) as probe:
-        return int(probe.getsockname()[1])
-
-
-def _is_alive(pid: int) -> bool:
-    try:
-        status = Path(f"/proc/{pid}/status").read_text()
-    except (FileNotFoundError, ProcessLookupError):
-        return False
-    return "(zombie)" not in status

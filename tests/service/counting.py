@@ -1,16 +1,13 @@
 """Processes that count in a folder, while the process that serves it is killed or paused:
 
-python counting.py kill|pause|blink ROUNDS DIRECTORY
+PYTHONPATH=tests python -m service.counting kill|pause|blink ROUNDS DIRECTORY
 """
 
 from __future__ import annotations
 
-import contextlib
 import itertools
 import os
 import random
-import signal
-import subprocess
 import sys
 import time
 from collections import Counter
@@ -19,8 +16,8 @@ from pathlib import Path
 from quorate.service.api.folder_layout import HEALTH_SOCKET, SOCKET
 from quorate.service.client.sync_client import Client
 from quorate.service.server.folder_daemon import lock_holder
-
-HANG_S = 60.0
+from servers.process import Process, ProcessFault
+from waiting import HANG_S, wait_until
 
 
 def count(folder: str, log: str) -> None:
@@ -53,8 +50,9 @@ class Workers:
     """Processes that count in the same folder."""
 
     def __init__(self, home: Path, count: int = 4) -> None:
-        self.home, self.folder = home, home / "folder"
-        self.running: list[subprocess.Popen[bytes]] = []
+        self.home = home.absolute()
+        self.folder = self.home / "folder"
+        self.running: list[Process] = []
         self._started = 0
         for _ in range(count):
             self.start()
@@ -62,32 +60,30 @@ class Workers:
     def start(self) -> None:
         """Start one more."""
         self._started += 1
-        command = [sys.executable, __file__, self.folder, self.home / f"{self._started}.log"]
-        self.running.append(subprocess.Popen(command))
+        log = self.home / f"{self._started}.log"
+        command = [sys.executable, "-m", "service.counting", str(self.folder), str(log)]
+        self.running.append(
+            Process(command, log.with_suffix(".out"), cwd=Path(__file__).parents[1])
+        )
+        self.running[-1].start()
 
     def replace(self) -> None:
         """Kill the oldest process, and start another in its place."""
-        worker = self.running.pop(0)
-        worker.kill()
-        worker.wait()
+        self.running.pop(0).kill()
         self.start()
 
     def stop(self) -> None:
         """Kill them all."""
         for worker in self.running:
             worker.kill()
-            worker.wait()
 
-    def trouble(self, how: str) -> None:
+    def strike(self, fault: ProcessFault) -> None:
         """Kill or pause the process that serves the folder, and wait until counting resumes."""
-        server = 0
-        while not server:
-            server = server_of(self.folder)
-        os.kill(server, signal.SIGKILL if how == "kill" else signal.SIGSTOP)
-        if how == "blink":  # it may wake up while another process takes over
+        server = wait_until(lambda: server_of(self.folder))
+        fault.strike(server)
+        if fault is ProcessFault.BLINK:
             time.sleep(random.uniform(0.5, 3))
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(server, signal.SIGCONT)
+            fault.end(server)
         self.wait_for_more()
 
     def acknowledged(self) -> list[tuple[int, float]]:
@@ -98,10 +94,8 @@ class Workers:
 
     def wait_for_more(self) -> None:
         """Wait until counting has resumed."""
-        before, end = len(self.acknowledged()), time.monotonic() + HANG_S
-        while len(self.acknowledged()) < before + 20:
-            assert time.monotonic() < end, f"no process has counted for {HANG_S} s"
-            time.sleep(0.02)
+        before = len(self.acknowledged())
+        wait_until(lambda: len(self.acknowledged()) >= before + 20)
 
     def judge(self) -> int:
         """Check that no acknowledged number was lost or counted twice. Returns how many there
@@ -115,14 +109,14 @@ class Workers:
         return final
 
 
-def main(how: str, rounds: int, home: Path) -> None:
+def main(fault: ProcessFault, rounds: int, home: Path) -> None:
     """Print how long no process could count."""
     workers = Workers(home)
     workers.wait_for_more()
     hits = []
     for _ in range(rounds):
         hits.append(time.monotonic())
-        workers.trouble(how)
+        workers.strike(fault)
         time.sleep(1)
     workers.stop()
     times = sorted(at for _, at in workers.acknowledged())
@@ -137,4 +131,4 @@ if __name__ == "__main__":
     if len(sys.argv) == 3:
         count(*sys.argv[1:])
     else:
-        main(sys.argv[1], int(sys.argv[2]), Path(sys.argv[3]))
+        main(ProcessFault(sys.argv[1]), int(sys.argv[2]), Path(sys.argv[3]))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 import itertools
 from collections.abc import Callable
@@ -14,21 +13,18 @@ from quorate.service.api.messages import (
     Reconfigure,
     Report,
 )
-from quorate.service.client.rpc.admin import send_request, status
+from quorate.service.client.rpc.admin import send_request
 from quorate.service.config import Members, Replica
 from quorate.testing import World
-from quorate.testing.service import _replica
+from quorate.testing.service import run_replica
+from service.reports import reported
 
 ADDRESSES = {f"n{n}": Replica(f"n{n}:7101", f"n{n}:7001") for n in range(1, 6)}
 
 
 async def until(node: str, holds: Callable[[Report], bool]) -> None:
     """Wait until the status of a replica satisfies `holds`."""
-    while True:
-        with contextlib.suppress(Unavailable):
-            if holds(await status(ADDRESSES[node].client)):
-                return
-        await asyncio.sleep(0.1)
+    await reported(ADDRESSES[node].client, holds)
 
 
 async def change(action: MemberAction, node: str) -> None:
@@ -44,5 +40,5 @@ async def add(world: World, node: str) -> None:
     """Add a member, and wait until it votes."""
     await change(MemberAction.ADD, node)
     members = Members(cluster="simulated", replicas=ADDRESSES)
-    world.host(node).run(_replica, world.host(node), members)
+    world.host(node).run(run_replica, world.host(node), members)
     await until(node, lambda it: it.members.get(node) == "voter")

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import NamedTuple
@@ -15,8 +14,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.config import CONNECTION_FILE, load_config
 from quorate.service.server.http import serving
 from quorate.service.server.replica import Server
-
-WAIT_MAX_S = 180
+from waiting import HANG_S
 
 
 class Response(NamedTuple):
@@ -27,20 +25,13 @@ class Response(NamedTuple):
 def fetch(url: str) -> Response:
     """Get a page. The status is 0 if nothing listens."""
     parts = urlsplit(url)
-    with contextlib.closing(HTTPConnection(parts.netloc, timeout=WAIT_MAX_S)) as connection:
+    with contextlib.closing(HTTPConnection(parts.netloc, timeout=HANG_S)) as connection:
         try:
             connection.request("GET", f"{parts.path}?{parts.query}")
         except ConnectionRefusedError:
             return Response(0, "")
         response = connection.getresponse()
         return Response(response.status, response.read().decode())
-
-
-def eventually(holds: Callable[[], object]) -> None:
-    deadline = time.monotonic() + WAIT_MAX_S
-    while not holds():
-        assert time.monotonic() < deadline
-        time.sleep(0.1)
 
 
 class MonitoredReplica(NamedTuple):

@@ -26,7 +26,7 @@ from quorate.service.api.messages import Report
 from quorate.service.config import Members
 from quorate.service.etcd_url import EtcdUrl
 from quorate.testing import FaultKind, Run, World, run_seed
-from quorate.testing.service import RESTART_S, _replica
+from quorate.testing.service import RESTART_S, run_replica
 from service.members import ADDRESSES
 from service.simulated import (
     ENDPOINTS,
@@ -139,7 +139,7 @@ async def _change_members(world: World, setting: Setting) -> None:
     host.restart_s = RESTART_S
     addresses = {name: ADDRESSES[name] for name in (*NAMES, SPARE)}
     members = Members(cluster="simulated", replicas=addresses)
-    host.run(_replica, host, members, setting.etcd is not None)
+    host.run(run_replica, host, members, setting.etcd is not None)
     await replicas.add_member(setting, SPARE, addresses[SPARE].peer, addresses[SPARE].client)
     await replicas.transfer_leadership(setting, SPARE)
     await asyncio.sleep(random.uniform(0, 1))

@@ -15,7 +15,7 @@ from benchmarks.speed.recorded_user import User
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.async_client import AsyncClient
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
-from service.cluster import free_port
+from servers.ports import free_port
 
 CLIENTS = 6
 KILLS = 4

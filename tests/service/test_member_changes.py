@@ -21,7 +21,7 @@ from quorate.service.config import Members
 from quorate.service.replication import compaction
 from quorate.service.replication.roll_call import RollCall
 from quorate.testing import World, simulate
-from quorate.testing.service import _replica
+from quorate.testing.service import run_replica
 from service.members import ADDRESSES, add, change, until
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 
@@ -52,7 +52,7 @@ def test_a_replica_restored_from_before_its_cluster_grew_does_not_lead_alone() -
     async def scenario(world: World) -> None:
         host = world.host("n1")
         alone = Members(cluster="simulated", replicas={"n1": ADDRESSES["n1"]})
-        host.run(_replica, host, alone)
+        host.run(run_replica, host, alone)
         async with AsyncClient(ENDPOINTS, timeout=10) as client:
             await client.put("key", "old")
             await change(MemberAction.ADD, "n2")

@@ -7,7 +7,7 @@ import contextlib
 import socket
 import ssl
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -32,6 +32,7 @@ from quorate.service.server.main import serve
 from quorate.service.server.replica import load_tls
 from quorate.service.server.tls import ReplicaTls
 from quorate.testing import World, run_seed, simulate, start_service
+from waiting import wait_until
 
 pytestmark = pytest.mark.slow
 EXPIRED = timedelta(hours=-1)
@@ -50,13 +51,6 @@ def credentials_of(cluster: LocalCluster) -> Credentials:
 def client_with(cluster: LocalCluster, **changes: Any) -> Client:
     credentials = replace(credentials_of(cluster), **changes)
     return Client(ConnectionString(tuple(cluster.endpoints), "", credentials), timeout=30)
-
-
-def eventually(holds: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 60
-    while not holds():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
 
 
 def test_the_connection_string_is_enough_for_programs_and_commands(
@@ -137,10 +131,10 @@ def test_certificates_are_renewed_without_a_restart(
 
     file = cluster.directory / "n1.pem"
     file.write_bytes(file.read_bytes()[:600])
-    eventually(lambda: "former certificate stays" in (cluster.directory / "n1.log").read_text())
+    wait_until(lambda: "former certificate stays" in (cluster.directory / "n1.log").read_text())
     assert days_left() == [730] * 3
     assert run(["cert", "renew", "--days", "10", "--dir", str(cluster.directory)]) == 0
-    eventually(lambda: days_left() == [10] * 3)
+    wait_until(lambda: days_left() == [10] * 3)
     monkeypatch.setenv("QUORATE", cluster.connection_string)
     assert run(["doctor"]) == 1
     assert "the certificate of n1 expires" in capsys.readouterr().out
@@ -177,7 +171,7 @@ def test_a_member_is_replaced_on_a_host_that_has_only_its_own_files(
     assert run(command) == 0
     assert (cluster.directory / "n3/old-1").exists()
     cluster.start()
-    eventually(lambda: run(["member", "lead", "n3"]) == 0)
+    wait_until(lambda: run(["member", "lead", "n3"]) == 0)
     with cluster.client(timeout=30) as client:
         assert [item.value for item in client.range(prefix="before")] == [b"the replacement"]
 

@@ -54,13 +54,13 @@ def start_service(
     for name in names:
         host = world.host(name)
         host.restart_s = RESTART_S
-        host.run(_replica, host, members, etcd)
+        host.run(run_replica, host, members, etcd)
     endpoints = list(members.clients().values())
     os.environ["QUORATE"] = ",".join(endpoints)
     return endpoints
 
 
-async def _replica(host: Host, members: Members, etcd: bool = False) -> None:
+async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
     """Run a replica, which exits when it cannot continue, as `quorate serve` does."""
     config = members.of(host.name, "a secret of all replicas")
     config = msgspec.structs.replace(config, directory=str(host.directory / "data"))

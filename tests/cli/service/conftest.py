@@ -11,8 +11,8 @@ import pytest
 from cli.service.processes import Spawn
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.sync_client import Client
-from service.cluster import free_port
-from service.counting import HANG_S
+from servers.ports import free_port
+from waiting import HANG_S
 
 
 @pytest.fixture(scope="module")

@@ -9,7 +9,8 @@ import pytest
 from quorate.cli import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.messages import Report
-from service.cluster import free_port, wait_for_report
+from servers.ports import free_port
+from service.reports import wait_for_report
 
 
 def is_settled(report: Report) -> bool:

@@ -6,7 +6,6 @@ import json
 import re
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,7 @@ import pytest
 
 from cli.runner import Quorate
 from quorate.cli import BAD_ARGUMENTS
-from service.counting import HANG_S
+from waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -68,10 +67,9 @@ def test_an_operator_sees_and_steers_jobs(
         return out
 
     def wait_for(name: str, condition: Callable[[dict[str, Any]], object]) -> None:
-        deadline = time.monotonic() + HANG_S
-        while not any(it["name"] == name and condition(it) for it in json.loads(jobs("--json"))):
-            assert time.monotonic() < deadline, jobs()
-            time.sleep(0.05)
+        wait_until(
+            lambda: any(it["name"] == name and condition(it) for it in json.loads(jobs("--json")))
+        )
 
     def problems() -> list[str]:
         return [finding["problem"] for finding in json.loads(quorate("doctor", "--json")[1])]

@@ -18,7 +18,7 @@ from quorate.cli.service.keys import UpdateFilter, item_to_json
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.items import Change, Event, Item
 from quorate.service.client.sync_client import Client
-from service.counting import HANG_S
+from waiting import HANG_S
 
 pytestmark = pytest.mark.usefixtures("endpoints")
 

@@ -10,7 +10,6 @@ import signal
 import subprocess
 import sys
 import termios
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from unittest import mock
@@ -22,7 +21,7 @@ from quorate.cli import run
 from quorate.cli.service import watchdog
 from quorate.cli.service.locks import LOST, NOT_FOUND, TAKEN
 from quorate.service.client.sync_client import Client
-from service.counting import HANG_S
+from waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.usefixtures("endpoints")
 
@@ -192,8 +191,7 @@ def test_the_command_is_stopped_when_its_parent_is_killed(spawn: Spawn) -> None:
 
 def await_end_of_group(number: int) -> None:
     """Wait until no process in a group is running."""
-    while any(group == number and state != "Z" for state, group in processes()):
-        time.sleep(0.05)
+    wait_until(lambda: not any(group == number and state != "Z" for state, group in processes()))
 
 
 def processes() -> Iterator[tuple[str, int]]:

@@ -13,9 +13,10 @@ from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
 from servers.server import Database, Server
-from service.transactions.harness.site import Servers, Site, seconds_until
+from service.transactions.harness.site import Servers, Site
 from service.transactions.harness.steps import Step
 from service.transactions.harness.teller import Settings
+from waiting import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -81,7 +82,7 @@ def test_without_databases_the_reports_of_recovery_are_listed(
     monkeypatch.delenv("QUORATE_DATABASES")
     assert "reported nothing" in quorate("tx", "list")[1]
     site.survivor()
-    assert seconds_until(lambda: "mariadb" in quorate("tx", "list")[1]) is not None
+    wait_until(lambda: "mariadb" in quorate("tx", "list")[1])
     assert quorate("tx", "resolve", "q1.1.1.1")[0] == BAD_ARGUMENTS
 
 

@@ -11,7 +11,7 @@ import pytest
 from cli.runner import Quorate
 from cli.service.processes import Spawn, first_line
 from quorate.cli import BAD_ARGUMENTS
-from service.counting import HANG_S
+from waiting import HANG_S
 
 MODULE = """
 import time, quorate

@@ -25,11 +25,11 @@ from quorate.service.client.store import Store
 from quorate.service.config import Members, Replica
 from quorate.service.store import cursor
 from quorate.testing import World, simulate
-from quorate.testing.service import _replica
-from service.cluster import free_port
-from service.counting import HANG_S
+from quorate.testing.service import run_replica
+from servers.ports import free_port
 from service.members import ADDRESSES, add, change, until
 from service.simulated import ENDPOINTS, NAMES, start_replicas
+from waiting import HANG_S
 
 KEYS = [f"key {number:02}" for number in range(20)]
 
@@ -51,7 +51,7 @@ def members_of(name: str) -> Members:
 
 
 def start(world: World, name: str) -> None:
-    world.host(name).run(_replica, world.host(name), members_of(name))
+    world.host(name).run(run_replica, world.host(name), members_of(name))
 
 
 async def next_token(endpoint: str) -> int:

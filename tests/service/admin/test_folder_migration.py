@@ -14,8 +14,9 @@ from quorate.cli import BAD_ARGUMENTS
 from quorate.cli import run as quorate
 from quorate.service.config import load_config
 from quorate.service.server.replica import initial_state
-from service.cluster import free_port, wait_for_report
-from service.counting import HANG_S
+from servers.ports import free_port
+from service.reports import wait_for_report
+from waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 

@@ -15,8 +15,8 @@ from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Replica, load_config, save_config
 from quorate.service.location import locate
-from service.cluster import free_port
-from service.counting import HANG_S
+from servers.ports import free_port
+from waiting import HANG_S
 
 
 @pytest.mark.slow

@@ -36,7 +36,7 @@ from quorate.service.server.replica import Server
 from quorate.service.store.log_entry import new_origin
 from quorate.service.store.state_machine import StateMachine
 from quorate.testing import World, simulate
-from service.cluster import free_port
+from servers.ports import free_port
 from service.liars.state import FORGED, LIARS
 from service.pbft_guards import without
 from service.simulated_pbft import SimulatedCluster

@@ -38,11 +38,11 @@ from quorate.service.config import Members, load_config, load_members
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.replica import Server
 from quorate.testing import World, run_seed
-from service.cluster import free_port
-from service.counting import HANG_S
+from servers.ports import free_port
 from service.liars import operations
 from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster
+from waiting import HANG_S
 
 
 @pytest.fixture

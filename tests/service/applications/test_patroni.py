@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import psycopg
@@ -17,17 +17,9 @@ from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import MemberAction, Reconfigure
 from servers.patroni import LEADER_KEY, TTL_S, Patroni
 from servers.server import Database
+from waiting import HANG_S, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.nightly]
-
-WAIT_MAX_S = 180.0
-
-
-def wait_until(condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + WAIT_MAX_S
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.5)
 
 
 def count_rows(server: Patroni) -> int | None:
@@ -39,7 +31,7 @@ def count_rows(server: Patroni) -> int | None:
 @pytest.fixture
 def pair(store: LocalCluster) -> Iterator[tuple[Patroni, Patroni]]:
     """A primary and its standby. Their user has rights only to Patroni's keys."""
-    with store.client(timeout=WAIT_MAX_S) as client:
+    with store.client(timeout=HANG_S) as client:
         client.users.set_role("patroni", read=["/service/"], write=["/service/"])
         client.users.set("patroni", roles=["patroni"])
         token = client.users.create_token("patroni").secret
@@ -56,11 +48,11 @@ def pair(store: LocalCluster) -> Iterator[tuple[Patroni, Patroni]]:
             Database(first, None).sql("CREATE TABLE orders ()")
             wait_until(lambda: count_rows(second) == 0)
             yield first, second
-            print(first.log, second.log)  # shown if the test has failed
+            print(first.output, second.output)  # shown if the test has failed
 
 
 def leader_key(store: LocalCluster) -> Any:
-    with store.client(timeout=WAIT_MAX_S) as client:
+    with store.client(timeout=HANG_S) as client:
         return client.get(LEADER_KEY)
 
 
@@ -101,7 +93,7 @@ def test_patroni_fails_over_only_when_its_primary_fails(
         with store.pause("leader"):
             rows += keep_writing(session)
     assert leader_key(store) == elected
-    assert "demot" not in first.log.lower()
+    assert "demot" not in first.output.lower()
     assert not second.is_primary
     wait_until(lambda: count_rows(second) == rows)
 

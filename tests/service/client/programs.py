@@ -8,11 +8,9 @@ import subprocess
 import sys
 import textwrap
 import threading
-from collections.abc import Callable
-from time import monotonic, sleep
 from typing import Self
 
-PATIENCE_S = 60.0
+from waiting import HANG_S
 
 
 class Program:
@@ -43,7 +41,7 @@ class Program:
 
     def read_line(self) -> str | None:
         """The next line of its output or errors; None at their end."""
-        return self._lines.get(timeout=PATIENCE_S)
+        return self._lines.get(timeout=HANG_S)
 
     def send_line(self) -> None:
         """Let a call of `input` return."""
@@ -52,7 +50,7 @@ class Program:
     def finish(self, status: int = 0) -> list[str]:
         """Wait until it exits with this status. Returns the lines that have not been read."""
         lines = list(iter(self.read_line, None))
-        assert self.process.wait(PATIENCE_S) == status, "\n".join(lines)
+        assert self.process.wait(HANG_S) == status, "\n".join(lines)
         return lines
 
     def _collect(self) -> None:
@@ -61,11 +59,3 @@ class Program:
             for line in output:
                 self._lines.put(line.rstrip("\n"))
         self._lines.put(None)
-
-
-def wait_until(condition: Callable[[], object]) -> None:
-    """Poll until a condition holds."""
-    deadline = monotonic() + PATIENCE_S
-    while not condition():
-        assert monotonic() < deadline
-        sleep(0.01)

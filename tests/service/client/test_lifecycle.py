@@ -11,7 +11,8 @@ from collections.abc import Iterator
 import pytest
 
 from quorate import Client
-from service.client.programs import Program, wait_until
+from service.client.programs import Program
+from waiting import wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -24,7 +24,8 @@ from quorate.service.client.fencing.tokens import fence_headers
 from quorate.service.client.sync_client import Client
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
-from service.cluster import free_port
+from servers.ports import free_port
+from waiting import wait_until
 
 
 @dataclass
@@ -39,8 +40,7 @@ def use(endpoint: str) -> None:
         config = client.mirror("config/", Settings)
         assert config.value == Settings(1)
         client.update("config/number", lambda n: n + 1, default=0)
-        while config.value.number < 2:
-            time.sleep(0.01)
+        wait_until(lambda: config.value.number >= 2)
         found = client.update("number", lambda _: len(client.range("config/", "d")), default=0)
         assert found == 1
         config.close()

@@ -8,7 +8,6 @@ import signal
 import subprocess
 import sys
 import threading
-import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
@@ -20,6 +19,7 @@ from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
+from waiting import wait_until
 
 
 @pytest.fixture(scope="module")
@@ -205,10 +205,7 @@ def test_the_holder_learns_that_its_lock_was_broken_long_before_a_renewal(client
     def work() -> None:
         with client.lock("broken", ttl=3600) as lock:
             assert client.break_lock("broken")
-            deadline = time.monotonic() + 60
-            while lock.held:
-                assert time.monotonic() < deadline
-                time.sleep(0.01)
+            wait_until(lambda: not lock.held)
 
     with pytest.raises(LockLost):
         work()
@@ -241,6 +238,5 @@ def test_an_interrupted_wait_for_a_lock_leaves_the_queue(
 
 
 def alarm_when_two_are_there(client: Client) -> None:
-    while len(client.locks()) < 2:
-        time.sleep(0.01)
+    wait_until(lambda: len(client.locks()) >= 2)
     signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGALRM)

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from service.client.website import Website
-from service.cluster import free_port
+from servers.ports import free_port
+from service.client.website import FAULTS, Website
 
 
 @pytest.mark.slow
@@ -16,6 +16,6 @@ def test_a_website_keeps_its_orders_and_its_singleton_when_workers_die_or_hang(
 ) -> None:
     website = Website(tmp_path, free_port(1))
     with website.running():
-        for how in ("kill", "pause"):
-            website.strike(how)  # and wait until the website recovers
+        for fault in FAULTS:
+            website.strike(fault)  # and wait until the website recovers
     website.judge()

@@ -13,9 +13,7 @@ import itertools
 import json
 import os
 import random
-import signal
 import statistics
-import subprocess
 import sys
 import tempfile
 import threading
@@ -31,17 +29,20 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
 from quorate import AsyncClient, Client, SingletonRun
+from servers.ports import free_port
+from servers.process import Process, ProcessFault
+from waiting import HANG_S, wait_until
 
 TTL_S = 1.0
 PAUSE_S = 3 * TTL_S
 WORKERS = 4
 CLIENTS = 3
-HANG_S = 60.0
 MORE = 15
+FAULTS = ProcessFault.KILL, ProcessFault.PAUSE
 ORDERS = "orders/"
 LOG = "log"
 
-# The application, which `uvicorn website:app` runs in its own directory.
+# The application, which uvicorn runs in its own directory.
 
 q = AsyncClient()
 
@@ -90,11 +91,11 @@ class Website:
         """Run until the end of the block."""
         options = f"--workers {WORKERS} --port {self._port} --log-level warning"
         patience = f"--timeout-worker-healthcheck {HANG_S:.0f}"  # uvicorn kills a worker that hangs
-        words = [*options.split(), *patience.split(), "--app-dir", str(Path(__file__).parent)]
-        command = [sys.executable, "-m", "uvicorn", *words, "website:app"]
+        words = [*options.split(), *patience.split(), "--app-dir", str(Path(__file__).parents[2])]
+        command = [sys.executable, "-m", "uvicorn", *words, "service.client.website:app"]
         closing = threading.Event()
         clients = [threading.Thread(target=self._write, args=[n, closing]) for n in range(CLIENTS)]
-        with subprocess.Popen(command, cwd=self._home, start_new_session=True) as uvicorn:
+        with Process(command, self._home / "uvicorn.log", cwd=self._home, start_new_session=True):
             try:
                 for client in clients:
                     client.start()
@@ -104,7 +105,6 @@ class Website:
                 closing.set()
                 for client in clients:
                     client.join()
-                os.killpg(uvicorn.pid, signal.SIGKILL)
 
     def _write(self, client: int, closing: threading.Event) -> None:
         """Send one order after another, and record which were acknowledged."""
@@ -137,24 +137,17 @@ class Website:
     def wait_for_more(self, after: int = 0) -> None:
         """Wait until a process with a later token is at work, and more orders are accepted."""
         before = len(self.acknowledged)
-        end = time.monotonic() + HANG_S
-        while (
-            len(self.acknowledged) < before + MORE
-            or sum(beat.token > after for beat in self.beats()) < MORE
-        ):
-            assert time.monotonic() < end, f"the website has not recovered for {HANG_S} s"
-            time.sleep(0.05)
+        wait_until(lambda: len(self.acknowledged) >= before + MORE)
+        wait_until(lambda: sum(beat.token > after for beat in self.beats()) >= MORE)
 
-    def strike(self, how: str) -> float:
+    def strike(self, fault: ProcessFault) -> float:
         """Kill the process that runs the singleton, or pause it for three leases. Returns how long
         no process ran it."""
         _, token, process = self.beats()[-1]
-        if how == "kill":
-            os.kill(process, signal.SIGKILL)
-        else:
-            os.kill(process, signal.SIGSTOP)
+        fault.strike(process)
+        if fault is ProcessFault.PAUSE:
             time.sleep(PAUSE_S)
-            os.kill(process, signal.SIGCONT)
+            fault.end(process)
         self.wait_for_more(after=token)
         beats = self.beats()
         return min(b.at for b in beats if b.token > token) - max(
@@ -164,7 +157,7 @@ class Website:
 
 def measure(strikes: int, port: int) -> dict[str, Any]:
     """Strike this many times in each way. Returns how long no process ran the singleton."""
-    gaps: dict[str, list[float]] = {"kill": [], "pause": []}
+    gaps: dict[ProcessFault, list[float]] = {fault: [] for fault in FAULTS}
     with tempfile.TemporaryDirectory() as home:
         website = Website(Path(home), port)
         with website.running():
@@ -182,7 +175,6 @@ def measure(strikes: int, port: int) -> dict[str, Any]:
 
 if __name__ == "__main__":
     from benchmarks.machine import describe_machine
-    from service.cluster import free_port
 
     load = round(os.getloadavg()[0], 1)
     found = measure(int(sys.argv[1]), free_port(1))

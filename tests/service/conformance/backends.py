@@ -1,11 +1,9 @@
-"""The four kinds of service that a client can use, how they differ, and how their leaders fail."""
+"""The four kinds of service that a client can use, and how they differ."""
 
 from __future__ import annotations
 
 import contextlib
-import os
 import shutil
-import signal
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import Enum, auto
@@ -79,25 +77,3 @@ def running(name: str, directory: Path) -> Iterator[Backend]:
         with LocalCluster(directory, port=0, protocol=protocol) as cluster:
             where = str(cluster.cluster_file) if name == "pbft" else cluster.connection_string
             yield Backend(where, differences, lambda: cluster.processes[cluster.leader()].pid)
-
-
-class Fault(Enum):
-    """What happens to the leader while the scenarios are at work."""
-
-    NONE = "calm"
-    KILL = "killed"
-    PAUSE = "paused"
-    """It stays silent, with its connections open, until all scenarios have ended."""
-    BLINK = "woken"
-    """It is paused until it has been replaced, and then goes on in the belief that it leads."""
-
-    def strike(self, pid: int) -> None:
-        """Begin the fault."""
-        assert pid > 0
-        os.kill(pid, signal.SIGKILL if self is Fault.KILL else signal.SIGSTOP)
-
-    def end(self, pid: int) -> None:
-        """Let a paused process continue. A folder's server may have been killed for its silence."""
-        if self is not Fault.KILL:
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, signal.SIGCONT)

@@ -12,11 +12,12 @@ import json
 import os
 import sqlite3
 import sys
+from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import Any
 
-from quorate import AsyncClient, Fenced, SingletonRun, fence
-from service.conformance.waiting import PATIENCE_S, with_short_ttl
+from quorate import AsyncClient, Fenced, LockLost, SingletonRun, fence
+from waiting import HANG_S
 
 
 def next_number(path: str, lock: Any) -> int:
@@ -44,7 +45,7 @@ def report_and_wait(report: object) -> None:
 
 async def hold_everything(where: str, name: str, ttl_s: float) -> None:
     """Run a singleton, join a group, and take a lock and both permits of a semaphore."""
-    client = AsyncClient(where, timeout=PATIENCE_S)
+    client = AsyncClient(where, timeout=HANG_S)
     tokens = asyncio.Queue[int]()
 
     @client.singleton(f"{name}-singleton", ttl=ttl_s)
@@ -65,7 +66,7 @@ async def hold_everything(where: str, name: str, ttl_s: float) -> None:
 async def keep_ledgers(where: str, name: str, fenced: str, unfenced: str, ttl_s: float) -> None:
     """Read the next numbers, wait, and post them without a look at the lock."""
     async with (
-        AsyncClient(where, timeout=PATIENCE_S) as client,
+        AsyncClient(where, timeout=HANG_S) as client,
         client.lock(name, ttl=ttl_s) as lock,
     ):
         numbers = next_number(fenced, lock), next_number(unfenced, None)
@@ -77,6 +78,19 @@ async def keep_ledgers(where: str, name: str, fenced: str, unfenced: str, ttl_s:
             report_and_wait({"refused": True, "held": lock.held})
         else:
             report_and_wait({"refused": False, "held": lock.held})
+
+
+async def with_short_ttl(attempt: Callable[[float], Awaitable[None]]) -> None:
+    """Call a function with a ttl so short that a test can wait for its end.
+
+    A busy machine cannot keep such a lease. So whenever the function loses its lock or takes too
+    long, it is called again with twice the ttl.
+    """
+    for ttl_s in (2, 4, 8, 16, 32):
+        with contextlib.suppress(LockLost, TimeoutError):
+            async with asyncio.timeout(4 * ttl_s):
+                return await attempt(ttl_s)
+    raise AssertionError(f"not even a lease of {ttl_s} s could be kept")
 
 
 if __name__ == "__main__":

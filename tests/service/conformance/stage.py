@@ -13,8 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from quorate import AsyncClient, OutcomeUnknown, QueueEntry
-from service.conformance.backends import Backend, Fault
-from service.conformance.waiting import PATIENCE_S, eventually
+from servers.process import ProcessFault
+from service.conformance.backends import Backend
+from waiting import HANG_S, eventually
 
 log = logging.getLogger(__name__)
 log.setLevel(logging.INFO)  # pytest shows the course of a run that fails
@@ -35,7 +36,9 @@ class Outage:
         is_over: Set when the service has accepted a write after the fault.
     """
 
-    def __init__(self, backend: Backend, fault: Fault, scenarios: Sequence[Scenario]) -> None:
+    def __init__(
+        self, backend: Backend, fault: ProcessFault | None, scenarios: Sequence[Scenario]
+    ) -> None:
         self.is_near = asyncio.Event()
         self.is_over = asyncio.Event()
         self.fault = fault
@@ -53,7 +56,7 @@ class Outage:
 
     async def cause(self) -> None:
         """Strike the leader, and wait until another has taken over."""
-        if self.fault is Fault.NONE:
+        if self.fault is None:
             self.is_near.set()
             self.is_over.set()
             return
@@ -63,16 +66,16 @@ class Outage:
         await asyncio.sleep(random.uniform(0.02, 0.2))  # so that requests are under way
         self.fault.strike(self._victim)
         log.info("the leader is struck")
-        async with AsyncClient(self._backend.where, timeout=PATIENCE_S) as client:
-            await client.lease(PATIENCE_S).grant()  # etcd's client can repeat this write
+        async with AsyncClient(self._backend.where, timeout=HANG_S) as client:
+            await client.lease(HANG_S).grant()  # etcd's client can repeat this write
         log.info("the leader has been replaced")
-        if self.fault is Fault.BLINK:
+        if self.fault is ProcessFault.BLINK:
             self.end()
         self.is_over.set()
 
     def end(self) -> None:
         """Wake the former leader if it is paused."""
-        if self._victim:
+        if self.fault and self._victim:
             self.fault.end(self._victim)
 
 
@@ -105,7 +108,7 @@ class Stage:
 
     def new_client(self) -> AsyncClient:
         """A further client, which the caller closes."""
-        return AsyncClient(self.where, timeout=PATIENCE_S)
+        return AsyncClient(self.where, timeout=HANG_S)
 
     def path(self, suffix: str) -> str:
         """The path of a file that nothing else uses."""
@@ -171,9 +174,9 @@ class Stage:
     async def perform(self) -> None:
         """Run the scenario. One that does not call `outage` runs again as the leader fails."""
         try:
-            async with self.client, self.rival, asyncio.timeout(3 * PATIENCE_S):
+            async with self.client, self.rival, asyncio.timeout(3 * HANG_S):
                 await self._run()
-                if self._outage.fault is not Fault.NONE and self._outage.awaits(self._scenario):
+                if self._outage.fault is not None and self._outage.awaits(self._scenario):
                     self._outage.admit(self._scenario)
                     await self._outage.is_near.wait()
                     await self._run()
@@ -200,7 +203,7 @@ class Stage:
 
 
 async def perform(
-    scenarios: Sequence[Scenario], backend: Backend, fault: Fault, directory: Path
+    scenarios: Sequence[Scenario], backend: Backend, fault: ProcessFault | None, directory: Path
 ) -> None:
     """Run scenarios at the same time. Raises a group with the errors of all that fail."""
     outage = Outage(backend, fault, scenarios)

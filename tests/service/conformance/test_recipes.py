@@ -4,7 +4,7 @@ A scenario is a public coroutine function in the folder `scenarios`. It uses onl
 and knows of its back end only what `backends.DIFFERENCES` says. All scenarios of a test run at the
 same time on one service, so that their waits overlap, and they share one failure of its leader.
 
-To run only some, give a regular expression: `QUORATE_SCENARIO=semaphore pytest -k etcd-paused`.
+To run only some, give a regular expression: `QUORATE_SCENARIO=semaphore pytest -k etcd-pause`.
 """
 
 from __future__ import annotations
@@ -18,8 +18,9 @@ from types import ModuleType
 
 import pytest
 
+from servers.process import ProcessFault
 from service.client.ledger import keep_pausing_holders
-from service.conformance.backends import DIFFERENCES, Fault, running
+from service.conformance.backends import DIFFERENCES, running
 from service.conformance.scenarios import (
     blocking,
     commands,
@@ -35,20 +36,20 @@ from service.conformance.stage import Scenario, perform
 pytestmark = pytest.mark.slow
 
 SHORT_FORM = {
-    ("folder", Fault.NONE),
-    ("paxos", Fault.KILL),
-    ("pbft", Fault.NONE),
-    ("etcd", Fault.PAUSE),
+    ("folder", None),
+    ("paxos", ProcessFault.KILL),
+    ("pbft", None),
+    ("etcd", ProcessFault.PAUSE),
 }
 MATRIX = [
     pytest.param(
         name,
         fault,
-        id=f"{name}-{fault.value}",
+        id=f"{name}-{fault or 'calm'}",
         marks=() if (name, fault) in SHORT_FORM else pytest.mark.nightly,
     )
     for name in DIFFERENCES
-    for fault in Fault
+    for fault in (None, *ProcessFault)
 ]
 
 
@@ -64,13 +65,15 @@ def scenarios_of(*modules: ModuleType) -> list[Scenario]:
 
 
 @pytest.mark.parametrize(("name", "fault"), MATRIX)
-def test_the_recipes_keep_their_promises(name: str, fault: Fault, tmp_path: Path) -> None:
+def test_the_recipes_keep_their_promises(
+    name: str, fault: ProcessFault | None, tmp_path: Path
+) -> None:
     together = scenarios_of(keys, watches, locks, jobs, databases, blocking, commands)
     afterwards = scenarios_of(whole_store)
     assert together or afterwards
     with running(name, tmp_path / "service") as backend:
         asyncio.run(perform(together, backend, fault, tmp_path))
-        asyncio.run(perform(afterwards, backend, Fault.NONE, tmp_path))
+        asyncio.run(perform(afterwards, backend, None, tmp_path))
 
 
 @pytest.mark.nightly

@@ -16,10 +16,10 @@ from quorate import Client, LocalCluster
 from quorate._util.local_page import private_redirect
 from quorate.service.dashboard.server import DashboardServer
 from quorate.service.transactions.status import InDoubtStatus, OutboxStatus, Status, status_key
+from waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 
-PATIENCE_S = 60
 HOSTILE = "<img src=x onerror=document.title='hacked'>"
 
 
@@ -31,12 +31,12 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
 
 @pytest.fixture
 def root(cluster: LocalCluster) -> Iterator[Client]:
-    with cluster.client(timeout=PATIENCE_S) as client:
+    with cluster.client(timeout=HANG_S) as client:
         yield client
 
 
 @contextlib.contextmanager
-def dashboard(browser: Browser, where: str, *, timeout: float = PATIENCE_S) -> Iterator[Page]:
+def dashboard(browser: Browser, where: str, *, timeout: float = HANG_S) -> Iterator[Page]:
     """The page, opened as `quorate ui` does. It must not fail, nor load anything from elsewhere."""
     errors: list[Error] = []
     loaded: list[str] = []
@@ -45,7 +45,7 @@ def dashboard(browser: Browser, where: str, *, timeout: float = PATIENCE_S) -> I
         private_redirect(server.url) as redirect,
         browser.new_page() as page,
     ):
-        page.set_default_timeout(1000 * PATIENCE_S)
+        page.set_default_timeout(1000 * HANG_S)
         page.on("pageerror", lambda error: errors.append(error))
         page.on("request", lambda request: loaded.append(request.url))
         page.goto(redirect, wait_until="commit")
@@ -61,28 +61,28 @@ def test_a_job_stops_when_it_is_paused_and_runs_when_asked(
     started = threading.Semaphore(0)
     stopped = threading.Event()
 
-    @root.singleton("mailer", ttl=PATIENCE_S)
+    @root.singleton("mailer", ttl=HANG_S)
     def mailer(run: Any) -> None:
         started.release()
         while not run.should_stop:
             run.sleep(1)
         stopped.set()
 
-    @root.cron("0 0 29 2 *", name="report", attempts=1, ttl=PATIENCE_S)
+    @root.cron("0 0 29 2 *", name="report", attempts=1, ttl=HANG_S)
     def report(run: Any) -> None:
         raise ValueError(HOSTILE)
 
     root.start()
-    assert started.acquire(timeout=PATIENCE_S)
+    assert started.acquire(timeout=HANG_S)
     with dashboard(browser, cluster.connection_string) as page:
         row = page.locator("[data-job=mailer]")
         expect(row.locator(".badge")).to_have_text(["running"])
         assert not stopped.is_set()
         row.get_by_role("button", name="Pause").click()
-        assert stopped.wait(PATIENCE_S)
+        assert stopped.wait(HANG_S)
         expect(row.locator(".badge")).to_have_text(["paused"])
         row.get_by_role("button", name="Resume").click()
-        assert started.acquire(timeout=PATIENCE_S)
+        assert started.acquire(timeout=HANG_S)
 
         row = page.locator("[data-job=report]")
         row.get_by_role("button", name="Run now").click()
@@ -95,7 +95,7 @@ def test_hostile_names_are_shown_as_text(
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
     root.put(f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}")
-    with root.lock(HOSTILE, ttl=PATIENCE_S), dashboard(browser, cluster.connection_string) as page:
+    with root.lock(HOSTILE, ttl=HANG_S), dashboard(browser, cluster.connection_string) as page:
         page.get_by_role("button", name="hostile/").click()
         expect(page.locator("#keys td code")).to_have_text(
             [f"hostile/{HOSTILE}", f"<script>alert(1)</script>{HOSTILE}"]
@@ -130,7 +130,7 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
     browser: Browser, cluster: LocalCluster, root: Client
 ) -> None:
     for name in ("shop-report", "audit", "payroll"):
-        root.cron("0 0 29 2 *", name=name, ttl=PATIENCE_S)(lambda run: None)
+        root.cron("0 0 29 2 *", name=name, ttl=HANG_S)(lambda run: None)
     root.start()
     root.put("shop/colour", "green")
     root.put("vault/key", "hunter2")
@@ -138,7 +138,7 @@ def test_a_restricted_user_sees_and_does_only_what_it_may(
     root.users.set("ada", roles=["shop"])
     token = root.users.create_token("ada")
     where = re.sub("//.*@", f"//{token.secret}@", cluster.connection_string)
-    with root.lock("vault", ttl=PATIENCE_S), dashboard(browser, where) as page:
+    with root.lock("vault", ttl=HANG_S), dashboard(browser, where) as page:
         keys = page.locator("#keys")
         expect(page.locator("#user")).to_contain_text("ada")
         expect(page.locator("#locks")).to_contain_text("There are no locks that ada may see")

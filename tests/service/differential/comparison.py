@@ -16,9 +16,10 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.config import load_config
 from quorate.service.server.replica import Server
 from servers.etcd import Etcd
-from service.differential.player import EPILOGUE, HANG_S, PROLOGUE, SILENCE, Player
+from service.differential.player import EPILOGUE, PROLOGUE, SILENCE, Player
 from service.differential.sequences import Step, sequence
 from service.etcd_wire import GrpcClient
+from waiting import HANG_S
 
 
 class Mismatch(AssertionError):

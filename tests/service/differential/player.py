@@ -23,8 +23,8 @@ from service.differential.sequences import (
 )
 from service.differential.watches import Watches
 from service.etcd_wire import GrpcClient
+from waiting import HANG_S
 
-HANG_S = 120.0
 SILENCE = f"no answer, or not all events, within {HANG_S:.0f} s"
 EVERYTHING = {"key": b"\0", "range_end": NO_END}
 PROLOGUE = Step(Method.PUT, {"key": b"a"}), Step(Method.COMPACT, {"revision": Now(0)})

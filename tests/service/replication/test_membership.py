@@ -20,7 +20,6 @@ from quorate.cli.service.failures import UNAVAILABLE
 from quorate.protocols import reconfigurable_paxos
 from quorate.protocols.reconfigurable_paxos import Member, value_of
 from quorate.service.admin.local_cluster import LocalCluster
-from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import MemberAction, Reconfigure, Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
@@ -28,8 +27,9 @@ from quorate.service.config import Replica, load_config
 from quorate.service.replication.event_log import EventLog
 from quorate.service.replication.membership import Membership
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
-from service.cluster import free_port
+from servers.ports import free_port
 from service.fakes import config_of, fake_node
+from service.reports import reported
 
 USERS = 4
 pytestmark = pytest.mark.slow
@@ -37,12 +37,7 @@ pytestmark = pytest.mark.slow
 
 async def until(cluster: LocalCluster, node: str, holds: Callable[[Report], bool]) -> None:
     """Wait until the status of a replica satisfies `holds`."""
-    async with asyncio.timeout(60):
-        while True:
-            with contextlib.suppress(Unavailable):
-                if holds(await status(place(cluster, node).client)):
-                    return
-            await asyncio.sleep(0.05)
+    await reported(place(cluster, node).client, holds)
 
 
 def place(cluster: LocalCluster, node: str) -> Replica:

@@ -20,11 +20,12 @@ from quorate.service.replication import compaction
 from quorate.service.replication.pbft import pieces, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.testing import World, run_seed
-from service.cluster import free_port
+from servers.ports import free_port
 from service.liars.state import FORGED, LIARS
 from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster
 from service.store.machines import store_of
+from waiting import eventually
 
 INTERVAL = 4
 KEYS = 100
@@ -74,23 +75,19 @@ class Scene:
     async def restart(self, name: str) -> None:
         former = self.cluster.servers[name]
         self.world.host(name).restart()
-        await until(lambda: self.cluster.servers[name] is not former)
+        await eventually(lambda: self.cluster.servers[name] is not former, PATIENCE_S)
 
     async def caught_up(self, name: str, other: str = "n3") -> None:
         """Wait until a replica has executed as much as another, and compare their stores."""
         machine = self.cluster.backend(name).machine
-        await until(lambda: machine.slot >= self.cluster.backend(other).machine.slot)
+        await eventually(
+            lambda: machine.slot >= self.cluster.backend(other).machine.slot, PATIENCE_S
+        )
         if self.digest(name) != self.digest(other):
             raise Diverged(name)
 
     def fetched_bytes(self, name: str) -> int:
         return self.cluster.backend(name).checkpoints.fetched_bytes
-
-
-async def until(condition: Callable[[], object]) -> None:
-    async with asyncio.timeout(PATIENCE_S):
-        while not condition():
-            await asyncio.sleep(0.05)
 
 
 def play(script: Callable[[Scene], Awaitable[Any]], seed: int = 0, **liars: str) -> Any:
@@ -233,7 +230,7 @@ def test_a_replica_whose_store_has_been_changed_repairs_it() -> None:
         keyspace.put(b"k1", b"planted")
         keyspace.commit()
         await scene.pass_checkpoints(1)
-        await until(lambda: scene.fetched_bytes("n4"))
+        await eventually(lambda: scene.fetched_bytes("n4"), PATIENCE_S)
         await scene.caught_up("n4")
         assert scene.fetched_bytes("n4") < KEYS * len(VALUE) / 10
 
@@ -257,7 +254,7 @@ async def emptied(scene: Scene) -> None:
     scene.world.host("n4").disk.empty()
     await scene.restart("n4")
     machine = scene.cluster.backend("n4").machine
-    await until(lambda: len(machine.keyspace))
+    await eventually(lambda: len(machine.keyspace), PATIENCE_S)
     if any(item[0] == FORGED for _, item in machine.keyspace.items()):
         raise Diverged("n4")
     await scene.caught_up("n4")

@@ -16,10 +16,10 @@ from quorate.service.api.messages import ScrubStatus, Status
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.replication import compaction, scrubbing
 from quorate.testing import World, simulate
-from service.cluster import wait_for_report
-from service.counting import HANG_S
 from service.members import until
+from service.reports import wait_for_report
 from service.simulated import ENDPOINTS, NAMES, start_replicas
+from waiting import HANG_S
 
 
 @pytest.fixture(autouse=True)

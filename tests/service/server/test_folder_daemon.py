@@ -25,7 +25,9 @@ from quorate.service.api.errors import OutcomeUnknown
 from quorate.service.client.rpc import folder_launcher
 from quorate.service.server import folder_daemon as serving
 from quorate.service.server.folder_daemon import folder_config
-from service.counting import HANG_S, Workers, server_of, stop_server
+from servers.process import ProcessFault
+from service.counting import Workers, server_of, stop_server
+from waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -154,8 +156,8 @@ def test_no_acknowledged_write_is_lost_or_repeated_when_servers_die_or_hang(
     try:
         workers.wait_for_more()
         for _ in range(rounds):
-            for how in ("kill", "pause", "blink"):
-                workers.trouble(how)
+            for fault in ProcessFault:
+                workers.strike(fault)
             workers.replace()
     finally:
         workers.stop()
@@ -255,10 +257,7 @@ def test_a_server_ends_when_its_folder_is_removed(folder: Path) -> None:
         shutil.rmtree(folder)
         with contextlib.suppress(OutcomeUnknown):  # the former server cannot store it any more
             client.put("colour", "red")
-        end = time.monotonic() + HANG_S
-        while Path(f"/proc/{server}/cwd").exists():
-            assert time.monotonic() < end
-            time.sleep(0.05)
+        wait_until(lambda: not Path(f"/proc/{server}/cwd").exists())
         assert client.get("colour") is None
 
 

@@ -13,7 +13,8 @@ import pytest
 from quorate import AsyncClient, Unauthenticated
 from quorate.service.api.messages import EventKind
 from quorate.service.server.http import CONNECTIONS_MAX, serving
-from service.monitored import WAIT_MAX_S, monitored_replica
+from service.monitored import monitored_replica
+from waiting import HANG_S
 
 WRITES = 'quorate_server_requests_total{type="write"}'
 READS = 'quorate_server_requests_total{type="read"}'
@@ -77,7 +78,7 @@ def test_strangers_can_fill_neither_the_log_nor_the_table_of_files(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, capsys: pytest.CaptureFixture[str]
 ) -> None:
     async def body() -> None:
-        async with monitored_replica(tmp_path) as replica, asyncio.timeout(WAIT_MAX_S):
+        async with monitored_replica(tmp_path) as replica, asyncio.timeout(HANG_S):
             address = replica.server.config.http_listener()
             assert address is not None
             idle = [await asyncio.open_connection(*address) for _ in range(3 * CONNECTIONS_MAX)]

@@ -11,7 +11,7 @@ import pytest
 
 from quorate import LocalCluster
 from quorate.service.server.log_format import JsonFormatter, TextFormatter
-from service.monitored import eventually
+from waiting import wait_until
 
 
 def test_a_line_has_the_time_in_utc_and_json_keeps_a_traceback_in_one_line() -> None:
@@ -29,7 +29,7 @@ def test_a_line_has_the_time_in_utc_and_json_keeps_a_traceback_in_one_line() -> 
 @pytest.mark.slow
 def test_a_replica_logs_its_election_as_json(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, 1, 0, options={"n1": ["--log-format", "json"]}):
-        eventually(lambda: "election" in (tmp_path / "n1.log").read_text())
+        wait_until(lambda: "election" in (tmp_path / "n1.log").read_text())
     lines = (tmp_path / "n1.log").read_text().splitlines()
     entries = [json.loads(line) for line in lines if not line.startswith("n1 serves")]  # stdout
     [election] = [entry for entry in entries if entry.get("event") == "election"]

@@ -14,10 +14,10 @@ import pytest
 
 from quorate.errors import UsageError
 from quorate.workbench.sim import Task, campaign, executor_for, parallel
+from waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
-DEADLINE_S = 60
 MUTANT = Task(protocol="paxos", mutant="quorum_too_small", fault_settings={"unsafe_ms": 2_000})
 
 
@@ -49,13 +49,8 @@ def scheduler(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 
 def address_in(file: Path) -> str:
-    end = time.monotonic() + DEADLINE_S
-    while time.monotonic() < end:
-        if file.exists() and file.stat().st_size:
-            address: str = msgspec.json.decode(file.read_bytes())["address"]
-            return address
-        time.sleep(0.1)
-    raise TimeoutError("the scheduler did not start")
+    wait_until(lambda: file.exists() and file.stat().st_size)
+    return str(msgspec.json.decode(file.read_bytes())["address"])
 
 
 def outcome(result: Any) -> dict[str, Any]:
@@ -67,7 +62,7 @@ def outcome(result: Any) -> dict[str, Any]:
 @pytest.mark.nightly
 @pytest.mark.slow
 def test_a_cluster_gives_the_same_result_as_one_process(scheduler: str) -> None:
-    end = time.monotonic() + DEADLINE_S
+    end = time.monotonic() + HANG_S
     while True:
         try:
             with executor_for(dask=scheduler) as cluster:

@@ -18,7 +18,8 @@ from quorate.service.client.etcd.connection import Stream
 from quorate.service.client.etcd.watches import Follower
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd, Member
-from service.client.etcd.tools import connect, eventually, run
+from service.client.etcd.tools import connect, run
+from waiting import eventually
 
 
 def member_of(client: quorate.AsyncClient, etcd: Etcd) -> Member:

@@ -14,7 +14,8 @@ from quorate.service.client.etcd import keys
 from quorate.service.client.rpc import watch
 from quorate.testing import World, run_seed, start_service
 from servers.etcd import Etcd
-from service.client.etcd.tools import connect, eventually, run
+from service.client.etcd.tools import connect, run
+from waiting import eventually
 
 
 async def exercise(client: quorate.AsyncClient) -> list[Any]:

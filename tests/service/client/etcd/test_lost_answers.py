@@ -16,7 +16,8 @@ from quorate.service.client.recipes.jobs.state import Definition, JobState
 from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd
-from service.client.etcd.tools import connect, eventually, losing_answers, puts, run
+from service.client.etcd.tools import connect, losing_answers, puts, run
+from waiting import eventually
 
 
 @run

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
-from collections.abc import Awaitable, Callable, Coroutine, Iterator
+from collections.abc import Callable, Coroutine, Iterator
 from typing import Any, ParamSpec
 from unittest import mock
 
@@ -13,8 +13,7 @@ from quorate import AsyncClient
 from quorate.service.client.etcd.connection import Connection, Stream
 from quorate.service.etcd.grpc import GrpcError, Status
 from quorate.service.etcd.schema import Method
-
-PATIENCE_S = 60
+from waiting import HANG_S
 
 P = ParamSpec("P")
 
@@ -24,22 +23,13 @@ def run(test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
 
     @functools.wraps(test)
     def wrapper(*args: P.args, **kwargs: P.kwargs) -> None:
-        asyncio.run(asyncio.wait_for(test(*args, **kwargs), 3 * PATIENCE_S))
+        asyncio.run(asyncio.wait_for(test(*args, **kwargs), 3 * HANG_S))
 
     return wrapper
 
 
 def connect(url: str) -> AsyncClient:
-    return AsyncClient(url, timeout=PATIENCE_S)
-
-
-async def eventually(condition: Callable[[], object | Awaitable[object]]) -> None:
-    async with asyncio.timeout(PATIENCE_S):
-        while True:
-            result = condition()
-            if await result if isinstance(result, Awaitable) else result:
-                return
-            await asyncio.sleep(0.02)
+    return AsyncClient(url, timeout=HANG_S)
 
 
 def puts(part: bytes) -> Callable[[Method, Any], bool]:

@@ -16,11 +16,11 @@ from quorate.service.client.sql import adapt, resolve
 from servers.drivers import ASYNCHRONOUS, DRIVERS
 from servers.server import Database
 from service.client.helpers import Held
+from waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 
 WORKERS = 4
-WAIT_S = 60
 
 
 async def prepare(connection: Any) -> None:
@@ -75,7 +75,7 @@ def test_different_locks_never_wait_for_each_other(
     """All transactions are past their fence at the same time, with new rows and with old ones."""
     run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
     run(prepare)
-    together = threading.Barrier(WORKERS, timeout=WAIT_S)
+    together = threading.Barrier(WORKERS, timeout=HANG_S)
 
     async def work(lock: Held, connection: Any) -> None:
         together.wait()
@@ -95,7 +95,7 @@ def test_workers_that_start_together_need_no_retry(
 ) -> None:
     """They all create the table, and then all make the first use of the same lock."""
     run = partial(DRIVERS[name].run, DRIVERS[name].new_database(request))
-    together = threading.Barrier(WORKERS, timeout=WAIT_S)
+    together = threading.Barrier(WORKERS, timeout=HANG_S)
 
     async def create(connection: Any) -> None:
         together.wait()

@@ -20,10 +20,10 @@ from quorate.service.config import CLUSTER_FILE, load_config
 from quorate.service.replication.paxos import PaxosBackend
 from quorate.service.server.folder_daemon import folder_config
 from quorate.testing import World, simulate, start_service
-from service.cluster import free_port
-from service.counting import HANG_S
+from servers.ports import free_port
 from service.members import until
 from service.simulated import ENDPOINTS, NAMES, start_replicas
+from waiting import HANG_S
 
 STAGING = "s1:7001"
 

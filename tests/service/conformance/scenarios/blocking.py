@@ -9,7 +9,7 @@ import time
 
 from quorate import Client, Key, SingletonRun, Transaction
 from service.conformance.stage import Stage
-from service.conformance.waiting import PATIENCE_S, eventually
+from waiting import HANG_S, eventually
 
 
 def _use_keys(client: Client, prefix: str) -> None:
@@ -22,7 +22,7 @@ def _use_keys(client: Client, prefix: str) -> None:
         assert next(changes).is_snapshot
         assert client.update(prefix + "a", lambda n: n + 7, 0) == 7
         move()
-        with client.lease(PATIENCE_S) as lease:
+        with client.lease(HANG_S) as lease:
             assert client.txn(then=[Key(prefix + "c").put("8", lease=lease)]).succeeded
             with contextlib.closing(client.mirror(prefix, dict[str, int])) as mirror:
                 assert mirror.value == {"b": 7, "c": 8}
@@ -32,26 +32,26 @@ def _use_keys(client: Client, prefix: str) -> None:
 
 async def the_blocking_client_has_keys_watches_and_transactions(stage: Stage) -> None:
     def program() -> None:
-        with Client(stage.where, timeout=PATIENCE_S) as client:
+        with Client(stage.where, timeout=HANG_S) as client:
             _use_keys(client, stage.prefix)
 
     await asyncio.to_thread(program)
 
 
 async def threads_of_the_blocking_client_take_turns_beside_its_singleton(stage: Stage) -> None:
-    client = Client(stage.where, timeout=PATIENCE_S)
+    client = Client(stage.where, timeout=HANG_S)
     tokens = []
     runs = queue.Queue[SingletonRun]()
 
-    @client.singleton(f"{stage.name}-singleton", ttl=PATIENCE_S)
+    @client.singleton(f"{stage.name}-singleton", ttl=HANG_S)
     def serve(run: SingletonRun) -> None:
         runs.put(run)
         run.sleep(3600)
 
     def hold() -> None:
-        with client.lock(stage.name, ttl=PATIENCE_S) as lock:
+        with client.lock(stage.name, ttl=HANG_S) as lock:
             tokens.append(lock.token)
-            with client.join_group(stage.name, lock.token, ttl=PATIENCE_S):
+            with client.join_group(stage.name, lock.token, ttl=HANG_S):
                 time.sleep(0.01)
                 assert client.members(stage.name) == [lock.token]
 

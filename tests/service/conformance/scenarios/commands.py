@@ -10,11 +10,11 @@ from typing import Any
 
 from quorate.cli import run
 from service.conformance.stage import Stage
-from service.conformance.waiting import PATIENCE_S, eventually
+from waiting import HANG_S, eventually
 
 
 def _options(stage: Stage) -> list[str]:
-    return ["--endpoints", stage.where, "--timeout", str(PATIENCE_S)]
+    return ["--endpoints", stage.where, "--timeout", str(HANG_S)]
 
 
 async def _output(*words: str) -> Any:
@@ -39,14 +39,14 @@ async def commands_show_keys_locks_and_jobs(stage: Stage) -> None:
 
     worker = stage.new_client()
 
-    @worker.cron("0 0 29 2 *", name=f"{name}-job", ttl=PATIENCE_S)
+    @worker.cron("0 0 29 2 *", name=f"{name}-job", ttl=HANG_S)
     async def nothing() -> None:
         pass
 
     async def is_listed() -> bool:
         return any(job["name"] == f"{name}-job" for job in await quorate("jobs"))
 
-    lock = stage.client.lock(name, ttl=PATIENCE_S)
+    lock = stage.client.lock(name, ttl=HANG_S)
     async with worker.lifespan():
         await lock.acquire()
         await eventually(is_listed)
@@ -64,13 +64,13 @@ async def commands_show_keys_locks_and_jobs(stage: Stage) -> None:
 
 async def commands_wait_for_a_lock_and_follow_a_key(stage: Stage) -> None:
     name, key = stage.name, stage.prefix + "colour"
-    locking = ["lock", name, "--ttl", str(PATIENCE_S), *_options(stage)]
+    locking = ["lock", name, "--ttl", str(HANG_S), *_options(stage)]
     first = await stage.client.put(key, "green")
     async with (
         stage.process("quorate", "watch", stage.prefix, *_options(stage)) as watching,
         contextlib.AsyncExitStack() as processes,
     ):
-        async with stage.client.lock(name, ttl=PATIENCE_S):
+        async with stage.client.lock(name, ttl=HANG_S):
             waiting = await processes.enter_async_context(
                 stage.process("quorate", *locking, "--", "sh", "-c", "echo $QUORATE_FENCING_TOKEN")
             )

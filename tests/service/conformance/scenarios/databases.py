@@ -12,7 +12,7 @@ from quorate import Outbox, OutboxMessage, create_outbox
 from service.client.ledger import new_ledger
 from service.conformance import holders
 from service.conformance.stage import Stage
-from service.conformance.waiting import PATIENCE_S, eventually
+from waiting import HANG_S, eventually
 
 
 async def a_paused_holder_doubles_a_row_unless_it_is_fenced(stage: Stage) -> None:
@@ -24,7 +24,7 @@ async def a_paused_holder_doubles_a_row_unless_it_is_fenced(stage: Stage) -> Non
         assert json.loads(await former.stdout.readline()) == [1, 1]
         former.send_signal(signal.SIGSTOP)
         await stage.outage()
-        async with stage.client.lock(stage.name, ttl=PATIENCE_S) as lock:
+        async with stage.client.lock(stage.name, ttl=HANG_S) as lock:
             for path, guard in ((fenced, lock), (unfenced, None)):
                 holders.post(path, guard, holders.next_number(path, guard), "successor")
             former.stdin.write(b"\n")
@@ -46,14 +46,14 @@ async def an_outbox_is_delivered_in_order_by_one_relay_after_another(stage: Stag
     delivered: list[tuple[str, int]] = []
 
     def connect() -> sqlite3.Connection:
-        connection = sqlite3.connect(stage.path("db"), timeout=PATIENCE_S)
+        connection = sqlite3.connect(stage.path("db"), timeout=HANG_S)
         connection.execute("PRAGMA synchronous = OFF")  # `send` runs on the event loop
         return connection
 
     def relay(me: str) -> contextlib.AbstractAsyncContextManager[None]:
         client = stage.new_client()
 
-        @outbox.relay(client, connect, ttl=PATIENCE_S)
+        @outbox.relay(client, connect, ttl=HANG_S)
         def deliver(message: OutboxMessage) -> None:
             delivered.append((me, message.payload))
 

@@ -7,7 +7,7 @@ import contextlib
 
 from quorate import AsyncClient, JobKind, JobRun, JobStatus, RunOutcome, SingletonRun
 from service.conformance.stage import Stage
-from service.conformance.waiting import PATIENCE_S, eventually
+from waiting import HANG_S, eventually
 
 
 async def _status(stage: Stage) -> JobStatus | None:
@@ -29,7 +29,7 @@ async def a_singleton_runs_in_one_worker_and_is_handed_over(stage: Stage) -> Non
     def worker(me: str) -> contextlib.AbstractAsyncContextManager[None]:
         client = stage.new_client()
 
-        @client.singleton(stage.name, ttl=PATIENCE_S)
+        @client.singleton(stage.name, ttl=HANG_S)
         async def serve(run: SingletonRun) -> None:
             events.append(f"{me} starts")
             tokens.append(run.token)
@@ -67,7 +67,7 @@ async def each_scheduled_time_is_run_once_by_one_of_the_workers(stage: Stage) ->
     def worker() -> AsyncClient:
         client = stage.new_client()
 
-        @client.every(1, name=stage.name, ttl=PATIENCE_S)
+        @client.every(1, name=stage.name, ttl=HANG_S)
         async def tick(run: JobRun) -> None:
             runs.append(run)
 
@@ -93,7 +93,7 @@ async def a_triggered_run_is_retried_and_recorded(stage: Stage) -> None:
     may_end = asyncio.Event()
     worker = stage.new_client()
 
-    @worker.cron("0 0 29 2 *", name=stage.name, ttl=PATIENCE_S, backoff=0.01)
+    @worker.cron("0 0 29 2 *", name=stage.name, ttl=HANG_S, backoff=0.01)
     async def flaky(run: JobRun) -> None:
         attempts.append((run.id, run.attempt))
         if run.attempt == 1:

@@ -20,7 +20,7 @@ from quorate import (
     branch,
 )
 from service.conformance.stage import Stage
-from service.conformance.waiting import PATIENCE_S, eventually
+from waiting import HANG_S, eventually
 
 
 async def a_key_has_a_version_and_revisions(stage: Stage) -> None:
@@ -116,7 +116,7 @@ async def keys_end_with_their_ttl_or_lease_and_not_before(stage: Stage) -> None:
 
 async def a_lease_outlasts_the_leader_and_its_keys_end_together(stage: Stage) -> None:
     client, prefix = stage.client, stage.prefix
-    lease = client.lease(PATIENCE_S)
+    lease = client.lease(HANG_S)
     await lease.grant()
     for letter in "abc":
         await client.put(prefix + letter, "", lease=lease)

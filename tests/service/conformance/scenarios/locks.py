@@ -11,15 +11,16 @@ import pytest
 
 from quorate import AsyncClient, LockLost, SingletonRun
 from service.conformance import holders
+from service.conformance.holders import with_short_ttl
 from service.conformance.stage import Stage
-from service.conformance.waiting import PATIENCE_S, eventually, with_short_ttl
+from waiting import HANG_S, eventually
 
 
 async def a_lock_has_one_holder_at_a_time_and_its_tokens_rise(stage: Stage) -> None:
     tokens = []
 
     async def hold(client: AsyncClient) -> None:
-        async with client.lock(stage.name, ttl=PATIENCE_S) as lock:
+        async with client.lock(stage.name, ttl=HANG_S) as lock:
             tokens.append(lock.token)
             await client.get(stage.name)  # long enough for an intruder to get an answer, too
             assert tokens[-1] == lock.token
@@ -34,10 +35,10 @@ async def a_holder_and_its_waiters_keep_their_places(stage: Stage) -> None:
 
     async def wait(number: int) -> None:
         client = stage.rival if number % 2 else stage.client
-        async with client.lock(stage.name, ttl=PATIENCE_S) as lock:
+        async with client.lock(stage.name, ttl=HANG_S) as lock:
             turns.append((number, lock.token))
 
-    async with asyncio.TaskGroup() as tasks, stage.client.lock(stage.name, ttl=PATIENCE_S) as lock:
+    async with asyncio.TaskGroup() as tasks, stage.client.lock(stage.name, ttl=HANG_S) as lock:
         for number in range(4):
             tasks.create_task(wait(number))
             await stage.queue_reaches(number + 2)
@@ -51,8 +52,8 @@ async def a_holder_and_its_waiters_keep_their_places(stage: Stage) -> None:
 
 
 async def a_waiter_that_gives_up_leaves_the_queue(stage: Stage) -> None:
-    other = stage.rival.lock(stage.name, ttl=PATIENCE_S)
-    async with stage.client.lock(stage.name, ttl=PATIENCE_S):
+    other = stage.rival.lock(stage.name, ttl=HANG_S)
+    async with stage.client.lock(stage.name, ttl=HANG_S):
         assert await other.locked()
         assert not await other.acquire(blocking=False)
         assert not await other.acquire(timeout=0.1)
@@ -71,7 +72,7 @@ async def a_broken_lock_passes_on_and_its_holder_is_cancelled(stage: Stage) -> N
     await stage.queue_reaches(1)
     await stage.outage()
     assert await stage.rival.break_lock(stage.name)
-    async with stage.rival.lock(stage.name, ttl=PATIENCE_S):
+    async with stage.rival.lock(stage.name, ttl=HANG_S):
         with pytest.raises(LockLost):
             await holding
 
@@ -90,13 +91,13 @@ async def a_semaphore_admits_as_many_as_it_has_permits(stage: Stage) -> None:
 
     async def hold(client: AsyncClient) -> None:
         nonlocal inside
-        async with client.semaphore(stage.name, 3, ttl=PATIENCE_S):
+        async with client.semaphore(stage.name, 3, ttl=HANG_S):
             inside += 1
             assert inside <= 2
             await client.get(stage.name)
             inside -= 1
 
-    permits = [stage.client.semaphore(stage.name, 3, ttl=PATIENCE_S) for _ in range(4)]
+    permits = [stage.client.semaphore(stage.name, 3, ttl=HANG_S) for _ in range(4)]
     assert [await permit.acquire(blocking=False) for permit in permits] == [True, True, True, False]
     assert [entry.holds for entry in await stage.queue()] == [True] * 3
     await permits[0].release()
@@ -111,12 +112,12 @@ async def a_group_lists_its_members_in_the_order_of_joining(stage: Stage) -> Non
     client, group = stage.client, stage.name
 
     async def visit() -> None:
-        async with stage.rival.join_group(group, "guest", ttl=PATIENCE_S):
+        async with stage.rival.join_group(group, "guest", ttl=HANG_S):
             assert await client.members(group) == [{"port": 2}, {"port": 1}, "guest"]
 
     async with (
-        client.join_group(group, {"port": 2}, ttl=PATIENCE_S),
-        client.join_group(group, {"port": 1}, ttl=PATIENCE_S),
+        client.join_group(group, {"port": 2}, ttl=HANG_S),
+        client.join_group(group, {"port": 1}, ttl=HANG_S),
     ):
         await stage.outage(visit)
     assert await client.members(group) == []
@@ -128,9 +129,9 @@ async def all_that_a_dead_process_held_passes_on(stage: Stage) -> None:
         former = json.loads(await doomed.stdout.readline())
     await stage.outage()
 
-    async with client.lock(name, ttl=PATIENCE_S) as lock:
+    async with client.lock(name, ttl=HANG_S) as lock:
         assert lock.token > former["lock"]
-    async with client.semaphore(f"{name}-semaphore", 2, ttl=PATIENCE_S):
+    async with client.semaphore(f"{name}-semaphore", 2, ttl=HANG_S):
         pass
 
     async def is_empty() -> bool:
@@ -141,7 +142,7 @@ async def all_that_a_dead_process_held_passes_on(stage: Stage) -> None:
     tokens = asyncio.Queue[int]()
     worker = stage.new_client()
 
-    @worker.singleton(f"{name}-singleton", ttl=PATIENCE_S)
+    @worker.singleton(f"{name}-singleton", ttl=HANG_S)
     async def succeed(run: SingletonRun) -> None:
         tokens.put_nowait(run.token)
         await asyncio.Event().wait()

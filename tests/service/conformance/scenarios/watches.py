@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from quorate import Event, Item, Key
 from service.conformance.stage import Stage
-from service.conformance.waiting import eventually
+from waiting import eventually
 
 
 async def a_watch_shows_a_snapshot_and_then_whole_revisions(stage: Stage) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -12,10 +11,10 @@ import pytest
 import quorate
 from quorate.service.transactions.commit import Commit
 from servers.server import Database
+from waiting import HANG_S
 
 WITHDRAW = "UPDATE here SET balance = balance - 1 WHERE id = {}"
 DEPOSIT = "UPDATE there SET balance = balance + 1 WHERE id = {}"
-WAIT_MAX_S = 60
 
 
 class Crash(BaseException):
@@ -43,7 +42,7 @@ class Accounts:
     def coordinator(self, client: Any = None, **options: Any) -> quorate.Coordinator:
         """By default it does not recover, so that a slow machine aborts nothing."""
         databases = {"orders": self.postgres.url(), "ledger": self.mariadb.connect}
-        options = {"recover": False, "idle_timeout": WAIT_MAX_S} | options
+        options = {"recover": False, "idle_timeout": HANG_S} | options
         coordinator = quorate.Coordinator(client or self.client, databases, **options)
         self.stack.enter_context(coordinator).install()
         return coordinator
@@ -117,13 +116,6 @@ def after(step: str, action: Callable[[], object], owner: type = Commit) -> Iter
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(owner, step, wrapper)
         yield
-
-
-def until(condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + WAIT_MAX_S
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
 
 
 def _close(connection: Any) -> None:

@@ -9,7 +9,8 @@ import pytest
 
 import quorate
 from servers.server import Database, Server
-from service.transactions.commit.accounts import WAIT_MAX_S, Accounts
+from service.transactions.commit.accounts import Accounts
+from waiting import HANG_S
 
 
 @pytest.fixture(scope="package")
@@ -31,7 +32,7 @@ def accounts(
     """Every test must leave nothing prepared."""
     postgres, mariadb = databases
     with contextlib.ExitStack() as stack:
-        client = stack.enter_context(quorate.Client(store.endpoints, timeout=WAIT_MAX_S))
+        client = stack.enter_context(quorate.Client(store.endpoints, timeout=HANG_S))
         client.delete_range(prefix="")
         accounts = Accounts(postgres, mariadb, client, stack)
         yield accounts

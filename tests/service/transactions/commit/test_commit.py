@@ -18,7 +18,8 @@ from quorate import Aborted, Coordinator, Damaged, InDoubt, Outcome
 from quorate.service.transactions.databases import Databases
 from quorate.service.transactions.dialects import PostgreSql
 from quorate.service.transactions.lanes import PREFIX, Lanes
-from service.transactions.commit.accounts import DEPOSIT, WITHDRAW, Accounts, after, until
+from service.transactions.commit.accounts import DEPOSIT, WITHDRAW, Accounts, after
+from waiting import wait_until
 
 
 def fail(error: BaseException) -> Any:
@@ -160,7 +161,7 @@ def test_a_store_that_is_silent_at_the_decision_leaves_it_in_doubt(
         accounts.move(tx)
     assert (tx.outcome, len(accounts.prepared())) == (Outcome.UNKNOWN, 2)
     survivor = accounts.coordinator(recover=True, patience=0.1)
-    until(lambda: not accounts.prepared())
+    wait_until(lambda: not accounts.prepared())
     expected = {Outcome.COMMITTED: (1, 1), Outcome.ABORTED: (0, 0)}
     assert accounts.moved() == expected[survivor.outcome(doubt.value.id)]
 

@@ -17,12 +17,13 @@ from quorate.service.transactions.collector import Collector
 from quorate.service.transactions.lanes import PREFIX
 from quorate.service.transactions.status import decode_statuses
 from servers.server import Database
-from service.transactions.commit.accounts import WAIT_MAX_S, Accounts, after, until
+from service.transactions.commit.accounts import Accounts, after
+from waiting import HANG_S, wait_until
 
 
 @pytest.fixture
 def other_store(accounts: Accounts, folder: Path) -> quorate.Client:
-    return accounts.stack.enter_context(quorate.Client(folder, timeout=WAIT_MAX_S))
+    return accounts.stack.enter_context(quorate.Client(folder, timeout=HANG_S))
 
 
 def collect(coordinator: Coordinator) -> None:
@@ -48,7 +49,7 @@ def test_a_survivor_finishes_the_transaction(
     id = accounts.leave_behind(step)
     assert accounts.prepared()
     survivor = accounts.coordinator(recover=True, patience=0.1)
-    until(lambda: not accounts.prepared())
+    wait_until(lambda: not accounts.prepared())
     assert survivor.outcome(id) is outcome
     assert accounts.moved() == ((1, 1) if outcome is Outcome.COMMITTED else (0, 0))
 
@@ -124,8 +125,8 @@ def test_the_background_forgets_lanes_and_keys(
         with coordinator.transaction(key=key) as tx:
             accounts.move(tx)
     accounts.coordinator(recover=True, retention=0.1)
-    until(lambda: not accounts.client.range(prefix=PREFIX))
-    until(lambda: accounts.postgres.sql("SELECT count(*) FROM quorate_keys") == [(1,)])
+    wait_until(lambda: not accounts.client.range(prefix=PREFIX))
+    wait_until(lambda: accounts.postgres.sql("SELECT count(*) FROM quorate_keys") == [(1,)])
 
 
 @pytest.mark.slow
@@ -141,7 +142,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
         items = accounts.client.range(prefix=STATUS_PREFIX)
         return [status.ids for status in decode_statuses(item.value for item in items)]
 
-    until(lambda: published() == [(id,), (id,)])
+    wait_until(lambda: published() == [(id,), (id,)])
     assert [branch.foreign for branch in survivor.in_doubt()] == [True, True]
     assert survivor.outcome(id) is Outcome.UNKNOWN
     with pytest.raises(Refused, match="another store"):
@@ -149,7 +150,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
     assert len(accounts.prepared()) == 3
 
     assert survivor.resolve(id, adopt=True) is Outcome.ABORTED
-    until(lambda: published() == [(), ()])
+    wait_until(lambda: published() == [(), ()])
     assert accounts.moved() == (0, 0)
     postgres.sql("ROLLBACK PREPARED 'q1.1.2.3.0'")
     accounts.postgres.sql("ROLLBACK PREPARED '_sa_1'")
@@ -160,17 +161,17 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
 def test_an_older_copy_of_the_store_follows_a_receipt_and_does_not_guess(
     accounts: Accounts, folder: Path, step: str
 ) -> None:
-    with quorate.Client(folder, timeout=WAIT_MAX_S) as original:
+    with quorate.Client(folder, timeout=HANG_S) as original:
         original.put("a", "b")
         skip = shutil.ignore_patterns(*(it.name for it in folder.rglob("*") if it.is_socket()))
         shutil.copytree(folder, folder.with_name("copy"), ignore=skip)
         id = accounts.leave_behind(step, client=original)
-    with quorate.Client(folder.with_name("copy"), timeout=WAIT_MAX_S) as copy:
+    with quorate.Client(folder.with_name("copy"), timeout=HANG_S) as copy:
         survivor = accounts.coordinator(copy, recover=True, patience=0.1)
         if step == "_decide":
             assert survivor.outcome(id) is Outcome.UNKNOWN
             assert survivor.resolve(id, adopt=True) is Outcome.ABORTED
-        until(lambda: not accounts.prepared())
+        wait_until(lambda: not accounts.prepared())
     assert accounts.moved() == ((0, 0) if step == "_decide" else (1, 1))
 
 
@@ -197,8 +198,8 @@ def test_a_database_that_hangs_delays_no_other(accounts: Accounts) -> None:
         paused.callback(accounts.mariadb.server.resume)
         accounts.stack.enter_context(Coordinator(accounts.client, sources, patience=0.1))
         query = "SELECT 1 FROM pg_prepared_xacts WHERE database = current_database()"
-        until(lambda: not accounts.postgres.sql(query))
-    until(lambda: not accounts.prepared())
+        wait_until(lambda: not accounts.postgres.sql(query))
+    wait_until(lambda: not accounts.prepared())
 
 
 def test_an_ordinary_user_of_postgresql_can_recover(accounts: Accounts) -> None:

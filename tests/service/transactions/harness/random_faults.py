@@ -13,9 +13,10 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from service.transactions.harness.bank import Audit, Told
-from service.transactions.harness.site import DECISION, Site, seconds_until
+from service.transactions.harness.site import DECISION, Site
 from service.transactions.harness.teller import Method, Teller
 from service.transactions.harness.wire import Wire
+from waiting import seconds_until, wait_until
 
 TELLERS = 3
 CUT_WAIT_S = 20.0
@@ -103,7 +104,7 @@ class RandomFaults:
 
     def _wait_for_commits(self, count: int) -> None:
         goal = self._committed() + count
-        assert seconds_until(lambda: self._committed() >= goal) is not None, "no transfer commits"
+        wait_until(lambda: self._committed() >= goal)
 
     def _strike(self, fault: Fault) -> bool:
         """Cause a fault, repair it, and return whether it has struck."""

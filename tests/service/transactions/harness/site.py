@@ -4,20 +4,21 @@ from __future__ import annotations
 
 import contextlib
 import tempfile
-import time
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import NamedTuple, Self
 
 import quorate
 from quorate.service.transactions.lanes import PREFIX
 from servers.mariadb import MariaDB
+from servers.ports import HOST
 from servers.postgres import Postgres
-from servers.server import HOST, Server
+from servers.server import Server
 from service.transactions.harness.bank import ACCOUNTS, Audit, Bank, Told
 from service.transactions.harness.steps import Step
 from service.transactions.harness.teller import Addresses, Answer, Method, Settings, Teller
 from service.transactions.harness.wire import Wire
+from waiting import seconds_until, wait_until
 
 LIMIT_S = 60.0
 """How long to wait for what must happen."""
@@ -41,16 +42,6 @@ def start_servers() -> Iterator[Servers]:
     """Run both servers during a `with` block."""
     with Postgres() as postgres, MariaDB() as mariadb:
         yield Servers(postgres, mariadb)
-
-
-def seconds_until(condition: Callable[[], object], limit_s: float = LIMIT_S) -> float | None:
-    """How long a condition takes to become true; None if the limit comes first."""
-    start = time.monotonic()
-    while not condition():
-        if time.monotonic() - start > limit_s:
-            return None
-        time.sleep(0.05)
-    return time.monotonic() - start
 
 
 class Site:
@@ -108,11 +99,11 @@ class Site:
     def teller_at(self, step: Step) -> Teller:
         """Start a process, and hold it at a step of a transfer. One has committed before."""
         teller = self.teller()
-        assert seconds_until(lambda: self.transfer(teller) is Told.COMMITTED) is not None
+        wait_until(lambda: self.transfer(teller) is Told.COMMITTED)
         while True:
             teller.hold(step)
             teller.begin(ACCOUNT)
-            seconds_until(lambda: teller.has_reached(step) or teller.has_answer())
+            wait_until(lambda: teller.has_reached(step) or teller.has_answer())
             if not teller.has_answer():
                 teller.wait_at(step)
                 return teller
@@ -134,7 +125,7 @@ class Site:
         def is_forgotten() -> bool:
             return not self._client.count(prefix=PREFIX) and not self.bank.has_receipts()
 
-        assert seconds_until(is_forgotten) is not None, "lanes or receipts are left"
+        wait_until(is_forgotten)
 
     def ask_about_doubts(self) -> None:
         """Ask for the outcomes of transfers in doubt, so that the audit checks those, too."""
@@ -158,7 +149,7 @@ class Site:
         """Kill all tellers, and roll back what they have left."""
         while self._tellers:
             self._tellers.pop().kill()
-        assert seconds_until(self.bank.roll_back_branches) is not None
+        wait_until(self.bank.roll_back_branches)
 
     def reset(self) -> None:
         """Prepare for another trial."""

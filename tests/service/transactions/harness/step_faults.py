@@ -6,8 +6,9 @@ import enum
 from dataclasses import dataclass
 
 from service.transactions.harness.bank import Audit
-from service.transactions.harness.site import Site, seconds_until
+from service.transactions.harness.site import LIMIT_S, Site
 from service.transactions.harness.steps import Step
+from waiting import seconds_until
 
 
 class StepFault(enum.StrEnum):
@@ -60,7 +61,7 @@ def run_trial(site: Site, fault: StepFault, step: Step) -> Trial:
         server = site.servers.postgres if fault is StepFault.KILL_POSTGRES else site.servers.mariadb
         server.kill()
         teller.release(step)
-        seconds_until(teller.has_answer)
+        seconds_until(teller.has_answer, LIMIT_S)
         server.start()
     survivor.release(Step.SWEEPING)
     free_s = site.seconds_until_free()

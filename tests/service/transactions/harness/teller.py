@@ -24,8 +24,8 @@ from sqlalchemy.orm import Session
 import quorate
 from service.transactions.harness.bank import ACCOUNTS, Told
 from service.transactions.harness.steps import Step, Tracer
+from waiting import HANG_S
 
-ANSWER_MAX_S = 120
 UPDATE = text("UPDATE accounts SET balance = balance + :change WHERE id = :account")
 RECORD = text("INSERT INTO journal VALUES (:transfer)")
 
@@ -115,7 +115,7 @@ class Teller:
 
     def answer(self) -> Told:
         """Wait for the next answer."""
-        return self._answers.get(timeout=ANSWER_MAX_S).told
+        return self._answers.get(timeout=HANG_S).told
 
     def hold(self, step: Step) -> None:
         """Make each thread that comes to a step wait there until `release`."""
@@ -124,7 +124,7 @@ class Teller:
 
     def wait_at(self, step: Step) -> None:
         """Wait until a thread is held at a step."""
-        assert self._reached[step].wait(ANSWER_MAX_S), f"the teller did not get to: {step}"
+        assert self._reached[step].wait(HANG_S), f"the teller did not get to: {step}"
 
     def has_reached(self, step: Step) -> bool:
         """Whether a thread is held at a step."""

@@ -9,7 +9,7 @@ import time
 from dataclasses import dataclass, field
 from typing import Self
 
-from servers.server import HOST
+from servers.ports import HOST
 
 CHUNK_BYTES = 1 << 16
 

@@ -20,6 +20,7 @@ from urllib.parse import urlsplit
 from quorate import Client, Outbox, OutboxMessage, first_time
 from quorate.service.client.sql import adapt
 from quorate.service.transactions.outbox.relay import Relay
+from servers.process import ProcessFault
 from service.transactions.outbox.promises import MUTANTS
 
 TTL_S = 1.0
@@ -64,7 +65,7 @@ def fetch(connection: Any, query: str, *parameters: object) -> list[Any]:
 class Receiver:
     """Records an effect for each message, fails at random, and suffers one fault."""
 
-    def __init__(self, url: str, fault: signal.Signals, step: Step) -> None:
+    def __init__(self, url: str, fault: ProcessFault, step: Step) -> None:
         self._url = url
         self._fault = fault
         self._step = step
@@ -88,11 +89,11 @@ class Receiver:
         is_due = self._deliveries >= DELIVERIES_BEFORE_FAULT and not self.has_struck
         if step is self._step and is_due:
             self.has_struck = True
-            signal.raise_signal(self._fault)
+            signal.raise_signal(self._fault.signal)
 
 
 def main(endpoint: str, name: str, url: str, fault: str, step: str, mutant: str) -> None:
-    receiver = Receiver(url, signal.Signals[fault], Step(step))
+    receiver = Receiver(url, ProcessFault(fault), Step(step))
     record, work = Relay._record, Relay._work
 
     async def record_after_fault(*arguments: Any) -> None:

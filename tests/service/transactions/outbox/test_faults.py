@@ -11,7 +11,7 @@ import sys
 import threading
 import time
 import uuid
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
@@ -23,19 +23,23 @@ from quorate import Outbox, create_inbox, create_outbox
 from quorate.service.client.sql import adapt
 from quorate.service.transactions.outbox.schema import _SERIAL
 from servers.drivers import DRIVERS
+from servers.process import ProcessFault
 from service.transactions.outbox import faulty_relay
 from service.transactions.outbox.faulty_relay import Step, connect, execute, fetch
 from service.transactions.outbox.promises import MUTANTS, Promise, broken_promises
+from waiting import HANG_S, wait_until
 
 pytestmark = pytest.mark.slow
 
-Fault = tuple[signal.Signals, Step]
+Fault = tuple[ProcessFault, Step]
 KEYS = ("a", "A", "b", "c", "d")
 SENDERS = 3
-WAIT_S = 120
-SHORT: list[Fault] = [(signal.SIGKILL, Step.AFTER_EFFECT), (signal.SIGSTOP, Step.BEFORE_EFFECT)]
-IN_TRANSACTION: Fault = signal.SIGSTOP, Step.BEHIND_FENCE
-ALL: list[Fault] = list(itertools.product((signal.SIGKILL, signal.SIGSTOP), list(Step)[1:]))
+SHORT: list[Fault] = [
+    (ProcessFault.KILL, Step.AFTER_EFFECT),
+    (ProcessFault.PAUSE, Step.BEFORE_EFFECT),
+]
+IN_TRANSACTION: Fault = ProcessFault.PAUSE, Step.BEHIND_FENCE
+ALL: list[Fault] = list(itertools.product((ProcessFault.KILL, ProcessFault.PAUSE), list(Step)[1:]))
 
 
 class Trial:
@@ -57,7 +61,7 @@ class Trial:
                     wait_until(lambda relay=relay: state(relay) in "TZ")
                     finish(paused)  # only now, when its successor has been at work
                     paused = relay
-            relays.enter_context(self._relay(signal.SIGKILL, Step.NEVER))
+            relays.enter_context(self._relay(ProcessFault.KILL, Step.NEVER))
             wait_until(lambda: not committed_rows(database, "SELECT id FROM quorate_outbox"))
             finish(paused)
             sent = committed_rows(database, "SELECT id, name FROM sent ORDER BY number")
@@ -67,8 +71,8 @@ class Trial:
         return broken_promises(sent, [id for (id,) in effects])
 
     @contextmanager
-    def _relay(self, fault: signal.Signals, step: Step) -> Iterator[subprocess.Popen[bytes]]:
-        arguments = [self._endpoint, self._outbox.name, self._url, fault.name, step, self._mutant]
+    def _relay(self, fault: ProcessFault, step: Step) -> Iterator[subprocess.Popen[bytes]]:
+        arguments = [self._endpoint, self._outbox.name, self._url, fault, step, self._mutant]
         command = [sys.executable, "-m", faulty_relay.__name__, *arguments]
         environment = {**os.environ, "PYTHONPATH": str(Path(__file__).parents[3])}
         with subprocess.Popen(command, env=environment) as process:
@@ -132,14 +136,7 @@ def finish(relay: subprocess.Popen[bytes] | None) -> None:
     """Let a paused relay go on until it notices that it is a former one."""
     if relay is not None:
         relay.send_signal(signal.SIGCONT)
-        assert relay.wait(WAIT_S) in (0, -signal.SIGKILL)
-
-
-def wait_until(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + WAIT_S
-    while not condition():
-        assert time.monotonic() < deadline, "the relays make no progress"
-        time.sleep(0.05)
+        assert relay.wait(HANG_S) in (0, -signal.SIGKILL)
 
 
 @pytest.mark.parametrize(

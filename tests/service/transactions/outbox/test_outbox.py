@@ -33,11 +33,11 @@ from servers.drivers import DRIVERS
 from servers.server import Database
 from service.transactions.outbox.faulty_relay import connect, fetch
 from service.transactions.outbox.promises import MUTANTS, Promise, broken_promises
+from waiting import HANG_S
 
 pytestmark = pytest.mark.slow
 
 OUTBOX = Outbox("orders")
-WAIT_S = 60
 AWKWARD = "100% 'quoted'? :p1 \N{SNOWMAN} \N{PILE OF POO}"
 LOCK_WAITS = {
     "postgres": "SELECT 1 FROM pg_stat_activity "
@@ -171,9 +171,9 @@ def test_a_slow_transaction_is_not_skipped_and_delays_no_other_key(
         for _ in range(2):  # the second arrives only after the first has been deleted
             early = outbox.send(fast, "early", key="b")
             fast.commit()
-            assert received.get(timeout=WAIT_S).id == early
+            assert received.get(timeout=HANG_S).id == early
         slow.commit()
-        assert received.get(timeout=WAIT_S).id == late
+        assert received.get(timeout=HANG_S).id == late
 
 
 def engine(driver: str, url: str, *, is_async: bool = False) -> Any:
@@ -226,7 +226,7 @@ def test_a_relay_delivers_and_deletes_with_each_kind_of_database(
         receive(message)
 
     async def relay_all(database: Any) -> None:
-        async with AsyncClient(endpoints) as client, asyncio.timeout(WAIT_S):
+        async with AsyncClient(endpoints) as client, asyncio.timeout(HANG_S):
             relay = outbox.relay(client, source(url), backoff=0, poll=0.01)
             relay(receive_async if is_async else receive)
             async with client.lifespan():

@@ -14,13 +14,6 @@ TTL_S = 2.0
 PERIOD_S = 4.0
 
 
-async def until(condition: Callable[[], object], limit_s: float = 60) -> None:
-    """Poll in virtual time."""
-    async with asyncio.timeout(limit_s):
-        while not condition():
-            await asyncio.sleep(0.1)
-
-
 class Office:
     """Starts and stops workers. Each call of their job is noted, and then does `work`."""
 

@@ -10,15 +10,16 @@ import pytest
 from quorate import AsyncClient, JobKind, RunOutcome, UsageError
 from quorate.service.client.recipes.jobs import control, job_keys
 from quorate.testing import World, simulate
-from service.client.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each, until
+from service.client.recipes.jobs.office import PERIOD_S, Office, assert_one_outcome_each
 from service.simulated import ENDPOINTS, start_replicas
+from waiting import eventually
 
 
 @simulate(seeds=1)
 async def test_a_paused_job_skips_its_times_but_can_be_triggered(world: World) -> None:
     office = Office(world)
     office.hire("w1", "w2")
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     await office.operator.pause_job("report")
     await asyncio.sleep(2 * PERIOD_S)
     status = await office.status()
@@ -41,7 +42,7 @@ async def test_the_history_is_bounded_and_can_be_forgotten(world: World) -> None
     ):
         office = Office(world)
         office.hire("w1", period_s=1)
-        await until(lambda: len(office.started) == 5)
+        await eventually(lambda: len(office.started) == 5)
         with pytest.raises(UsageError, match="still has workers"):
             await office.operator.forget_job("report")
         office.stop("w1")
@@ -73,7 +74,7 @@ async def test_a_singleton_is_paused_resumed_and_triggered(world: World) -> None
 
     for name in ("w1", "w2"):
         world.host(name).run(serve)
-    await until(lambda: events)
+    await eventually(lambda: events)
     async with AsyncClient(ENDPOINTS) as operator:
         (status,) = await operator.jobs()
         assert status.kind is JobKind.SINGLETON
@@ -94,12 +95,12 @@ async def test_a_singleton_is_paused_resumed_and_triggered(world: World) -> None
 async def test_times_before_and_after_a_pause_are_not_skipped_in_one_record(world: World) -> None:
     office = Office(world, lambda _: asyncio.sleep(7.5 * PERIOD_S * (len(office.started) == 1)))
     office.hire("w1", catch_up=2)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     await asyncio.sleep(1.2 * PERIOD_S)
     for _ in range(2):  # each pause queues the time before it, and then skips one
         await office.operator.pause_job("report")
         await asyncio.sleep(PERIOD_S)
         await office.operator.resume_job("report")
         await asyncio.sleep(PERIOD_S)
-    await until(lambda: len(office.started) > 3)
+    await eventually(lambda: len(office.started) > 3)
     assert_one_outcome_each(await office.records())

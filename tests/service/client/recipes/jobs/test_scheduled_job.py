@@ -14,14 +14,9 @@ from quorate import AsyncClient, JobRun, RunOutcome
 from quorate.service.client.rpc import session
 from quorate.testing import World, simulate
 from service.client.helpers import times_out
-from service.client.recipes.jobs.office import (
-    PERIOD_S,
-    TTL_S,
-    Office,
-    assert_one_outcome_each,
-    until,
-)
+from service.client.recipes.jobs.office import PERIOD_S, TTL_S, Office, assert_one_outcome_each
 from service.simulated import ENDPOINTS, NAMES, start_replicas
+from waiting import eventually
 
 WORKERS = ("w1", "w2", "w3")
 
@@ -40,7 +35,7 @@ async def test_a_job_runs_once_for_each_time_even_after_a_timeout_in_a_library(
 
     office = Office(world, asks)
     office.hire(*WORKERS)
-    await until(lambda: len(office.started) == 4)
+    await eventually(lambda: len(office.started) == 4)
     assert office.started == [(office.times[0] + n * PERIOD_S, 1) for n in range(4)]
 
 
@@ -50,7 +45,7 @@ async def test_a_job_runs_once_for_each_time_even_after_a_timeout_in_a_library(
 async def test_each_time_gets_one_outcome_whatever_fails(world: World, attempts: int) -> None:
     office = Office(world, lambda _: asyncio.sleep(random.uniform(0, 2)))
     office.hire(*WORKERS, attempts=attempts, catch_up=100)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     for hosts in (WORKERS, NAMES):
         world.random_faults(hosts, 30, ["pause", "crash", "isolation"], pause_s=2.0)
     await asyncio.sleep(30 + 4 * PERIOD_S)
@@ -76,7 +71,7 @@ async def test_a_job_that_raises_is_retried_after_a_backoff_and_then_reported(wo
 
     office = Office(world, fails)
     office.hire("w1", "w2", period_s=10, backoff=2, on_failure=on_failure)
-    await until(lambda: reported)
+    await eventually(lambda: reported)
     assert [round(b - a) for a, b in itertools.pairwise(starts)] == [2, 4]
     assert reported == [(3, "no disk")]
     (record,) = await office.records()
@@ -89,7 +84,7 @@ async def test_a_job_that_raises_is_retried_after_a_backoff_and_then_reported(wo
 async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: World) -> None:
     office = Office(world, forever)
     office.hire("w1", "w2", period_s=10, attempts=1)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     world.host(office.hosts[0]).crash()
     await asyncio.sleep(TTL_S + 1)
     (record,) = await office.records()
@@ -121,11 +116,11 @@ async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
     monkeypatch.setattr(session, "FORGOTTEN_S", known_s)
     office = Office(world, strikes)
     office.hire(*WORKERS, ttl=ttl_s)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     await asyncio.sleep(outage_s)
     for name in NAMES:
         world.host(name).resume()
-    await until(lambda: len(office.started) > 1)
+    await eventually(lambda: len(office.started) > 1)
     assert {attempt for _, attempt in office.started} == {1}
 
 
@@ -134,7 +129,7 @@ async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
 async def test_missed_times_are_made_up_for_up_to_the_limit(world: World, catch_up: int) -> None:
     office = Office(world)
     office.hire("w1", catch_up=catch_up)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     world.host("w1").crash()
     await asyncio.sleep(4 * PERIOD_S + TTL_S + 0.3)
     world.host("w1").restart()
@@ -149,7 +144,7 @@ async def test_missed_times_are_made_up_for_up_to_the_limit(world: World, catch_
 async def test_an_orderly_stop_does_not_use_up_an_attempt(world: World) -> None:
     office = Office(world, lambda _: asyncio.sleep(3))
     office.hire(*WORKERS, period_s=10, attempts=1, ttl=10)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     for count in (2, 3):
         office.stop(office.hosts[-1], grace_s=0.5)
         await asyncio.sleep(1.2)
@@ -164,7 +159,7 @@ async def test_an_orderly_stop_does_not_use_up_an_attempt(world: World) -> None:
 async def test_a_run_that_hangs_is_reported(world: World) -> None:
     office = Office(world, forever)
     office.hire("w1")
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     assert not (await office.status()).overdue
     await asyncio.sleep(PERIOD_S + 0.5)
     assert (await office.status()).overdue
@@ -175,7 +170,7 @@ async def test_a_run_that_hangs_is_reported(world: World) -> None:
 async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
     office = Office(world, forever)
     office.hire("w1", time_limit=1, attempts=1)
-    await until(lambda: len(office.started) == 2)
+    await eventually(lambda: len(office.started) == 2)
     assert [each.reason for each in await office.records()] == [
         "TimeoutError: it took more than 1 s"
     ]
@@ -185,7 +180,7 @@ async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
 async def test_the_newest_schedule_is_in_force_from_its_next_time(world: World) -> None:
     office = Office(world)
     office.hire("old1", "old2", period_s=4)
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     await asyncio.sleep(3.2)  # the new schedule has had a time since the last run
     deployed = time.time()
     office.hire("new", period_s=3)
@@ -200,7 +195,7 @@ async def test_the_newest_schedule_is_in_force_from_its_next_time(world: World) 
     await asyncio.sleep(0.5)
     assert (await office.status()).schedule == "every 4 s"
     before = len(office.started)
-    await until(lambda: len(office.started) > before)
+    await eventually(lambda: len(office.started) > before)
     assert office.times[-1] % 4 == 0
     assert office.times[-1] > deployed + 9
 
@@ -209,7 +204,7 @@ async def test_the_newest_schedule_is_in_force_from_its_next_time(world: World) 
 async def test_a_time_that_was_missed_before_a_change_of_schedule_is_not_lost(world: World) -> None:
     office = Office(world)
     office.hire("old")
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     office.stop("old")
     await asyncio.sleep(PERIOD_S + 1)
     office.hire("new", period_s=86_400)
@@ -222,7 +217,7 @@ async def test_a_time_that_was_missed_before_a_change_of_schedule_is_not_lost(wo
 async def test_a_wrong_clock_on_the_only_worker_has_no_effect(world: World, wrong_s: float) -> None:
     office = Office(world)
     office.hire("w1")
-    await until(lambda: office.started)
+    await eventually(lambda: office.started)
     world.host("w1").clocks.jump(wrong_s)
     await asyncio.sleep(2.5 * PERIOD_S)
     world.host("w1").crash()
@@ -243,7 +238,7 @@ async def test_a_job_goes_on_and_repeats_nothing_after_all_clocks_were_wrong(
         for name in ("w1", *NAMES):
             world.host(name).clocks.jump(seconds)
     before = len(office.started)
-    await until(lambda: len(office.started) >= before + 4)
+    await eventually(lambda: len(office.started) >= before + 4)
     assert len(office.times) == len(set(office.times))
 
 
@@ -256,7 +251,7 @@ async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
         client = AsyncClient(ENDPOINTS)
         client.cron("* * * * *", tz="Asia/Kolkata", name="report")(lambda run: runs.append(run))
         async with client.lifespan():
-            await until(lambda: runs, 70)
+            await eventually(lambda: runs, 70)
 
     await world.host("w1").run(serve)
     (run,) = runs
