@@ -33,12 +33,13 @@ check: $(READY)
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
 NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
-	nightly-soak nightly-commit nightly-etcd nightly-byzantine nightly-package
+	nightly-soak nightly-commit nightly-etcd nightly-byzantine nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
 CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
 APPLICATIONS := tests/service/applications
 PACKAGE := tests/meta/test_packages.py
+FIRST_HOUR := tests/meta/test_first_hour.py
 .PHONY: $(NIGHTLY)
 
 nightly: $(NIGHTLY)
@@ -47,7 +48,7 @@ nightly-checker: $(READY)
 nightly-simulator: $(READY)
 	$(LARGE) $(SIMULATOR)
 nightly-rest: $(READY)
-	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR) $(APPLICATIONS) $(PACKAGE))
+	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR) $(APPLICATIONS) $(PACKAGE) $(FIRST_HOUR))
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
 nightly-campaigns: $(READY)
@@ -67,6 +68,8 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 	PYTHONPATH=tests QUORATE_TEST_ETCD=$(CURDIR)/benchmarks/peers/bin/etcd $(PY) -m service.differential 2000 $(SEED)
 	bash scripts/kube-apiserver
 	QUORATE_SEEDS=1 $(PY) -m pytest $(APPLICATIONS)
+first-hour: $(READY) # follows the README in a new virtual environment
+	QUORATE_SEEDS=1 $(PY) -m pytest -v $(FIRST_HOUR)
 
 # `make bench` measures the figures of the README and the site again, which takes over an hour on two
 # cores. Run nothing else meanwhile. Each part can be run alone.

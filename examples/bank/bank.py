@@ -12,7 +12,7 @@ import sys
 import tempfile
 from collections.abc import Callable
 from typing import Any, NamedTuple
-from urllib.parse import unquote, urlsplit
+from urllib.parse import parse_qsl, unquote, urlsplit
 
 import psycopg
 import pymysql
@@ -40,6 +40,7 @@ class Bank(NamedTuple):
             user=unquote(url.username or ""),
             password=unquote(url.password or ""),
             database=url.path.lstrip("/"),
+            unix_socket=dict(parse_qsl(url.query)).get("unix_socket"),
         )
 
     def coordinator(self, client: quorate.Client) -> quorate.Coordinator:

@@ -19,8 +19,7 @@ from typing import Any, NamedTuple
 from benchmarks.machine import describe_machine
 from frameworks import probe
 from frameworks.processes import Project
-from meta.source import ROOT
-from meta.test_guides import BLOCK
+from meta.source import BLOCK, ROOT
 from servers.process import Process
 from waiting import wait_until
 

@@ -14,8 +14,7 @@ import sys
 import pytest
 
 from frameworks.processes import Project, request
-from meta.source import ROOT
-from meta.test_guides import BLOCK
+from meta.source import BLOCK, ROOT
 from servers.ports import free_port
 from waiting import wait_until
 

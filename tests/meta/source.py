@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import importlib.util
+import re
 import subprocess
 from functools import cache
 from pathlib import Path
@@ -11,6 +12,8 @@ from types import ModuleType
 
 ROOT = Path(__file__).parents[2]
 PACKAGE = ROOT / "src" / "quorate"
+BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+"""A code block in Markdown: its language, the rest of its first line, and its text."""
 
 
 def files() -> list[Path]:

@@ -21,7 +21,7 @@ from pathlib import Path
 
 import pytest
 
-from meta.source import ROOT
+from meta.source import BLOCK, ROOT
 from quorate import protocols
 from quorate.cli import run
 from quorate.workbench import mutants
@@ -29,7 +29,6 @@ from servers.etcd import Etcd
 from servers.ports import free_port
 
 GUIDES = sorted([*ROOT.glob("docs/tutorials/*.md"), *ROOT.glob("docs/guides/*.md")])
-BLOCK = re.compile(r"^```(\w+)([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PORT = re.compile(r"\b73\d\d\b")
 ETCD_URL = "etcd://127.0.0.1:2379"
 VARIES = (

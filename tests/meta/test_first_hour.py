@@ -1,0 +1,203 @@
+"""A newcomer's first hour: `make first-hour`.
+
+The tests follow the README from top to bottom, in a copy of the repository and a new virtual
+environment. Programs and commands come from its code blocks; only the ports are replaced by free
+ones. They need the package index.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, expect
+
+from frameworks.processes import until
+from meta.source import BLOCK, ROOT, tracked
+from service.cluster import free_port
+from workbench.playground.player import Player
+
+pytestmark = [pytest.mark.nightly, pytest.mark.slow]
+
+README = (ROOT / "README.md").read_text()
+PROGRAM, *SHELL_BLOCKS = [block[3] for block in BLOCK.finditer(README)]
+# If the README gains a command that no test runs, this fails, already in `make test`.
+(
+    (CREATE_ENVIRONMENT, ACTIVATE, INSTALL, WORKER),
+    (INSTALL_SERVER, INIT, UP, EXPORT, PUT, UI),
+    (INSTALL_DRIVERS, BANK),
+    (INSTALL_LAB, CHECK),
+) = map(str.splitlines, SHELL_BLOCKS)
+(PLAY,) = re.findall(r"`(quorate play [^`]+)`", README)
+
+ENVIRONMENT = {
+    **{name: value for name, value in os.environ.items() if not name.startswith("QUORATE")},
+    "PATH": f"{Path(sys.base_prefix, 'bin')}:{os.defpath}",  # nothing of the tests' environment
+    "PYTHONPATH": "",
+    "BROWSER": "true",  # the tests open the pages themselves
+    "COLUMNS": "80",
+    "PIP_COMPILE": "false",  # compiling SciPy would take longer than all the rest
+}
+COMMAND_MAX_S = 900
+
+
+class Terminal:
+    """A shell in a folder, in which some lines, such as `export …`, have been typed already."""
+
+    def __init__(self, folder: Path, *typed: str) -> None:
+        self.folder = folder
+        self._typed = typed
+
+    def after(self, line: str) -> Terminal:
+        return Terminal(self.folder, *self._typed, line)
+
+    def run(self, command: str, exit_code: int = 0) -> str:
+        """Run a command to its end, and return what it printed."""
+        with self.start(command) as running:
+            assert running.process.wait(COMMAND_MAX_S) == exit_code
+            return running.output
+
+    @contextlib.contextmanager
+    def start(self, command: str) -> Iterator[Running]:
+        """Run a command until the block ends, and then press Ctrl-C."""
+        log = self.folder.parent / f"{len(list(self.folder.parent.glob('*.log')))}.log"
+        with log.open("w") as output:
+            process = subprocess.Popen(
+                ["bash", "-ec", "\n".join([*self._typed, f"exec {command}"])],
+                cwd=self.folder,
+                env=ENVIRONMENT,
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+                start_new_session=True,
+            )
+        try:
+            yield Running(process, log)
+        finally:
+            if process.poll() is None:
+                os.killpg(process.pid, signal.SIGINT)
+            process.wait(COMMAND_MAX_S)
+            print(f"$ {command}\n{log.read_text()}")
+        assert "Traceback" not in log.read_text()
+
+
+class Running:
+    """A command that was started in a terminal."""
+
+    def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
+        self.process = process
+        self._log = log
+
+    @property
+    def output(self) -> str:
+        return self._log.read_text()
+
+    def wait_for(self, pattern: str) -> str:
+        """Wait until the command prints something that matches, and return it."""
+        return until(lambda: re.search(pattern, self.output))[0]
+
+    def address(self) -> str:
+        """The address of the page that the command serves."""
+        return self.wait_for(r"http://\S+(?=\n)")
+
+
+@pytest.fixture(scope="module")
+def terminal(tmp_path_factory: pytest.TempPathFactory) -> Terminal:
+    """A terminal in a clone, with the package installed and the README's program saved."""
+    clone = tmp_path_factory.mktemp("first-hour") / "quorate"
+    for file in filter(Path.is_file, tracked()):
+        copy = clone / file.relative_to(ROOT)
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(file, copy)
+    (clone / "worker.py").write_text(PROGRAM)
+    Terminal(clone).run(CREATE_ENVIRONMENT)
+    terminal = Terminal(clone, ACTIVATE)
+    terminal.run(INSTALL)
+    return terminal
+
+
+@pytest.fixture(scope="module")
+def with_cluster(terminal: Terminal) -> Iterator[Terminal]:
+    """Another terminal, with the credentials of a cluster that runs in the first."""
+    terminal.run(INSTALL_SERVER)
+    first = free_port(3)
+    ports = iter(range(first, first + 3))
+    terminal.run(re.sub(r"(?<=:)\d+", lambda _: str(next(ports)), INIT))
+    with terminal.start(UP) as up:
+        up.wait_for("3 replicas are up")
+        yield terminal.after(EXPORT)
+
+
+def test_one_worker_of_many(terminal: Terminal) -> None:
+    with terminal.start(WORKER) as first:
+        first.wait_for("sends the mail")
+        with terminal.start(WORKER) as second:
+            until(lambda: '"workers": 2' in terminal.run("quorate jobs --json"))
+            sent = first.output.count("\n")
+            until(lambda: first.output.count("\n") > sent + 4)  # longer than its lease
+            assert second.output == ""
+            first.process.kill()
+            second.wait_for(f"process {second.process.pid} sends the mail")
+
+
+def test_a_secured_cluster_serves_only_those_with_credentials(
+    terminal: Terminal, with_cluster: Terminal
+) -> None:
+    with_cluster.run(PUT)
+    assert with_cluster.run("quorate get colour") == "green\n"
+
+    connection = (terminal.folder / "cluster" / "connection").read_text().strip()
+    without_token = re.sub(r"\w+@", "", connection)
+    only_addresses = ",".join(re.findall(r"localhost:\d+", connection))
+    for stranger, refusal in (without_token, "needs a token"), (only_addresses, "requires TLS"):
+        outside = terminal.after(f"export QUORATE='{stranger}'")
+        assert refusal in outside.run("quorate put colour red", exit_code=3)
+    assert with_cluster.run("quorate get colour") == "green\n"
+
+
+def test_the_dashboard_shows_three_replicas_and_the_worker(
+    with_cluster: Terminal, browser: Browser
+) -> None:
+    with (
+        with_cluster.start(WORKER) as worker,
+        with_cluster.start(UI) as ui,
+        browser.new_page() as page,
+    ):
+        page.goto(ui.address())
+        roles = page.locator(".replica .badge")
+        expect(roles.filter(has_text="leader")).to_have_count(1)
+        expect(roles.filter(has_text="follower")).to_have_count(2)
+        expect(page.locator("[data-job=mailer]")).to_contain_text(f":{worker.process.pid}")
+
+
+def test_the_bank_loses_no_money(terminal: Terminal) -> None:
+    terminal.run(INSTALL_DRIVERS)
+    plain, ours = terminal.run(BANK).split("with the decision in Quorate")
+    balances = re.compile(r"PostgreSQL has (\d+), MariaDB has (\d+)")
+    assert ("70", "100") in balances.findall(plain)  # so the kill comes at the worst moment
+    assert balances.findall(ours) == [("100", "100"), ("70", "130")]
+
+
+def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
+    terminal.run(INSTALL_LAB)
+    counterexample = terminal.run(CHECK, exit_code=1)
+    assert "Decided(v1)" in counterexample
+    assert "Decided(v2)" in counterexample
+
+
+def test_a_click_in_the_playground_delivers_a_message(terminal: Terminal, browser: Browser) -> None:
+    with terminal.start(PLAY) as play, browser.new_page() as page:
+        page.goto(play.address())
+        player = Player(page)
+        answer = page.locator("#messages li", has_text="a1 → p1 Promise")
+        expect(answer).to_have_count(0)
+        player.deliver("p1 → a1 Prepare")
+        expect(answer).to_have_count(1)
