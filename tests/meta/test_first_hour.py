@@ -14,15 +14,17 @@ import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, expect
 
-from frameworks.processes import until
 from meta.source import BLOCK, ROOT, tracked
-from service.cluster import free_port
+from servers.ports import free_port
+from servers.process import Process
+from waiting import wait_until
 from workbench.playground.player import Player
 
 pytestmark = [pytest.mark.nightly, pytest.mark.slow]
@@ -61,52 +63,37 @@ class Terminal:
 
     def run(self, command: str, exit_code: int = 0) -> str:
         """Run a command to its end, and return what it printed."""
-        with self.start(command) as running:
-            assert running.process.wait(COMMAND_MAX_S) == exit_code
-            return running.output
+        ran = subprocess.run(
+            self._shell(command),
+            cwd=self.folder,
+            env=ENVIRONMENT,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=COMMAND_MAX_S,
+        )
+        assert ran.returncode == exit_code, ran.stdout
+        return ran.stdout
 
     @contextlib.contextmanager
-    def start(self, command: str) -> Iterator[Running]:
+    def start(self, command: str) -> Iterator[Process]:
         """Run a command until the block ends, and then press Ctrl-C."""
-        log = self.folder.parent / f"{len(list(self.folder.parent.glob('*.log')))}.log"
-        with log.open("w") as output:
-            process = subprocess.Popen(
-                ["bash", "-ec", "\n".join([*self._typed, f"exec {command}"])],
-                cwd=self.folder,
-                env=ENVIRONMENT,
-                stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=output,
-                start_new_session=True,
-            )
-        try:
-            yield Running(process, log)
-        finally:
-            if process.poll() is None:
-                os.killpg(process.pid, signal.SIGINT)
-            process.wait(COMMAND_MAX_S)
-            print(f"$ {command}\n{log.read_text()}")
-        assert "Traceback" not in log.read_text()
+        log = Path(tempfile.mkdtemp(dir=self.folder.parent), "log")
+        with Process(self._shell(command), log, cwd=self.folder, env=ENVIRONMENT) as process:
+            try:
+                yield process
+                process.stop(signal.SIGINT)
+            finally:
+                print(f"$ {command}\n{process.output}")
+        assert "Traceback" not in process.output
+
+    def _shell(self, command: str) -> list[str]:
+        return ["bash", "-ec", "\n".join([*self._typed, f"exec {command}"])]
 
 
-class Running:
-    """A command that was started in a terminal."""
-
-    def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
-        self.process = process
-        self._log = log
-
-    @property
-    def output(self) -> str:
-        return self._log.read_text()
-
-    def wait_for(self, pattern: str) -> str:
-        """Wait until the command prints something that matches, and return it."""
-        return until(lambda: re.search(pattern, self.output))[0]
-
-    def address(self) -> str:
-        """The address of the page that the command serves."""
-        return self.wait_for(r"http://\S+(?=\n)")
+def page_address(process: Process) -> str:
+    """Wait until a command has printed the address of the page that it serves."""
+    return wait_until(lambda: re.search(r"(http://\S+)\n", process.output))[1]
 
 
 @pytest.fixture(scope="module")
@@ -132,20 +119,20 @@ def with_cluster(terminal: Terminal) -> Iterator[Terminal]:
     ports = iter(range(first, first + 3))
     terminal.run(re.sub(r"(?<=:)\d+", lambda _: str(next(ports)), INIT))
     with terminal.start(UP) as up:
-        up.wait_for("3 replicas are up")
+        wait_until(lambda: "3 replicas are up" in up.output)
         yield terminal.after(EXPORT)
 
 
 def test_one_worker_of_many(terminal: Terminal) -> None:
     with terminal.start(WORKER) as first:
-        first.wait_for("sends the mail")
+        wait_until(lambda: "sends the mail" in first.output)
         with terminal.start(WORKER) as second:
-            until(lambda: '"workers": 2' in terminal.run("quorate jobs --json"))
+            wait_until(lambda: '"workers": 2' in terminal.run("quorate jobs --json"))
             sent = first.output.count("\n")
-            until(lambda: first.output.count("\n") > sent + 4)  # longer than its lease
+            wait_until(lambda: first.output.count("\n") > sent + 4)  # longer than its lease
             assert second.output == ""
-            first.process.kill()
-            second.wait_for(f"process {second.process.pid} sends the mail")
+            first.kill()
+            wait_until(lambda: f"process {second.pid} sends the mail" in second.output)
 
 
 def test_a_secured_cluster_serves_only_those_with_credentials(
@@ -171,11 +158,11 @@ def test_the_dashboard_shows_three_replicas_and_the_worker(
         with_cluster.start(UI) as ui,
         browser.new_page() as page,
     ):
-        page.goto(ui.address())
+        page.goto(page_address(ui))
         roles = page.locator(".replica .badge")
         expect(roles.filter(has_text="leader")).to_have_count(1)
         expect(roles.filter(has_text="follower")).to_have_count(2)
-        expect(page.locator("[data-job=mailer]")).to_contain_text(f":{worker.process.pid}")
+        expect(page.locator("[data-job=mailer]")).to_contain_text(f":{worker.pid}")
 
 
 def test_the_bank_loses_no_money(terminal: Terminal) -> None:
@@ -195,7 +182,7 @@ def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
 
 def test_a_click_in_the_playground_delivers_a_message(terminal: Terminal, browser: Browser) -> None:
     with terminal.start(PLAY) as play, browser.new_page() as page:
-        page.goto(play.address())
+        page.goto(page_address(play))
         player = Player(page)
         answer = page.locator("#messages li", has_text="a1 → p1 Promise")
         expect(answer).to_have_count(0)
