@@ -16,10 +16,10 @@ from quorate.service.config import Auth, Members, Replica
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd.api import EtcdApi
 from quorate.service.server.etcd.calls import Caller
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.replica import Server
 from quorate.testing import World, run_seed
 from service.simulated import ENDPOINTS, NAMES

@@ -1,7 +1,7 @@
 """etcd's protocol: what the client for etcd and the etcd front end of a replica share.
 
-`schema` has the messages and the methods, and `grpc` their framing and statuses. The modules need
-the extra ``quorate[etcd]``, so call `require_extra` before importing them.
+`schema` has the messages and the methods, `grpc` their framing and statuses, and `refusals` the
+errors. The modules need the extra ``quorate[etcd]``, so call `require_extra` before importing them.
 """
 
 from importlib.util import find_spec

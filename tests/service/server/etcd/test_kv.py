@@ -11,9 +11,9 @@ import pytest
 from quorate.service.api import messages
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import CompareTarget, Method, SortOrder, SortTarget
 from quorate.service.server.etcd import commands, ranges, sessions
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.store import keyspace
 from quorate.service.store.leases import Leases
 from service.etcd_api import (

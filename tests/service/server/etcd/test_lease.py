@@ -9,8 +9,8 @@ import pytest
 from quorate.service.api import messages
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import Method
-from quorate.service.server.etcd.refusals import Refusal
 from service.etcd_api import Etcd, refused, simulated
 
 

@@ -11,11 +11,11 @@ import pytest
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
 from quorate.service.client.rpc.connection import Connection
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import Method
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd import sessions
 from quorate.service.server.etcd.cluster import number_of
-from quorate.service.server.etcd.refusals import Refusal
 from service.etcd_api import Etcd, refused, run, simulated
 from service.simulated import NAMES
 

@@ -9,9 +9,9 @@ import pytest
 
 from quorate.service.client.rpc.watch import Watch
 from quorate.service.etcd import schema
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import EventType, FilterType, Method
 from quorate.service.server.etcd import watch
-from quorate.service.server.etcd.refusals import Refusal
 from service.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused, run, simulated
 from service.store.machines import reloaded
 

@@ -30,6 +30,7 @@ from quorate.service.client.rpc.connection import CONNECT_ERRORS
 from quorate.service.client.rpc.dispatcher import PING_S, SILENCE_S, TIMED_OUT, WATCH_ONLY_FACTOR
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.refusals import PREFIX, Refusal
 from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
 
@@ -76,7 +77,7 @@ class Login:
                 try:
                     self.token = (await stream.receive()).token
                 except GrpcError as error:
-                    if "authentication is not enabled" not in error.message:
+                    if Refusal.of(error) is not Refusal.AUTHENTICATION_OFF:
                         raise refusals.refusal(error) or error from None
                     self.token = ""
 
@@ -300,7 +301,7 @@ class Channel:
         self._monitor = self._loop.create_task(self._keep_checking(connection))
 
     def _note(self, endpoint: str, problem: str) -> None:
-        self._problem = f"etcd at {endpoint}: {problem.removeprefix('etcdserver: ')}"
+        self._problem = f"etcd at {endpoint}: {problem.removeprefix(PREFIX)}"
 
     # Silence.
 

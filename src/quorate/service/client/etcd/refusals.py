@@ -1,4 +1,4 @@
-"""The meaning of etcd's errors. It tells them apart by their texts, as its own client does."""
+"""The meaning of etcd's errors for a client: whether to try again, and what to raise."""
 
 from __future__ import annotations
 
@@ -14,20 +14,27 @@ from quorate.service.api.errors import (
     error_for,
 )
 from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.refusals import PREFIX, Refusal
 
-_STALE_TOKEN = "invalid auth token", "revision of auth store is old", "user name is empty"
-_NOT_PROPOSED = "no leader", "proposal dropped", "not supported for learner", "not capable"
+_STALE_TOKEN = Refusal.INVALID_TOKEN, Refusal.OLD_TOKEN, Refusal.NO_USER
+_NOT_PROPOSED = (
+    Refusal.TOO_MANY_REQUESTS,
+    Refusal.NO_LEADER,
+    Refusal.PROPOSAL_DROPPED,
+    Refusal.IS_LEARNER,
+    Refusal.NOT_CAPABLE,
+)
 _CODES = {
-    "has been compacted": Code.COMPACTED,
-    "is a future revision": Code.FUTURE_REVISION,
-    "lease not found": Code.LEASE_EXPIRED,
+    Refusal.COMPACTED: Code.COMPACTED,
+    Refusal.FUTURE: Code.FUTURE_REVISION,
+    Refusal.LEASE_NOT_FOUND: Code.LEASE_EXPIRED,
 }
 _ADVICE = {
-    "too many operations": (
+    Refusal.TOO_MANY_OPERATIONS: (
         "etcd allows 128 comparisons and 128 operations in a branch, one of which may be the "
         "client's own: work in parts, or raise its --max-txn-ops"
     ),
-    "duplicate key": "etcd lets a transaction change each key only once",
+    Refusal.DUPLICATE_KEY: "etcd lets a transaction change each key only once",
 }
 
 
@@ -37,35 +44,37 @@ class LeaseExists(RequestFailed):
 
 def needs_login(error: GrpcError) -> bool:
     """Whether a call was refused because its token is missing, has expired, or is out of date."""
-    return any(text in error.message for text in _STALE_TOKEN)
+    return Refusal.of(error) in _STALE_TOKEN
 
 
 def is_busy(error: GrpcError) -> bool:
     """Whether a call was refused because the member lags, and can be sent again."""
-    return "too many requests" in error.message
+    return Refusal.of(error) is Refusal.TOO_MANY_REQUESTS
 
 
 def had_no_effect(error: GrpcError) -> bool:
     """Whether a call that has failed in an outage is known not to have entered etcd's log."""
-    return is_busy(error) or any(text in error.message for text in _NOT_PROPOSED)
+    return Refusal.of(error) in _NOT_PROPOSED
 
 
 def refusal(error: GrpcError) -> ServiceError | None:
     """The exception for a call that etcd has refused for good; None for an outage."""
-    if had_no_effect(error):
+    known = Refusal.of(error)
+    text = error.message.removeprefix(PREFIX)
+    if known in _NOT_PROPOSED:
         return None
-    text = error.message.removeprefix("etcdserver: ")
-    for part, code in _CODES.items():
-        if part in text:
-            return error_for(code)
-    if needs_login(error) or "authentication failed" in text:
+    if known in _CODES:
+        return error_for(_CODES[known])
+    if known in _ADVICE:
+        return InvalidArgument(_ADVICE[known])
+    if known in (*_STALE_TOKEN, Refusal.LOGIN_FAILED):
         advice = "give a user of etcd and its password, as in etcd://USER:PASSWORD@host1"
         return Unauthenticated(f"etcd has refused the login ({text}): {advice}")
-    if "permission denied" in text or error.status is Status.PERMISSION_DENIED:
+    if known is Refusal.PERMISSION_DENIED or error.status is Status.PERMISSION_DENIED:
         return PermissionDenied(f"etcd has refused the call ({text}): its user lacks a right")
-    if "lease already exists" in text:
+    if known is Refusal.LEASE_EXISTS:
         return LeaseExists(text)
-    if "database space exceeded" in text:
+    if known is Refusal.NO_SPACE:
         return StoreFull("etcd is full: compact and defragment it, and then disarm its alarm")
     if error.status is Status.UNIMPLEMENTED:
         return Unsupported(f"this etcd does not offer the call: {text}")
@@ -75,6 +84,5 @@ def refusal(error: GrpcError) -> ServiceError | None:
         Status.FAILED_PRECONDITION,
         Status.RESOURCE_EXHAUSTED,
     ):
-        hints = (hint for part, hint in _ADVICE.items() if part in text)
-        return InvalidArgument(next(hints, f"etcd has refused the call: {text}"))
+        return InvalidArgument(f"etcd has refused the call: {text}")
     return None

@@ -15,13 +15,13 @@ from typing import TYPE_CHECKING, Any
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError
 from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.refusals import Refusal, translate
 from quorate.service.etcd.schema import Method
 from quorate.service.replication.backend import Backend
 from quorate.service.server.etcd import kv, lease, lock
 from quorate.service.server.etcd.auth import Logins
 from quorate.service.server.etcd.calls import Caller, Stream
 from quorate.service.server.etcd.cluster import VERSION, Cluster
-from quorate.service.server.etcd.refusals import Refusal, translate
 from quorate.service.server.etcd.route import LeaderRoute
 from quorate.service.server.etcd.sessions import Session, Sessions
 from quorate.service.server.etcd.watch import WatchStream

@@ -11,10 +11,10 @@ from quorate.service.api.errors import Unauthenticated
 from quorate.service.api.users import Identity
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.replication.backend import Backend
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.etcd.calls import Caller
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Sessions
 from quorate.service.server.handler import Handler
 

@@ -7,8 +7,8 @@ import hashlib
 from quorate.service.api.messages import MemberRole
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.replication.backend import Backend
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Session
 
 VERSION = "3.6.0"

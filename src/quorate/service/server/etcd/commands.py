@@ -12,8 +12,8 @@ from quorate.service.api import messages
 from quorate.service.api.messages import Relation, Target
 from quorate.service.api.values import prefix_end
 from quorate.service.etcd import schema
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
-from quorate.service.server.etcd.refusals import Refusal
 
 OPERATIONS_MAX = 128
 """The most comparisons, or operations in a branch, of a transaction; etcd's default."""

@@ -11,8 +11,8 @@ from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.server.etcd import commands, ranges
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Session
 
 READ_ATTEMPTS = 3

@@ -7,8 +7,8 @@ import asyncio
 from quorate.service.api import messages
 from quorate.service.api.results import WriteResult
 from quorate.service.etcd import schema
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.server.etcd.calls import Stream
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Session
 
 TTL_MIN_S = 2

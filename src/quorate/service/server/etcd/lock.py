@@ -15,9 +15,9 @@ from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.server.etcd import commands, kv
 from quorate.service.server.etcd.ranges import RangeReader
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Session
 
 DEFAULT_TTL_MS = 60_000

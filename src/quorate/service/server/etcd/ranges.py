@@ -14,9 +14,9 @@ from quorate.service.api.errors import Code, error_for
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult
 from quorate.service.etcd import schema
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import SortOrder, SortTarget
 from quorate.service.server.etcd.commands import has_filters
-from quorate.service.server.etcd.refusals import Refusal
 from quorate.service.server.etcd.sessions import Session
 
 ANSWER_BYTES_MAX = 256 << 20

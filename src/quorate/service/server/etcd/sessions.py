@@ -15,8 +15,8 @@ from quorate.service.api.errors import Overloaded
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.client.rpc.leader import Connector
+from quorate.service.etcd.refusals import Refusal
 from quorate.service.server.auth import Principal
-from quorate.service.server.etcd.refusals import Refusal
 
 TIMEOUT_S = 7.0
 """How long a request may take, as in etcd. It outlasts a change of the leader."""

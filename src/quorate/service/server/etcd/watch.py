@@ -19,11 +19,11 @@ from quorate.service.api.items import Change, Event, Item
 from quorate.service.api.results import StoreInfo
 from quorate.service.client.rpc.watch import Watch, WatchSpec
 from quorate.service.etcd import schema
+from quorate.service.etcd.refusals import Refusal, translate
 from quorate.service.etcd.schema import EventType, FilterType
 from quorate.service.server.etcd.calls import Stream
 from quorate.service.server.etcd.commands import span
 from quorate.service.server.etcd.ranges import fill
-from quorate.service.server.etcd.refusals import Refusal, translate
 from quorate.service.server.etcd.sessions import Session
 
 NO_WATCH = -1

@@ -1,4 +1,4 @@
-"""The errors that etcd's clients get. They match the texts, so these are etcd's to the letter."""
+"""etcd's errors. Its clients tell them apart by their texts, so these are etcd's to the letter."""
 
 from __future__ import annotations
 
@@ -6,6 +6,8 @@ import enum
 
 from quorate.service.api.errors import Code, ServiceError
 from quorate.service.etcd.grpc import GrpcError, Status
+
+PREFIX = "etcdserver: "
 
 
 class Refusal(enum.Enum):
@@ -33,8 +35,12 @@ class Refusal(enum.Enum):
     )
     AUTHENTICATION_OFF = Status.FAILED_PRECONDITION, "etcdserver: authentication is not enabled"
     INVALID_TOKEN = Status.UNAUTHENTICATED, "etcdserver: invalid auth token"
+    OLD_TOKEN = Status.INVALID_ARGUMENT, "etcdserver: revision of auth store is old"
     PERMISSION_DENIED = Status.PERMISSION_DENIED, "etcdserver: permission denied"
     NO_LEADER = Status.UNAVAILABLE, "etcdserver: no leader"
+    PROPOSAL_DROPPED = Status.UNKNOWN, "raft proposal dropped"
+    IS_LEARNER = Status.UNAVAILABLE, "etcdserver: rpc not supported for learner"
+    NOT_CAPABLE = Status.UNAVAILABLE, "etcdserver: not capable"
     TIMED_OUT = Status.UNAVAILABLE, "etcdserver: request timed out"
 
     INVALID_COMPARISON = Status.INVALID_ARGUMENT, "quorate: unknown target or result of a compare"
@@ -65,6 +71,11 @@ class Refusal(enum.Enum):
     def error(self) -> GrpcError:
         """The exception to raise."""
         return GrpcError(*self.value)
+
+    @classmethod
+    def of(cls, error: GrpcError) -> Refusal | None:
+        """The refusal whose text an error has. Statuses and prefixes vary with etcd's version."""
+        return next((it for it in cls if it.text.removeprefix(PREFIX) in error.message), None)
 
 
 _BY_CODE = {
