@@ -159,6 +159,12 @@ class Range(StrictStruct, frozen=True, tag=3):
     count_only: bool = False
     counted: bool = False
 
+    def after(self, key: bytes) -> Range:
+        """The rest of the range, after a page that has ended with this key."""
+        if self.reverse:
+            return msgspec.structs.replace(self, end=key)
+        return msgspec.structs.replace(self, start=key + b"\0")
+
 
 class Target(enum.IntEnum):
     """The field of an item that is compared. The numbers are its positions in a stored item."""

@@ -29,8 +29,7 @@ async def _read_pages(store: Store, query: messages.Range, timeout: Duration | N
     page = await store.page(query, timeout)
     items = Items(page.items, revision=page.revision, store_id=page.store_id)
     while page.more and len(items) != query.limit:
-        last = items[-1].key
-        rest = replace(query, end=last) if query.reverse else replace(query, start=last + b"\0")
+        rest = query.after(items[-1].key)
         remaining = query.limit - len(items) if query.limit else 0
         page = await store.page(replace(rest, limit=remaining, revision=items.revision), timeout)
         if page.store_id != items.store_id:

@@ -132,7 +132,7 @@ class Follower:
         first = page = await self._keys.page(self._range, self._deadline)
         items = list(page.items)
         while page.more:
-            rest = replace(self._range, start=items[-1].key + b"\0", revision=first.revision)
+            rest = replace(self._range.after(items[-1].key), revision=first.revision)
             page = await self._keys.page(rest, self._deadline)
             if page.store_id != first.store_id:
                 raise Compacted("the store was replaced or restored")

@@ -238,10 +238,7 @@ class Dispatcher:
             items += page.items
             if not page.more or len(items) >= count:
                 return RangeResult(tuple(items), False, len(items), page.revision, page.store_id)
-            last = items[-1].key
-            query = (
-                replace(query, end=last) if query.reverse else replace(query, start=last + b"\0")
-            )
+            query = query.after(items[-1].key)
 
     def _send_if_linked(self, message: Any) -> None:
         if self.keeper.link is not None:

@@ -89,10 +89,8 @@ class RangeReader:
         store_id = page.store_id
         rest = replace(query, revision=page.revision, counted=False)
         while page.more and not 0 < query.limit == len(items):
-            if items and query.reverse:
-                rest = replace(rest, end=items[-1].key)
-            elif items:
-                rest = replace(rest, start=items[-1].key + b"\0")
+            if items:
+                rest = rest.after(items[-1].key)
             remaining = query.limit - len(items) if query.limit else 0
             page = await self._page(replace(rest, limit=remaining))
             if page.store_id != store_id:
