@@ -64,6 +64,14 @@ class SqlConnection(abc.ABC):
     async def in_transaction(self) -> bool:
         """Whether a transaction is open. Ask after a write: many drivers begin one only then."""
 
+    async def create_table(self, name: str, statement: str) -> None:
+        """Run the `CREATE TABLE IF NOT EXISTS` of the table with this name."""
+        if self.dialect is Dialect.POSTGRESQL:
+            # Workers often start together, and here IF NOT EXISTS fails in a race.
+            take_turns = f"PERFORM pg_advisory_xact_lock(hashtext('{name}'))"
+            statement = f"DO $$ BEGIN {take_turns}; {statement}; END $$"
+        await self.execute(statement)
+
     def run(self, work: Coroutine[Any, Any, Any]) -> Any:
         """Run a coroutine that awaits only this connection, in the manner of the driver.
 

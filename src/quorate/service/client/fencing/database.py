@@ -43,7 +43,7 @@ def create_fence(connection: Any) -> Any:
         >>> database.close()
     """
     sql = adapt(connection)
-    return sql.run(_create_fence(sql))
+    return sql.run(sql.create_table(TABLE, CREATE_TABLE))
 
 
 def fence(connection: Any, lock: Fenceable) -> Any:
@@ -85,15 +85,6 @@ def fence(connection: Any, lock: Fenceable) -> Any:
     """
     sql = adapt(connection)
     return sql.run(_fence(sql, lock))
-
-
-async def _create_fence(sql: SqlConnection) -> None:
-    if sql.dialect is Dialect.POSTGRESQL:
-        # Workers often start together, and here IF NOT EXISTS fails in a race.
-        take_turns = f"PERFORM pg_advisory_xact_lock(hashtext('{TABLE}'))"
-        await sql.execute(f"DO $$ BEGIN {take_turns}; {CREATE_TABLE}; END $$")
-    else:
-        await sql.execute(CREATE_TABLE)
 
 
 async def _fence(sql: SqlConnection, lock: Fenceable) -> None:

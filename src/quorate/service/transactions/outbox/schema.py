@@ -45,11 +45,7 @@ async def create_table(sql: SqlConnection, table: str) -> None:
     statement = f"CREATE TABLE IF NOT EXISTS {table} ({columns})"
     if is_mysql:
         statement += " ENGINE=InnoDB CHARSET=utf8mb4"
-    elif sql.dialect is Dialect.POSTGRESQL:
-        # Workers often start together, and here IF NOT EXISTS fails in a race.
-        take_turns = f"PERFORM pg_advisory_xact_lock(hashtext('{table}'))"
-        statement = f"DO $$ BEGIN {take_turns}; {statement}; END $$"
-    await sql.execute(statement)
+    await sql.create_table(table, statement)
 
 
 async def require_transaction(sql: SqlConnection, table: str, call: str) -> None:
