@@ -12,7 +12,6 @@ from quorate.service.api import messages
 from quorate.service.api.errors import (
     Compacted,
     InvalidArgument,
-    OutcomeUnknown,
     PermissionDenied,
     Unavailable,
     Unsupported,
@@ -147,11 +146,8 @@ class EtcdBackend:
             put: new_lease_id() for put in parts if isinstance(put, messages.Put) and put.ttl_ms
         }
         request = translation.txn_request(txn, leases.__getitem__)
-        try:
-            for put, lease in leases.items():
-                await self._leases.grant(lease, put.ttl_ms, deadline)
-        except OutcomeUnknown as error:
-            raise Unavailable(str(error)) from None  # a lease without keys does no harm
+        for put, lease in leases.items():
+            await self._leases.grant_for_key(lease, put.ttl_ms, deadline)
         response = await self._keys.transact(request, txn.store_id, deadline)
         store_id = txn.store_id or self.store_id
         reader = translation.ResultReader(response.header.revision, store_id, leases.__getitem__)

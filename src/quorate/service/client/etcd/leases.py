@@ -6,7 +6,7 @@ import contextlib
 import math
 import secrets
 
-from quorate.service.api.errors import LeaseExpired, PermissionDenied
+from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, PermissionDenied, Unavailable
 from quorate.service.client.etcd import identity
 from quorate.service.client.etcd.keys import Keys
 from quorate.service.client.etcd.refusals import LeaseExists
@@ -31,6 +31,13 @@ class Leases:
         request = schema.LeaseGrantRequest(TTL=math.ceil(ttl_ms / 1000), ID=lease)
         with contextlib.suppress(LeaseExists):  # by an attempt whose answer was lost
             await self._keys.call(Method.LEASE_GRANT, request, deadline)
+
+    async def grant_for_key(self, lease: int, ttl_ms: int, deadline: float) -> None:
+        """Begin the lease of a key that is yet to be written. Raises RequestFailed."""
+        try:
+            await self.grant(lease, ttl_ms, deadline)
+        except OutcomeUnknown as error:
+            raise Unavailable(str(error)) from None  # a lease without keys does no harm
 
     def end_with(self, lease: int, key: bytes) -> None:
         """Treat a lease as ended once it has lost this key. etcd's leases outlive their keys."""

@@ -13,7 +13,7 @@ import math
 from functools import partial
 
 from quorate.service.api import messages
-from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, Unavailable, WrongStore
+from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, WrongStore
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client.etcd import translation
@@ -39,10 +39,7 @@ class Queues:
         """Create a key at the end of the queue `put.key`, with a lease of its own."""
         while True:
             lease = new_lease_id()
-            try:
-                await self._leases.grant(lease, put.ttl_ms, deadline)
-            except OutcomeUnknown as error:
-                raise Unavailable(str(error)) from None  # a lease without keys does no harm
+            await self._leases.grant_for_key(lease, put.ttl_ms, deadline)
             try:
                 with contextlib.suppress(LeaseExpired):  # in an outage
                     return await self._create(put, lease, deadline)
