@@ -38,7 +38,6 @@ from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunRe
 from quorate.service.client.recipes.jobs.task_runner import TaskRunner
 from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import (
-    Contender,
     LockSpec,
     QueueEntry,
     evict_holders,
@@ -850,9 +849,7 @@ class AsyncClient:
             ...     print(lock.held)
             True
         """
-        return AsyncLock(
-            Contender(LockSpec(self._store, name, seconds(ttl), optional_seconds(wait)))
-        )
+        return AsyncLock(LockSpec(self._store, name, ttl, wait))
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
@@ -881,9 +878,7 @@ class AsyncClient:
             ...     print([entry.holds for entry in await client.locks()])
             [True, True]
         """
-        return AsyncLock(
-            Contender(LockSpec(self._store, name, seconds(ttl), optional_seconds(wait), permits))
-        )
+        return AsyncLock(LockSpec(self._store, name, ttl, wait, permits))
 
     async def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.

@@ -15,7 +15,7 @@ from quorate.service.api.errors import OutcomeUnknown, RequestFailed, outcome_of
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
-from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds, seconds
+from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
 from quorate.service.client.lifecycle import GRACE_S
 from quorate.service.client.loop_thread import LoopThread
@@ -821,10 +821,7 @@ class Client:
             ...     print(lock.held)
             True
         """
-        return Lock(
-            self._loop,
-            LockSpec(store_of(self._client), name, seconds(ttl), optional_seconds(wait)),
-        )
+        return Lock(self._loop, LockSpec(store_of(self._client), name, ttl, wait))
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
@@ -853,10 +850,7 @@ class Client:
             ...     print([entry.holds for entry in client.locks()])
             [True, True]
         """
-        return Lock(
-            self._loop,
-            LockSpec(store_of(self._client), name, seconds(ttl), optional_seconds(wait), permits),
-        )
+        return Lock(self._loop, LockSpec(store_of(self._client), name, ttl, wait, permits))
 
     def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
@@ -1295,9 +1289,9 @@ class Client:
             await asyncio.get_running_loop().run_in_executor(THREADS, self.close)
 
 
-def async_client_of(client: Client) -> AsyncClient:
-    """The asyncio client behind a blocking one, which has its jobs."""
-    return client._client
+def async_client_of(client: Client | AsyncClient) -> AsyncClient:
+    """The asyncio client that has the store and the jobs of either kind of client."""
+    return client if isinstance(client, AsyncClient) else client._client
 
 
 def loop_of(client: Client) -> LoopThread:

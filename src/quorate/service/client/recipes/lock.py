@@ -49,10 +49,6 @@ class AsyncLock(BaseLock):
         False
     """
 
-    def __init__(self, contender: Contender) -> None:
-        super().__init__(contender.spec)
-        self._unused: Contender | None = contender
-
     async def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Wait for the lock without an `async with` block.
 
@@ -166,8 +162,7 @@ class AsyncLock(BaseLock):
 
     async def _acquire(self, wait_s: float | None, *, in_block: bool) -> Hold:
         require_asyncio()
-        contender = self._unused or Contender(self._spec)
-        self._unused = None
+        contender = Contender(self._spec)
         owner = self._caller()
         self._holds.note_attempt(owner)
         await contender.acquire(wait_s, own_leases(self._spec.name, blocks_thread=False))

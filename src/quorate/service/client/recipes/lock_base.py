@@ -22,17 +22,20 @@ def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
     return math.inf if timeout == -1 else max(seconds(timeout), 0.0)
 
 
-class BaseLock(abc.ABC):
-    """The state of a lock object, as its caller sees it."""
+class LockView(abc.ABC):
+    """The state of a lock, as a lock object or the run of a job shows it."""
 
     def __init__(self, spec: LockSpec) -> None:
         self._spec = spec
-        self._holds = Holds(spec)
-        self._viewed: Hold | None = None  # set in the object that `as` gives
+
+    @property
+    @abc.abstractmethod
+    def _contender(self) -> Contender:
+        """The party whose hold is shown."""
 
     @property
     def name(self) -> str:
-        """The name of the lock."""
+        """The name of the lock. A job's lock has the name of the job."""
         return self._spec.name
 
     @property
@@ -45,11 +48,6 @@ class BaseLock(abc.ABC):
         """Whether the lock can be relied on now. This does no I/O. A forked child holds no lock."""
         return self._contender.held
 
-    @property
-    def expires_in(self) -> float:
-        """Seconds for which the lock stays held if its lease is not renewed; 0 if it is not."""
-        return self._contender.remaining_s
-
     def check(self) -> None:
         """Make sure that the lock is still held. This does no I/O.
 
@@ -57,6 +55,20 @@ class BaseLock(abc.ABC):
             LockLost: If it is not.
         """
         self._contender.check()
+
+
+class BaseLock(LockView):
+    """A lock object, which shows each thread or task its own hold."""
+
+    def __init__(self, spec: LockSpec) -> None:
+        super().__init__(spec)
+        self._holds = Holds(spec)
+        self._viewed: Hold | None = None  # set in the object that `as` gives
+
+    @property
+    def expires_in(self) -> float:
+        """Seconds for which the lock stays held if its lease is not renewed; 0 if it is not."""
+        return self._contender.remaining_s
 
     @abc.abstractmethod
     def _caller(self) -> Owner:

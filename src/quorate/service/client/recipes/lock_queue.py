@@ -26,10 +26,9 @@ import msgspec
 from quorate._util.decoding import decode_json
 from quorate.errors import BadMessage, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
-from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.values import FOREVER_S, seconds
+from quorate.service.api.values import FOREVER_S, Duration, seconds
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.snapshots import visible_snapshot
 from quorate.service.client.store import Store
@@ -75,28 +74,28 @@ class LockSpec:
     """The checked arguments of `lock` or `semaphore`."""
 
     def __init__(
-        self, store: Store, name: str, ttl: float, wait: float | None = None, permits: int = 1
+        self, store: Store, name: str, ttl: Duration, wait: Duration | None = None, permits: int = 1
     ) -> None:
+        self.ttl_s = seconds(ttl)
         self.wait_s = math.inf if wait is None else max(seconds(wait), 0)
-        if seconds(ttl) < TTL_MIN_S:
-            raise ValueError(f"a lease of {ttl} s is too short: give it some seconds")
-        if ttl > TTL_MAX_S:  # otherwise a singleton would never run
+        if self.ttl_s < TTL_MIN_S:
+            raise ValueError(f"a lease of {self.ttl_s} s is too short: give it some seconds")
+        if self.ttl_s > TTL_MAX_S:  # otherwise a singleton would never run
             raise UsageError(f"a ttl is at most {TTL_MAX_S} s; the client renews it as needed")
         if index(permits) < 1:
             raise ValueError(f"a semaphore has at least 1 permit, not {permits}")
         self.store = store
         self.name = name
-        self.ttl_s = ttl
         self.permits = permits
         self.prefix = key_prefix(NAMESPACE, name)
 
 
 class Contender:
-    """One party that queues for a lock, holds it and releases it, perhaps several times.
+    """One party that queues for a lock, holds it and releases it. It is used once.
 
     Attributes:
         token: The fencing token; 0 unless the lock has been acquired and not released.
-        lease: The lease of the latest attempt.
+        lease: The lease of its latest place in the queue.
         lost_place: Whether its lease has ever run out while it waited, as in an outage.
     """
 
@@ -136,7 +135,6 @@ class Contender:
         wait_s = self.spec.wait_s if wait_s is None else wait_s
         is_limited = wait_s < FOREVER_S
         deadline = asyncio.get_running_loop().time() + wait_s if is_limited else None
-        self._saw_holder = False
         # However short the wait is, finding out whether the lock is free takes a request.
         limit = asyncio.timeout(max(wait_s, store.timeout) if is_limited else None)
         try:
@@ -170,7 +168,7 @@ class Contender:
             self._saw_holder = True
             if deadline is not None and deadline <= asyncio.get_running_loop().time():
                 raise self._not_free()
-            if await self._take_all_permits(own):
+            if await self._leave_no_permit(own):
                 error = UsageError if deadline is None else TimeoutError
                 raise error(
                     f"lock {spec.name!r} is not free: this thread or task holds it already, and "
@@ -187,8 +185,8 @@ class Contender:
         lease.watch_key()
         return self.held
 
-    async def _take_all_permits(self, leases: Sequence[LeasedKey]) -> bool:
-        """Whether these holds leave no permit.
+    async def _leave_no_permit(self, leases: Sequence[LeasedKey]) -> bool:
+        """Whether the holds with these leases take all permits of this lock.
 
         The store is asked, because a lock of the same name may belong to another cluster, and two
         clients may spell the addresses of one cluster differently.
@@ -213,8 +211,8 @@ class Contender:
     async def _nearest_ahead(self, lease: LeasedKey, revision: int) -> tuple[set[bytes], int]:
         """The keys just ahead of the one that `revision` has created, and the id of the store.
 
-        For a lock, that is one key. For a semaphore, it is almost twice the permits. As many as the
-        permits would do, but then each release would make that many waiters look again.
+        That is one key for a lock, and 2n - 1 for a semaphore with n permits. It would be enough to
+        watch n keys, but then each release would make n waiters read the queue again.
         """
         page = await self._read_while_live(lease, 2 * self.spec.permits, revision)
         items = page.items  # including its own
@@ -279,25 +277,19 @@ async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
 
 async def is_locked(spec: LockSpec) -> bool:
     """Whether all permits of a lock are taken."""
-    return len(await _head_of_queue(spec.store, spec.prefix, spec.permits, None)) == spec.permits
+    head = await spec.store.read_queue(spec.prefix, spec.permits, None, None)
+    return len(head.items) == spec.permits
 
 
 async def evict_holders(store: Store, name: str, timeout: float | None) -> bool:
     """End the leases of all holders of a lock. Returns False if there was none."""
     prefix = key_prefix(NAMESPACE, name)
-    holders = await _head_of_queue(store, prefix, 1, timeout)
+    holders = (await store.read_queue(prefix, 1, None, timeout)).items
     if not holders:
         return False
     permits = holder_in(holders[0].value).permits
     if permits > 1:
-        holders = await _head_of_queue(store, prefix, permits, timeout)
+        holders = (await store.read_queue(prefix, permits, None, timeout)).items
     for holder in holders:  # by lease, so that a request that comes late cannot hit a successor
         await store.revoke(holder.lease, store.timeout if timeout is None else timeout)
     return bool(holders)
-
-
-async def _head_of_queue(
-    store: Store, prefix: bytes, count: int, timeout: float | None
-) -> list[Item]:
-    """The first `count` keys of a queue, or all if it is shorter."""
-    return list((await store.read_queue(prefix, count, None, timeout)).items)

@@ -8,6 +8,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import math
 from collections.abc import Callable, Mapping
 from typing import TypeVar
@@ -16,15 +17,17 @@ import msgspec
 
 from quorate._util.decoding import decode_json
 from quorate.service.api.errors import OutcomeUnknown, Overloaded, Unavailable
-from quorate.service.client.recipes.jobs.restart_policy import RETRY_S, log
 from quorate.service.client.recipes.jobs.state import JobState
 from quorate.service.client.recipes.jobs.status import RunOutcome, RunRecord
 from quorate.service.client.recipes.lease import key_prefix
 from quorate.service.client.store import Store
 
+log = logging.getLogger("quorate")
+
 NAMESPACE = "quorate/jobs/"
 HISTORY_MAX = 100
 """How many records are kept. One transaction deletes them all, and etcd allows 128 operations."""
+RETRY_S = 0.1
 
 T = TypeVar("T")
 
@@ -90,7 +93,7 @@ class JobKeys:
             except (Unavailable, Overloaded) as error:
                 if not error.retryable:
                     raise
-                await asyncio.sleep(RETRY_S / 10)
+                await asyncio.sleep(RETRY_S)
 
     def _encode(self, state: JobState) -> tuple[bytes, dict[bytes, bytes | None]]:
         """The value of a state, and the writes that store it with its new records."""

@@ -19,6 +19,8 @@ RETRY_MAX_S = 60.0
 async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
     """Call `work` until it returns, with a pause after each failure. Raises ACCESS_ERRORS."""
     loop = asyncio.get_running_loop()
+    task = asyncio.current_task()
+    assert task is not None
     backoff = Backoff(RETRY_S, RETRY_MAX_S)
     while True:
         began = loop.time()
@@ -27,7 +29,8 @@ async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
         except ACCESS_ERRORS:
             raise
         except (Exception, asyncio.CancelledError) as error:  # it may have awaited a cancelled task
-            raise_if_cancelled()
+            if task.cancelling():  # even if `work` has turned the cancellation into an error
+                raise asyncio.CancelledError from error
             if isinstance(error, ServiceError):  # not the fault of the work, so no backoff
                 log.warning("%s will start again: %s: %s", name, type(error).__name__, error)
                 await asyncio.sleep(random.uniform(0, RETRY_S))
@@ -36,10 +39,3 @@ async def supervise(name: str, work: Callable[[], Awaitable[None]]) -> None:
             if loop.time() - began > RETRY_MAX_S:
                 backoff.reset()
             await backoff.wait()
-
-
-def raise_if_cancelled() -> None:
-    """End the current task if it was cancelled, even if a function that it called ignored that."""
-    task = asyncio.current_task()
-    if task is not None and task.cancelling():
-        raise asyncio.CancelledError

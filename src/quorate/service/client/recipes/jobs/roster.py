@@ -9,6 +9,7 @@ nothing back, and when the last new worker leaves, the old ones carry on.
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections.abc import Callable
 
 import msgspec
@@ -17,12 +18,13 @@ from quorate._util.decoding import decode_json
 from quorate.service.api.values import prefix_end
 from quorate.service.client.recipes.group import presence
 from quorate.service.client.recipes.jobs.job_keys import JobKeys, decode_state
-from quorate.service.client.recipes.jobs.restart_policy import log
 from quorate.service.client.recipes.jobs.state import Definition, JobState
 from quorate.service.client.recipes.jobs.status import JobKind
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.rpc.watch import Watch
 from quorate.service.client.store import Store
+
+log = logging.getLogger("quorate")
 
 
 class Registration(msgspec.Struct, frozen=True):

@@ -10,6 +10,7 @@ from enum import Enum
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
 from quorate.service.api.values import seconds as as_seconds
+from quorate.service.client.recipes.lock_base import LockView
 from quorate.service.client.recipes.lock_queue import Contender
 
 POLL_S = 0.05
@@ -30,16 +31,17 @@ class StopSignal:
     """Tells a function to stop, and notes whether the function has learned of that.
 
     Attributes:
+        contender: The holder of the job's lock.
         reason: The first reason that was given; None if there was none.
         is_polled: Whether the function has ever asked.
         is_delivered: Whether the function has been told to stop, or was cancelled.
     """
 
     def __init__(self, contender: Contender) -> None:
+        self.contender = contender
         self.reason: StopReason | None = None
         self.is_polled = False
         self.is_delivered = False
-        self._contender = contender
 
     def set(self, reason: StopReason) -> None:
         """Ask the function to stop."""
@@ -48,42 +50,23 @@ class StopSignal:
     def poll(self) -> bool:
         """Answer the function's question whether it should stop."""
         self.is_polled = True
-        if not self._contender.held:
+        if not self.contender.held:
             self.set(StopReason.LOCK_LOST)
         if self.reason is not None:
             self.is_delivered = True
         return self.is_delivered
 
 
-class RunContext:
+class RunContext(LockView):
     """A running function's view of its lock, and of the request to stop. Any thread may use it."""
 
-    def __init__(self, contender: Contender, signal: StopSignal) -> None:
-        self._contender = contender
+    def __init__(self, signal: StopSignal) -> None:
+        super().__init__(signal.contender.spec)
         self._signal = signal
 
     @property
-    def name(self) -> str:
-        """The name of the job, and of its lock."""
-        return self._contender.spec.name
-
-    @property
-    def token(self) -> int:
-        """The fencing token of the job's lock; 0 once the lock has been released."""
-        return self._contender.token
-
-    @property
-    def held(self) -> bool:
-        """Whether the job's lock can be relied on now. This does no I/O."""
-        return self._contender.held
-
-    def check(self) -> None:
-        """Make sure that the job's lock is still held. This does no I/O.
-
-        Raises:
-            LockLost: If it is not.
-        """
-        self._contender.check()
+    def _contender(self) -> Contender:
+        return self._signal.contender
 
     @property
     def should_stop(self) -> bool:
@@ -135,16 +118,8 @@ class JobRun(RunContext):
         attempt: 1 at first, and one more after each failure. An orderly stop does not raise it.
     """
 
-    def __init__(
-        self,
-        contender: Contender,
-        signal: StopSignal,
-        *,
-        id: str,
-        scheduled: datetime,
-        attempt: int,
-    ) -> None:
-        super().__init__(contender, signal)
+    def __init__(self, signal: StopSignal, *, id: str, scheduled: datetime, attempt: int) -> None:
+        super().__init__(signal)
         self.id = id
         self.scheduled = scheduled
         self.attempt = attempt

@@ -9,16 +9,18 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import logging
 import time
 from datetime import datetime
 
 from quorate.service.api.errors import LockLost, ServiceError
 from quorate.service.client.recipes.jobs.call import describe
-from quorate.service.client.recipes.jobs.restart_policy import log
 from quorate.service.client.recipes.jobs.runs import JobRun, StopReason
 from quorate.service.client.recipes.jobs.state import WORKER_LOST, JobState, Run
 from quorate.service.client.recipes.jobs.status import RunOutcome
 from quorate.service.client.recipes.jobs.worker import Turn, Worker, first_of
+
+log = logging.getLogger("quorate")
 
 
 class ScheduledJob:
@@ -82,7 +84,6 @@ class ScheduledJob:
 
     def _context(self, turn: Turn, run: Run) -> JobRun:
         return JobRun(
-            turn.contender,
             turn.signal,
             id=run.id(self._name),
             scheduled=datetime.fromtimestamp(run.scheduled, self._definition.schedule.zone),

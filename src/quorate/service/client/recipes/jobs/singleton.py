@@ -9,14 +9,17 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import logging
 
 from quorate.service.api.errors import LockLost, ServiceError, Unavailable
 from quorate.service.client.recipes.jobs.call import describe
-from quorate.service.client.recipes.jobs.restart_policy import RETRY_S, log
+from quorate.service.client.recipes.jobs.restart_policy import RETRY_S
 from quorate.service.client.recipes.jobs.runs import SingletonRun, StopReason
 from quorate.service.client.recipes.jobs.state import BACKOFF_MAX_S, WORKER_LOST, JobState, Run
 from quorate.service.client.recipes.jobs.status import RunOutcome
 from quorate.service.client.recipes.jobs.worker import Turn, Worker, first_of
+
+log = logging.getLogger("quorate")
 
 HEAD_START_S = 2 * RETRY_S
 """How long other processes stay out of the queue after an outage, so that one whose function has
@@ -60,7 +63,7 @@ class Singleton:
         state = self._roster.state
         if state is None or not state.retry_at:
             return
-        longest_s = state.definition.pause_s(state.failures)  # in case that clocks differ
+        longest_s = state.definition.pause_s(state.failures)  # `retry_at` is by another clock
         await first_of(
             asyncio.sleep(min(state.retry_at - self._worker.clock.now(), longest_s)),
             self._roster.wait_until(lambda state: state.is_paused or not state.retry_at),
@@ -97,7 +100,7 @@ class Singleton:
 
     async def _call(self, turn: Turn) -> None:
         """Call the function, and record how it has ended."""
-        context = SingletonRun(turn.contender, turn.signal)
+        context = SingletonRun(turn.signal)
         log.info("singleton %r: starting", self._name)
         monitors = self._stop_if_paused(turn), self._stop_at_shutdown(turn), self._recover(turn)
         error = await self._worker.call(turn, context, *monitors)
@@ -148,7 +151,7 @@ class Singleton:
 
 
 def _ask_to_stop(turn: Turn, reason: StopReason) -> None:
-    """An endless coroutine that never reads `should_stop` would gain nothing by a grace period."""
+    """Set `should_stop`. A coroutine that never reads it is cancelled without a grace period."""
     if turn.signal.is_polled:
         turn.signal.set(reason)
     else:

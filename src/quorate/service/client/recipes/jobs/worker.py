@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import inspect
+import logging
 import os
 import socket
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Sequence
@@ -17,13 +18,15 @@ from typing import Any, NamedTuple
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.recipes.jobs.call import Call, Wrapper, accepts
 from quorate.service.client.recipes.jobs.job_keys import JobKeys
-from quorate.service.client.recipes.jobs.restart_policy import log, supervise
+from quorate.service.client.recipes.jobs.restart_policy import supervise
 from quorate.service.client.recipes.jobs.roster import Roster
 from quorate.service.client.recipes.jobs.runs import RunContext, StopReason, StopSignal
 from quorate.service.client.recipes.jobs.state import Attempt, Definition, JobState, Run
 from quorate.service.client.recipes.jobs.wall_clock import WallClock
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
 from quorate.service.client.store import Store
+
+log = logging.getLogger("quorate")
 
 HOOK_MAX_S = 60.0
 """How long a job waits for its `on_failure`."""
@@ -181,7 +184,6 @@ class Worker:
     @contextlib.asynccontextmanager
     async def turn(self) -> AsyncIterator[Turn]:
         """Wait for the job's lock, and hold it for an `async with` block."""
-        # A new contender each time: a thread that outlives its turn must not see the next token.
         contender = Contender(self.spec.lock)
         await contender.acquire()
         turn = self._turn = Turn(contender)
