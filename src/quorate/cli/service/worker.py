@@ -43,7 +43,7 @@ def worker_command(
     Starts, ends and failures are logged on stderr, unless the module sets up logging itself.
     """
     client = _import_client(target)
-    if runner_of(async_client_of(client) if isinstance(client, Client) else client).is_empty:
+    if runner_of(async_client_of(client)).is_empty:
         raise UsageError(
             f"{target} has no jobs: decorate a function with its `singleton`, `cron` or `every`, "
             "or name the module that does"

@@ -15,7 +15,7 @@ log = logging.getLogger("quorate")
 
 
 class Collector:
-    """Closes lanes that have been idle for `retention_s`, and deletes them as much later."""
+    """Closes lanes that have been idle for `retention_s`, and deletes them after twice that."""
 
     def __init__(self, lanes: Lanes, databases: Databases, retention_s: float) -> None:
         self._lanes = lanes
@@ -51,7 +51,8 @@ class Collector:
                 database.delete_receipt(id)
 
     def _has_committed(self, database: Database, id: TransactionId) -> bool:
-        """Only the receipt counts: a branch that is not listed may be hidden, and come back."""
+        """Whether a database has the receipt of a transaction. It is not enough that it lists no
+        prepared branch: one may be hidden, and come back."""
         is_listed = any(of == id for of, _ in database.prepared().values())
         if database.has_receipt(id):
             return True

@@ -45,7 +45,7 @@ class Commit:
     Attributes:
         id: The id by which the outcome can be asked for; None until the commit needs one.
         outcome: ABORTED until a step is taken that may commit; then UNKNOWN until it is answered.
-        error: What the caller must be told, whatever a framework raises on the way out.
+        error: The error for the caller. It takes precedence over any that a framework raises later.
         repeated: Whether the idempotency key has been committed before.
         owns_key: Whether the idempotency key is known not to have been committed before.
         pending: The names of the databases that have yet to follow the decision to commit.
@@ -117,8 +117,8 @@ class Commit:
                 raise Repeated
             self._commit()
         except Exception as error:
-            is_told = isinstance(error, Aborted | InDoubt | Damaged | Repeated)
-            if is_told or self.outcome is not Outcome.ABORTED:
+            states_outcome = isinstance(error, Aborted | InDoubt | Damaged | Repeated)
+            if states_outcome or self.outcome is not Outcome.ABORTED:
                 self.error = error
                 raise
             self.error = aborted_by(error)
@@ -163,7 +163,7 @@ class Commit:
         branch.prepare(self._transaction)
 
     def _decide(self, databases: list[Database]) -> None:
-        self.outcome = Outcome.UNKNOWN  # from here on, only the store's word allows a rollback
+        self.outcome = Outcome.UNKNOWN  # from here on, only the store's answer allows a rollback
         try:
             is_committed = self._offload(self._lanes.decide, self._lane, [d.id for d in databases])
         except RequestFailed:
@@ -224,11 +224,13 @@ class Commit:
         return True
 
     def _is_remembered(self) -> bool:
-        """If not, all databases have shown their receipts, which have since been deleted."""
+        """Whether the lane still exists. It is deleted only after every database has committed,
+        and their receipts are deleted with it."""
         return self._lanes.read(self._transaction) is not Decision.FORGOTTEN
 
     def _commit_in_one_phase(self, writers: list[Branch]) -> None:
-        """The database decides. Without a key, this is as certain as a plain commit, no more."""
+        """Let the only database that was written to decide. If its answer is lost, only an
+        idempotency key can tell the outcome."""
         self.outcome = Outcome.UNKNOWN
         self.id = self._key_id or f"one-phase.{secrets.token_hex(8)}"
         for branch in writers:
@@ -273,7 +275,8 @@ class Commit:
             self._lanes.give_back(self._lane)
 
     def _is_lane_clean(self) -> bool:
-        """After an abort, a PREPARE may be on its way, which the next decision would commit."""
+        """Whether no branch of an aborted transaction can be prepared. Such a PREPARE may still be
+        on its way, and the lane's next decision would commit it."""
         return not self._has_prepared or self._lane.record.count == self._transaction.number
 
 

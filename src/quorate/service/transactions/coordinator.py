@@ -70,7 +70,7 @@ class Coordinator:
         key_retention: Duration = timedelta(days=7),
         recover: bool = True,
     ) -> None:
-        store = store_of(client if isinstance(client, AsyncClient) else async_client_of(client))
+        store = store_of(async_client_of(client))
         if (etcd := store.etcd) is not None:
             raise Unsupported(
                 f"transactions across databases need a cluster of Quorate: on {etcd}, a decision "
@@ -247,7 +247,7 @@ class Coordinator:
         for database in services.databases:
             sweep = functools.partial(services.recovery.sweep, database)
             repeat(f"recovery of {database.name}", self._patience_s / 4, sweep)
-            upkeep = functools.partial(self._look_after, database)
+            upkeep = functools.partial(self._maintain, database)
             repeat(f"upkeep of {database.name}", upkeep_s, upkeep)
         collector = Collector(services.lanes, services.databases, self._retention_s)
         repeat("collection of lanes", self._retention_s / 4, collector.collect)
@@ -259,7 +259,7 @@ class Coordinator:
         for status in list(recovery.statuses.values()):
             loop_of(self._client).call(publisher.publish(status))
 
-    def _look_after(self, database: Database) -> None:
+    def _maintain(self, database: Database) -> None:
         database.inspect()
         while database.delete_old_keys(self._key_retention_s):
             pass

@@ -89,7 +89,7 @@ class Database:
         return bool(self._run(f"SELECT 1 FROM quorate_keys WHERE id = '{key_id}'"))
 
     def take_over(self, commits: Mapping[str, bool]) -> None:
-        """Try to commit or roll back branches. The answers prove nothing; only receipts do."""
+        """Try to commit or roll back branches. Only a receipt shows that a commit has succeeded."""
         with self._connection() as dialect:
             for name in dialect.detach(commits):
                 try:
@@ -146,7 +146,7 @@ class Database:
 
 
 class Databases:
-    """The databases of a coordinator. One that hangs delays questions about the others little."""
+    """The databases of a coordinator. They are asked concurrently, because one may hang."""
 
     def __init__(self, sources: Mapping[str, Source]) -> None:
         self._all = [Database(name, source) for name, source in sources.items()]

@@ -28,7 +28,7 @@ PREFIX = f"{LANES_PREFIX.decode()}transactions/"
 
 
 class Decision(enum.Enum):
-    """What the store says about a transaction."""
+    """The state of a transaction according to the store."""
 
     COMMITTED = "committed"
     ABORTED = "aborted"

@@ -1,6 +1,6 @@
 """Finishes the transactions that others have begun. Any number of processes may do so at once.
 
-Clocks only say when to act. With any timing, the outcome is the same in all databases.
+Clocks only decide when recovery acts. With any timing, the outcome is the same in all databases.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ log = logging.getLogger("quorate")
 
 RETRY_S = 0.02
 RECEIPT_WAIT_S = 0.25
-"""How long the databases get to show a receipt, where the store's word is enough without one."""
+"""How long to look for a receipt, where the answer is safe even without one."""
 
 
 class Outcome(enum.Enum):
@@ -137,7 +137,7 @@ class Recovery:
                     f"{id} began with another store: let a program of that store finish it; or, if "
                     "the store is lost for good, stop all of its programs and adopt the transaction"
                 )
-            # Here, silence must not count as no.
+            # Without the store, only receipts tell. So every database must answer.
             is_committed = any(each.has_receipt(id) for each in self._databases)
             decision = Decision.COMMITTED if is_committed else Decision.FORGOTTEN
         is_committed = decision is Decision.COMMITTED

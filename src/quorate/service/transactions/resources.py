@@ -147,7 +147,7 @@ class SqlAlchemySession(_SqlAlchemyResource):
                 self._target.rollback()
             elif interrupted := self._target.get_transaction():
                 # Session.commit has failed after the decision. A rollback would tell hooks and
-                # objects the opposite of the truth, and warn of connections that have committed.
+                # objects that nothing was committed, and warn of connections that have.
                 interrupted.close()
                 self._target.expire_all()
         except Exception:

@@ -150,7 +150,7 @@ def rules_out_earlier_calls(transaction: GlobalTransaction) -> bool:
 
 
 def _verdict(commit: Commit, failure: BaseException | None) -> BaseException | None:
-    """The error that tells the caller the truth; None if the transaction is committed."""
+    """The error that the block raises at its end; None if the transaction is committed."""
     if commit.repeated:
         return None
     if commit.outcome is Outcome.COMMITTED:

@@ -119,7 +119,7 @@ class Outbox:
             UsageError: If an option is out of range, or the client's jobs are already running.
         """
         # Imported here, so that programs that only send start faster.
-        from quorate.service.client.async_client import AsyncClient, runner_of, store_of
+        from quorate.service.client.async_client import runner_of, store_of
         from quorate.service.client.recipes.jobs.call import accepts
         from quorate.service.client.sync_client import async_client_of
         from quorate.service.transactions.outbox.connection import connect_function
@@ -128,7 +128,7 @@ class Outbox:
         connect = connect_function(database)
         if attempts < 1 or seconds(backoff) < 0 or seconds(poll) <= 0:
             raise UsageError("a relay needs attempts >= 1, backoff >= 0 and poll > 0")
-        owner = client if isinstance(client, AsyncClient) else async_client_of(client)
+        owner = async_client_of(client)
 
         def decorate(function: Handler) -> Handler:
             if not accepts(function, 1):

@@ -75,7 +75,7 @@ class QuorumLink:
         self.lost = asyncio.Event()
         self.hello = messages.Hello()
         self.hello_at = 0.0
-        self.heard_at = math.inf  # never silent: PBFT itself deals with replicas that are
+        self.heard_at = math.inf  # PBFT itself deals with silent replicas
         self.cluster = members.cluster
         self.on_pieces: Callable[[NodeId, Pieces], None] = lambda *_: None  # set by a backup
         self._fetched_at = -math.inf
