@@ -54,7 +54,8 @@ class Branch:
         This waits for any other transaction that has written the same receipt.
         """
         try:
-            self._link.run(f"INSERT INTO quorate_keys VALUES ('{key_id}', {self.dialect.now})")
+            row = f"'{key_id}', {self.dialect.now}"
+            self._link.run(f"INSERT INTO quorate_keys (id, created) VALUES ({row})")
         except Exception as error:
             if error_code(error) == self.dialect.duplicate_key:
                 return False

@@ -205,7 +205,7 @@ def create_tables(dialect: Dialect) -> None:
     for name, columns in TABLES.items():
         run(f"CREATE TABLE IF NOT EXISTS {name} ({columns}){dialect.table_options}")
     if not run("SELECT 1 FROM quorate_database"):
-        run(f"INSERT INTO quorate_database VALUES (1, '{secrets.token_hex(8)}')")
+        run(f"INSERT INTO quorate_database (one, id) VALUES (1, '{secrets.token_hex(8)}')")
 
 
 def in_background(function: Callable[..., T], *arguments: object) -> futures.Future[T]:

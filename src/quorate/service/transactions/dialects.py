@@ -142,7 +142,7 @@ class PostgreSql(Dialect):
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_all(
             "CLOSE quorate_guard",
-            f"INSERT INTO quorate_receipts VALUES ('{id.lane_name}', {id.number})"
+            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.lane_name}', {id.number})"
             f" ON CONFLICT (lane) DO UPDATE SET number = {id.number}",
             f"PREPARE TRANSACTION '{name}'",
         )
@@ -255,7 +255,7 @@ class MariaDb(Dialect):
 
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_all(
-            f"INSERT INTO quorate_receipts VALUES ('{id.lane_name}', {id.number})"
+            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.lane_name}', {id.number})"
             f" ON DUPLICATE KEY UPDATE number = {id.number}",
             f"XA END '{name}'",
             f"XA PREPARE '{name}'",
