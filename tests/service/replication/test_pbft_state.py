@@ -9,16 +9,20 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import msgspec
 import pytest
 
 from quorate import AsyncClient, LocalCluster, Unavailable
+from quorate.errors import UsageError
 from quorate.protocols.pbft.replica import Replica
+from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft import credentials
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
 from quorate.service.replication.pbft import pieces, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
+from quorate.service.replication.snapshots import SnapshotWriter
 from quorate.testing import World, run_seed
 from servers.ports import free_port
 from service.liars.state import FORGED, LIARS
@@ -205,6 +209,16 @@ def test_a_checkpoint_that_is_taken_again_and_again_displaces_no_other(tmp_path:
         archive.load()
         asyncio.run(archive.add(tree))
     assert archive.find(stable.digest) is not None
+
+
+@pytest.mark.parametrize("table", [state_tree.Table.ITEMS, len(state_tree.Table)])
+def test_changes_that_another_version_has_written_are_refused(table: int, tmp_path: Path) -> None:
+    piece = bytes([table]) + msgspec.msgpack.encode([b"key", "a record of another shape"])
+    file = SnapshotWriter(tmp_path, "new", Disk())
+    file.write(state_tree.EMPTY.digest, msgspec.msgpack.encode([[piece]]))
+    file.finish_as("1.changes")
+    with pytest.raises(UsageError, match="another version of Quorate wrote"):
+        Archive(tmp_path, mock.Mock()).load()
 
 
 def test_a_replica_repairs_a_damaged_file_by_fetching_what_it_held() -> None:

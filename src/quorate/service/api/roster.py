@@ -78,7 +78,10 @@ def roster_in(greeting: messages.Hello, operator: str, epoch: int, binding: byte
     """Return the roster in a greeting. Raises BadMessage unless one of its replicas greets."""
     roster = decode_roster(greeting.roster, operator)
     if roster is None:
-        raise BadMessage("its roster is not signed by the operator of this cluster")
+        raise BadMessage(
+            "its roster is not signed by the operator of this cluster, or has a setting that only "
+            "a newer version of Quorate knows"
+        )
     if roster.epoch < epoch:
         raise BadMessage(f"its keys are of epoch {roster.epoch}, and were replaced in {epoch}")
     replica = roster.replicas.get(greeting.node)

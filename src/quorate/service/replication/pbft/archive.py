@@ -21,8 +21,9 @@ from typing import NamedTuple
 
 import msgspec
 
+from quorate._util.decoding import DECODE_ERRORS
 from quorate._util.tasks import TaskSet
-from quorate.errors import StorageError
+from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL, WINDOW
@@ -133,12 +134,19 @@ class Archive:
         if next(bodies, None) != self.latest.digest:
             return  # the snapshot has replaced it, or an earlier file is damaged
         edits: dict[Table, dict[bytes, Record | None]] = defaultdict(dict)
-        for changes in map(_decode_changes, bodies):
-            for piece in changes.pieces:
-                record = state_tree.read_record(piece, digest_of(piece))
-                edits[Table(record.table)][record.key] = record
-            for table, key in changes.removed:
-                edits[table][key] = None
+        try:
+            for changes in map(_decode_changes, bodies):
+                for piece in changes.pieces:
+                    table = Table(piece[0])
+                    record = state_tree.read_record(piece, digest_of(piece))
+                    edits[table][record.key] = record
+                for table, key in changes.removed:
+                    edits[table][key] = None
+        except (*DECODE_ERRORS, ValueError) as error:  # the checksums hold, so this is no damage
+            raise UsageError(
+                f"another version of Quorate wrote {path}. Nothing is lost: start that version "
+                f"again ({error})"
+            ) from error
         self._keep(state_tree.updated(self.latest, edits))
 
     # Writing.
