@@ -1,0 +1,231 @@
+"""Records the formats of this version: `PYTHONPATH=tests python -m compatibility.record`.
+
+It writes a folder with the number of the version, which the tests beside it read from then on:
+
+frames.json         samples of each message and record, as bytes and with the names of their fields
+handshakes.json     what each end of a connection between nodes sends
+values.json         names, hashes and proofs at which all versions must arrive
+strings.json        connection strings
+STORE.zip           the files of a folder or a cluster, as if its replicas had been killed
+STORE.backup        a backup of it
+STORE.json          what it holds
+sqlite.sql          the tables of the fence, the outbox and the inbox, with some rows
+commit.json         the tables of atomic commit
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import shutil
+import sqlite3
+import sys
+import tempfile
+import zipfile
+from collections.abc import Awaitable, Callable, Iterator
+from functools import partial
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+from unittest import mock
+
+from msgspec.structs import replace
+
+import quorate
+from compatibility import formats
+from compatibility.stores import (
+    WAIT_S,
+    beside_cluster,
+    connection_of,
+    describe,
+    has_users,
+)
+from compatibility.versions import HERE
+from quorate import AsyncClient, Key
+from quorate.service.admin.backup import back_up
+from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
+from quorate.service.api.tokens import hash_token
+from quorate.service.client import async_users
+from quorate.service.config import CLUSTER_FILE, Auth, Members, save_config
+from quorate.service.location import Where
+from quorate.service.replication import compaction
+from quorate.service.replication.pbft import checkpoints
+from quorate.service.server.folder_daemon import folder_config
+from quorate.service.server.replica import Server
+from quorate.service.transactions.databases import TABLES
+from quorate.testing import World
+
+DAY_S = 86_400
+WRITES_PER_SNAPSHOT = 50
+
+
+async def fill(
+    client: AsyncClient, worker: AsyncClient, name: str, held: contextlib.AsyncExitStack
+) -> None:
+    """Use each feature once. Leases and locks go on the stack `held`; `worker` runs a job."""
+    await client.put(f"{name}/colour", "red")
+    await client.put(f"{name}/colour", "green")
+    await client.put(f"{name}/gone", "soon")
+    await client.delete(f"{name}/gone")
+    await client.txn(
+        Key(f"{name}/colour").value == "green",
+        then=[Key(f"{name}/empty").put(""), Key(f"{name}/bytes").put(b"\x00\xff")],
+    )
+    await client.put(f"{name}/expiring", "later", ttl=DAY_S)
+    await client.set_limits(history_changes=5_000 + len(name))
+    await held.enter_async_context(client.lock(f"{name} lock", ttl=DAY_S))
+    await held.enter_async_context(client.semaphore(f"{name} semaphore", 2, ttl=DAY_S))
+    await held.enter_async_context(client.join_group("workers", {"name": name}, ttl=DAY_S))
+
+    if await has_users(client):
+        await client.users.set_role(name, read=[f"{name}/"], write=["shared/"], lock=[name])
+        await client.users.set(name, roles=[name])
+        with mock.patch.object(async_users, "new_token", return_value=f"the token of {name}"):
+            await client.users.create_token(name)
+
+    @worker.cron("0 3 1 1 *", tz="Europe/Paris", name=f"{name} job")
+    async def job(run: Any) -> None:
+        pass
+
+    async with worker, worker.lifespan():
+        while f"{name} job" not in [each.name for each in await client.jobs()]:
+            await asyncio.sleep(0.1)
+        await client.trigger_job(f"{name} job")
+        while not await client.job_runs(f"{name} job"):
+            await asyncio.sleep(0.1)
+    await client.pause_job(f"{name} job")
+
+
+async def record_store(
+    where: Where,
+    writes: int,
+    save: Callable[[dict[str, Any]], Awaitable[None]],
+) -> None:
+    """Fill a store in three rounds, of which the last is only in the log, and `save` it.
+
+    Args:
+        where: The folder or the cluster.
+        writes: How many writes it takes until a snapshot or a checkpoint is due.
+        save: Gets the description of the store, while locks are still held.
+    """
+    connect = partial(AsyncClient, where, timeout=WAIT_S)
+    async with connect() as client, contextlib.AsyncExitStack() as held:
+        for name in "first", "second":
+            await fill(client, connect(), name, held)
+            with (
+                mock.patch.object(compaction, "LOG_BYTES_MIN", 0),
+                mock.patch.object(checkpoints, "LOG_BYTES_MIN", 0),
+            ):
+                for _ in range(writes):
+                    await client.delete("nothing")
+                await asyncio.sleep(1)
+        await fill(client, connect(), "third", held)
+        await asyncio.sleep(1)
+        await save(await describe(client))
+
+
+def record_folder(target: Path) -> None:
+    async def save(contents: dict[str, Any]) -> None:
+        write_json(target / "folder.json", contents)
+        write_zip(target / "folder.zip", Path())
+        await back_up("./", target / "folder.backup", WAIT_S)
+
+    async def main() -> None:
+        server = Server(folder_config(Path()), lambda _: None)
+        await server.start()
+        await record_store("./", WRITES_PER_SNAPSHOT, save)
+        await server.stop()
+
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        contextlib.chdir(folder),
+        mock.patch("socket.gethostname", return_value="client"),
+    ):
+        asyncio.run(main())
+
+
+def record_cluster(target: Path, members: Members, directory: Path) -> None:
+    name = members.cluster
+    is_pbft = members.protocol == "pbft"
+    save_config(members, directory / CLUSTER_FILE)
+    for node in members.replicas:
+        config = members.of(node, formats.KEYS[node] if is_pbft else "not a secret at all")
+        (directory / node).mkdir()
+        config = replace(config, auth=Auth(hash_token(formats.ROOT_TOKEN)))
+        save_config(config, directory / node / f"{node}.toml")
+
+    where = connection_of(directory)
+
+    async def work(world: World) -> None:
+        async def save(contents: dict[str, Any]) -> None:
+            write_json(target / f"{name}.json", contents)
+            for node in members.replicas:
+                shutil.copytree(world.host(node).directory, directory / node, dirs_exist_ok=True)
+            await back_up(where, target / f"{name}.backup", WAIT_S)
+
+        writes = CHECKPOINT_INTERVAL if is_pbft else WRITES_PER_SNAPSHOT
+        await record_store(where, writes, save)
+
+    beside_cluster(directory, work, is_recording=True)
+    write_zip(target / f"{name}.zip", directory)
+
+
+def sqlite_dump() -> Iterator[str]:
+    with contextlib.closing(sqlite3.connect(":memory:")) as database:
+        quorate.create_outbox(database)
+        quorate.create_inbox(database)
+        quorate.fence(database, SimpleNamespace(name="invoices", token=7))
+        quorate.first_time(database, "a message")
+        for state in "ordered", "paid":
+            quorate.Outbox("orders").send(database, {"state": state}, key="order 7")
+        database.commit()
+        yield from database.iterdump()
+
+
+def write_json(path: Path, content: dict[str, Any] | list[Any]) -> None:
+    """Write one entry on each line."""
+    if isinstance(content, dict):
+        lines = [f"{json.dumps(key)}: {json.dumps(value)}" for key, value in content.items()]
+        path.write_text("{\n" + ",\n".join(lines) + "\n}\n")
+    else:
+        path.write_text("[\n" + ",\n".join(map(json.dumps, content)) + "\n]\n")
+
+
+def write_zip(path: Path, directory: Path) -> None:
+    """Pack the files of a directory. Most of a log is zeros, which are allocated ahead."""
+    with zipfile.ZipFile(path, "w") as archive:
+        for file in sorted(filter(Path.is_file, directory.rglob("*"))):
+            info = zipfile.ZipInfo(str(file.relative_to(directory)))
+            archive.writestr(info, file.read_bytes(), zipfile.ZIP_LZMA)
+
+
+def record(target: Path) -> None:
+    """Write the fixtures into a new folder. Raises FileExistsError if it is not new."""
+    target.mkdir()
+    write_json(target / "frames.json", formats.frames())
+    write_json(target / "handshakes.json", {it: formats.handshake(it) for it in ("paxos", "pbft")})
+    write_json(target / "values.json", formats.derived_values())
+    write_json(target / "strings.json", formats.connection_strings())
+    write_json(target / "commit.json", TABLES)
+    (target / "sqlite.sql").write_text("\n".join(sqlite_dump()) + "\n")
+    # On the machine whose clock has measured them, leases would go on running after the recording.
+    with mock.patch("quorate.service.replication.lease_clock._clock_id", return_value=1):
+        record_folder(target)
+        for members in formats.PAXOS, formats.PBFT:
+            with tempfile.TemporaryDirectory() as directory:
+                record_cluster(target, members, Path(directory))
+
+
+def main() -> None:
+    target = HERE / quorate.__version__
+    if target.exists():
+        sys.exit(
+            f"{target} exists, and a released version is never recorded again. Raise the version; "
+            "or, if this one has not been released, delete the folder"
+        )
+    record(target)
+
+
+if __name__ == "__main__":
+    main()

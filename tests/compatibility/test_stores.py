@@ -1,0 +1,129 @@
+"""Today's code serves the data directories of each version, and restores its backups."""
+
+from __future__ import annotations
+
+import asyncio
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+from msgspec.structs import replace
+
+from compatibility.formats import ROOT_TOKEN
+from compatibility.stores import WAIT_S, beside_cluster, connection_of, describe
+from compatibility.versions import HERE, VERSIONS, changes, recorded
+from quorate import AsyncClient, PermissionDenied
+from quorate.errors import UsageError
+from quorate.runtime import wal_segment
+from quorate.service.admin.restore import restore
+from quorate.service.api.tokens import hash_token
+from quorate.service.config import CLUSTER_FILE, Auth, Replica, load_config, save_config
+from quorate.service.server.folder_daemon import folder_config, stop_server
+from quorate.service.server.replica import Server
+from quorate.testing import World
+
+each_version = pytest.mark.parametrize("version", VERSIONS)
+each_cluster = pytest.mark.parametrize("name", ["paxos", "pbft"])
+
+
+def unpack(version: str, name: str, directory: Path) -> None:
+    shutil.unpack_archive(HERE / version / f"{name}.zip", directory)
+    assert any(directory.rglob("*.state"))
+    assert any(directory.rglob("*.wal"))
+
+
+def assert_same(
+    expected: dict[str, Any], found: dict[str, Any], *, but: tuple[str, ...] = ()
+) -> None:
+    assert all(expected.values())
+    parts = [part for part in expected if part not in but]
+    assert [it for part in parts for it in changes(expected[part], found[part], part)] == []
+
+
+async def read_and_write(client: AsyncClient) -> dict[str, Any]:
+    """Describe a store, and check that it goes on from there."""
+    contents = await describe(client)
+    latest = (await client.info()).revision
+    assert await client.compare_and_set("first/colour", "green", "blue") == latest + 1
+    return contents
+
+
+@each_version
+def test_a_folder_is_served(version: str, tmp_path: Path) -> None:
+    async def main() -> dict[str, Any]:
+        async with AsyncClient(tmp_path, timeout=WAIT_S) as client:
+            return await read_and_write(client)
+
+    unpack(version, "folder", tmp_path)
+    try:
+        found = asyncio.run(main())
+    finally:
+        stop_server(tmp_path, 0)
+    # The tokens of a copy leap ahead of those of the original.
+    assert_same(recorded(version, "folder.json"), found, but=("fencing tokens",))
+
+
+@each_version
+@each_cluster
+def test_a_cluster_starts_from_its_files(version: str, name: str, tmp_path: Path) -> None:
+    async def work(_: World) -> dict[str, Any]:
+        async with AsyncClient(connection_of(tmp_path), timeout=WAIT_S) as root:
+            contents = await read_and_write(root)
+            async with AsyncClient(connection_of(tmp_path, "the token of first")) as user:
+                assert (await user.get("first/colour")).value == b"blue"
+                with pytest.raises(PermissionDenied):
+                    await user.get("second/colour")
+        return contents
+
+    unpack(version, name, tmp_path)
+    assert_same(recorded(version, f"{name}.json"), beside_cluster(tmp_path, work))
+
+
+@each_version
+@pytest.mark.parametrize("name", ["folder", "paxos", "pbft"])
+def test_a_backup_is_restored(version: str, name: str, tmp_path: Path) -> None:
+    async def work(_: World) -> dict[str, Any]:
+        async with AsyncClient(connection_of(tmp_path), timeout=WAIT_S) as client:
+            return await read_and_write(client)
+
+    folder = tmp_path / "n1"
+    asyncio.run(restore(HERE / version / f"{name}.backup", folder))
+    # Served as a cluster of one, because a folder does not show its users.
+    replicas = {"n1": Replica("n1:7101", "n1:7001")}
+    config = replace(folder_config(folder), replicas=replicas, auth=Auth(hash_token(ROOT_TOKEN)))
+    save_config(config, folder / "n1.toml")
+    save_config(config.public(), tmp_path / CLUSTER_FILE)
+    found = beside_cluster(tmp_path, work)
+
+    # A restore ends locks and memberships. That adds to the history.
+    expected = recorded(version, f"{name}.json")
+    assert found["locks"] == found["group"] == []
+    del found["history"][len(expected["history"]) :]
+    assert_same(expected, found, but=("locks", "fencing tokens", "group", "leases"))
+
+
+@pytest.mark.parametrize(
+    ("name", "pattern"),
+    [("paxos", "*.wal"), ("paxos", "*.state"), ("pbft", "*.state"), ("pbft", "*.changes")],
+)
+def test_the_file_of_a_later_format_is_refused_and_left_alone(
+    name: str, pattern: str, tmp_path: Path
+) -> None:
+    def data() -> dict[Path, bytes]:
+        return {it: it.read_bytes() for it in tmp_path.glob("n1/n1/[0-9]*")}
+
+    unpack(VERSIONS[-1], name, tmp_path)
+    file = max(tmp_path.glob(f"n1/n1/{pattern}"))
+    header, start = wal_segment.read_header(file.read_bytes())
+    later = wal_segment.pack_header(replace(header, format=wal_segment.FORMAT + 1))
+    file.write_bytes(later + file.read_bytes()[start:])
+    before = data()
+
+    async def start_replica() -> None:
+        config = replace(load_config(tmp_path / "n1/n1.toml"), insecure=True)
+        await Server(config, lambda _: None).start()
+
+    with pytest.raises(UsageError, match="a newer version of Quorate wrote this"):
+        asyncio.run(start_replica())
+    assert data() == before

@@ -1,0 +1,59 @@
+"""Today's code uses the tables that each version has created, even if a later one adds columns."""
+
+from __future__ import annotations
+
+import contextlib
+import sqlite3
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+import quorate
+from compatibility.versions import HERE, VERSIONS, recorded
+from quorate.service.client.sql import adapt
+from quorate.service.transactions.outbox.table import MessageTable
+from servers.server import Database
+from service.transactions.commit.accounts import WAIT_MAX_S, Accounts
+
+pytestmark = pytest.mark.parametrize("version", VERSIONS)
+
+ADD_COLUMN = "ALTER TABLE {} ADD COLUMN later INT"
+
+
+def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
+    outbox = quorate.Outbox("orders")
+    with contextlib.closing(sqlite3.connect(":memory:")) as database:
+        database.executescript((HERE / version / "sqlite.sql").read_text())
+        tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'quorate%'"
+        for (table,) in database.execute(tables).fetchall():
+            database.execute(ADD_COLUMN.format(table))
+        quorate.create_outbox(database)
+        quorate.create_inbox(database)
+
+        with pytest.raises(quorate.Fenced):
+            quorate.fence(database, SimpleNamespace(name="invoices", token=6))
+        quorate.fence(database, SimpleNamespace(name="invoices", token=8))
+        assert not quorate.first_time(database, "a message")
+        assert quorate.first_time(database, "another message")
+        outbox.send(database, {"state": "shipped"}, key="order 7")
+        sql = adapt(database)
+        due = sql.run(MessageTable(sql, "orders").due(10))
+        assert [it.payload["state"] for it in due] == ["ordered", "paid", "shipped"]
+        assert len(database.execute("SELECT * FROM quorate_outbox_key").fetchall()) == 1
+
+
+def test_atomic_commit_goes_on(
+    version: str, postgres: Database, mariadb: Database, tmp_path: Path
+) -> None:
+    for database in postgres, mariadb:
+        for table, columns in recorded(version, "commit.json").items():
+            database.sql(f"CREATE TABLE {table} ({columns})", ADD_COLUMN.format(table))
+    with contextlib.ExitStack() as stack:
+        cluster = stack.enter_context(quorate.LocalCluster(tmp_path, nodes=1, port=0))
+        accounts = Accounts(
+            postgres, mariadb, stack.enter_context(cluster.client(timeout=WAIT_MAX_S)), stack
+        )
+        with accounts.coordinator().transaction(key="order 7") as tx:
+            accounts.move(tx)
+        assert accounts.moved() == (1, 1)
