@@ -24,7 +24,7 @@ import pytest
 import quorate
 from quorate.service.admin.reconfigure import reports_by_node
 from quorate.service.api.messages import Report, Role
-from service.cluster import free_port
+from servers.ports import free_port
 from service.live_faults import POLL_S, WAIT_MAX_S, check_logs, check_processes
 from service.workload.clients import Workload
 from service.workload.setting import Setting

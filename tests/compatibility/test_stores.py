@@ -19,9 +19,11 @@ from quorate.runtime import wal_segment
 from quorate.service.admin.restore import restore
 from quorate.service.api.tokens import hash_token
 from quorate.service.config import CLUSTER_FILE, Auth, Replica, load_config, save_config
-from quorate.service.server.folder_daemon import folder_config, stop_server
+from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
 from quorate.testing import World
+from service.counting import stop_server
+from waiting import HANG_S
 
 each_version = pytest.mark.parametrize("version", VERSIONS)
 each_cluster = pytest.mark.parametrize("name", ["paxos", "pbft"])
@@ -59,7 +61,7 @@ def test_a_folder_is_served(version: str, tmp_path: Path) -> None:
     try:
         found = asyncio.run(main())
     finally:
-        stop_server(tmp_path, 0)
+        stop_server(tmp_path, HANG_S)
     # The tokens of a copy leap ahead of those of the original.
     assert_same(recorded(version, "folder.json"), found, but=("fencing tokens",))
 

@@ -14,7 +14,8 @@ from compatibility.versions import HERE, VERSIONS, recorded
 from quorate.service.client.sql import adapt
 from quorate.service.transactions.outbox.table import MessageTable
 from servers.server import Database
-from service.transactions.commit.accounts import WAIT_MAX_S, Accounts
+from service.transactions.commit.accounts import Accounts
+from waiting import HANG_S
 
 pytestmark = pytest.mark.parametrize("version", VERSIONS)
 
@@ -52,7 +53,7 @@ def test_atomic_commit_goes_on(
     with contextlib.ExitStack() as stack:
         cluster = stack.enter_context(quorate.LocalCluster(tmp_path, nodes=1, port=0))
         accounts = Accounts(
-            postgres, mariadb, stack.enter_context(cluster.client(timeout=WAIT_MAX_S)), stack
+            postgres, mariadb, stack.enter_context(cluster.client(timeout=HANG_S)), stack
         )
         with accounts.coordinator().transaction(key="order 7") as tx:
             accounts.move(tx)
