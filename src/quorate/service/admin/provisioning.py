@@ -48,11 +48,11 @@ RESERVED_NAMES = "ca", "cluster", CONNECTION_FILE
 
 
 class NewCluster(Redacted, msgspec.Struct):
-    """The configuration of a cluster that has not been written yet.
+    """A cluster whose files have not been written yet.
 
     Attributes:
-        members: Its public part.
-        configs: That of each replica.
+        members: The public configuration.
+        configs: The configuration of each replica.
         operator_key: With PBFT, the private key that signs `members`.
     """
 
@@ -93,7 +93,7 @@ def with_keys(members: Members) -> NewCluster:
         return NewCluster(members, [members.of(node, secret) for node in members.replicas])
     from quorate.service.api.pbft.credentials import replica_group  # it loads the protocol
 
-    replica_group(members)
+    replica_group(members)  # raises if there are too few
     secret_of = {node: new_private_key() for node in members.replicas}
     replicas = {
         node: replace(replica, key=public_key(secret_of[node]))

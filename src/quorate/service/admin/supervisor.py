@@ -74,7 +74,7 @@ class Supervisor:
 
     _orphans: ClassVar[dict[Path, Supervisor]] = {}
     """Supervisors that became garbage while their replicas ran, by directory."""
-    _lock: DirectoryLock | None = None  # also if __init__ fails, for __del__
+    _lock: DirectoryLock | None = None  # __del__ reads this even if __init__ has failed
 
     def __init__(
         self,

@@ -656,15 +656,26 @@ class Voucher(Redacted, msgspec.Struct, frozen=True, array_like=True, gc=False):
 
 
 class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=False):
-    """The first frame each way, which all versions can read. A replica adds the reading of its
-    clock, whether it leads, and if not, the leader's address for clients. A client that cannot
-    reach the leader asks for a `relay`: the replica confirms that, and both begin anew. A client's
-    `token` names its user. A replica with TLS answers a greeting in plain text with nothing but
-    the certificates of its CAs, `tls_cas`. A replica that passes on the calls of etcd's clients
-    names their user with a `voucher`.
+    """The first frame each way, which all versions can read.
 
-    In a Byzantine cluster, a replica adds its `roster`, a `challenge` and a `proof`. The client
-    sends no token, but a second Hello with `token_hash` and `proof`; see `api.roster`."""
+    Attributes:
+        version: The version of the protocol.
+        cluster: From a replica: the name of its cluster.
+        node: Its own name.
+        now_ms: The reading of its clock.
+        leads: Whether it leads.
+        leader: If not, the leader's address for clients.
+        relay: From a client that cannot reach the leader: asks the replica to relay the connection.
+            The replica confirms that, and both begin anew.
+        token: From a client: names its user.
+        tls_cas: The certificates of a replica's CAs. If it has TLS, this is all that it tells a
+            client that greets it in plain text.
+        roster: From a replica of a Byzantine cluster; see `api.roster`, also for the next three.
+        challenge: Random bytes from that replica, which both proofs cover.
+        token_hash: From a client of that cluster, in a second Hello and instead of `token`.
+        proof: The signature of that replica or client.
+        voucher: From a replica that passes on the calls of etcd's clients: names their user.
+    """
 
     version: int = VERSION
     cluster: str = ""

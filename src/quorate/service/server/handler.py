@@ -150,14 +150,14 @@ class Handler:
     def _deny(
         self, principal: Principal, request: messages.Request, client: Client, error: ServiceError
     ) -> None:
+        """Refuse a request for lack of rights. Under Paxos, first confirm who the users are."""
         assert self._auth is not None
         if not isinstance(request, messages.Status) and not self._is_byzantine:
-            # Until then only the refusal is kept, and not the request, which may be large.
+            # While that is confirmed, keep only the refusal: the request may be large.
             refusal = messages.Refused.of(request, error)
             self._auth.confirm(principal, error, partial(self._send_refusal, refusal, client))
         elif isinstance(request, messages.Status) and self._auth.is_new_root(principal):
-            # a new cluster may not have a leader yet
-            client.send(self._report(True))
+            client.send(self._report(True))  # a new cluster may not have a leader yet
         else:  # each replica answers for itself, by what it knows
             self._auth.log_refusal(principal, error)
             self._refuse(request, client, error)

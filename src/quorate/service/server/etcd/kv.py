@@ -50,7 +50,7 @@ async def put(session: Session, request: schema.PutRequest) -> schema.PutRespons
     response.header.revision = result.revision
     if request.prev_kv:
         with _already_applied():
-            await _Outcome(session, result, 1).tell_put(request, result, response)
+            await _ResponseWriter(session, result, 1).fill_put(request, result, response)
     return response
 
 
@@ -62,8 +62,8 @@ async def delete_range(
     result = await session.write(command)
     response = schema.DeleteRangeResponse()
     with _already_applied():
-        outcome = _Outcome(session, result, _count_writes(command, result))
-        await outcome.tell_delete(command, result, response)
+        writer = _ResponseWriter(session, result, _count_writes(command, result))
+        await writer.fill_delete(command, result, response)
     return response
 
 
@@ -73,8 +73,8 @@ async def txn(session: Session, request: schema.TxnRequest) -> schema.TxnRespons
     result = await session.write(command)
     response = schema.TxnResponse()
     with _already_applied():
-        outcome = _Outcome(session, result, _count_writes(command, result))
-        await outcome.tell_txn(request, command, result, response)
+        writer = _ResponseWriter(session, result, _count_writes(command, result))
+        await writer.fill_txn(request, command, result, response)
     response.header.revision = result.revision
     return response
 
@@ -120,7 +120,7 @@ def _count_writes(operation: messages.Operation, result: WriteResult | RangeResu
     return int(result.succeeded)
 
 
-class _Outcome:
+class _ResponseWriter:
     """Turns the result of a command into a response, one operation after the other.
 
     A result holds about 1 MiB of items. The others are read afterwards, at the revision before the
@@ -133,7 +133,7 @@ class _Outcome:
         self._revision = self._before  # after the operations so far
         self._writes_left = writes
 
-    async def tell_txn(
+    async def fill_txn(
         self,
         request: schema.TxnRequest,
         command: messages.Txn,
@@ -144,19 +144,19 @@ class _Outcome:
         response.succeeded = result.succeeded
         branch = request.success if result.succeeded else request.failure
         for asked, (operation, found) in zip(branch, _steps(command, result), strict=True):
-            told = response.responses.add()  # type: ignore[attr-defined]
+            part = response.responses.add()  # type: ignore[attr-defined]
             if isinstance(found, RangeResult):
                 assert isinstance(operation, messages.Range)
-                await self._tell_range(asked.request_range, operation, found, told.response_range)
+                await self._fill_range(asked.request_range, operation, found, part.response_range)
             elif isinstance(operation, messages.Put):
-                await self.tell_put(asked.request_put, found, told.response_put)
+                await self.fill_put(asked.request_put, found, part.response_put)
             elif asked.HasField("request_delete_range"):
-                await self.tell_delete(operation, found, told.response_delete_range)
+                await self.fill_delete(operation, found, part.response_delete_range)
             else:
                 assert isinstance(operation, messages.Txn)
-                await self.tell_txn(asked.request_txn, operation, found, told.response_txn)
+                await self.fill_txn(asked.request_txn, operation, found, part.response_txn)
 
-    async def tell_put(
+    async def fill_put(
         self, request: schema.PutRequest, result: WriteResult, response: schema.PutResponse
     ) -> None:
         self._note_write(result)
@@ -167,7 +167,7 @@ class _Outcome:
         for item in previous:
             ranges.fill(response.prev_kv, item)
 
-    async def tell_delete(
+    async def fill_delete(
         self,
         command: messages.Operation,
         result: WriteResult | RangeResult,
@@ -176,7 +176,7 @@ class _Outcome:
         assert isinstance(result, WriteResult)
         if isinstance(command, messages.Txn):  # it spares the service's own keys
             for part, found in _steps(command, result):
-                await self.tell_delete(part, found, response)
+                await self.fill_delete(part, found, response)
             return
         assert isinstance(command, messages.Delete)
         self._note_write(result)
@@ -189,7 +189,7 @@ class _Outcome:
                 raise Refusal.INCOMPLETE.error()
         await ranges.extend(response.prev_kvs, previous)
 
-    async def _tell_range(
+    async def _fill_range(
         self,
         request: schema.RangeRequest,
         query: messages.Range,

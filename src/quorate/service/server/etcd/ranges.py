@@ -61,7 +61,7 @@ class RangeReader:
 
     async def read(self, query: messages.Range) -> list[Item]:
         """All items of a range, up to the query's limit."""
-        return await self._read_on(query, await self._page(query), has_values=True)
+        return await self._read_rest(query, await self._page(query), has_values=True)
 
     async def answer(
         self,
@@ -74,7 +74,7 @@ class RangeReader:
         response.count = page.count
         # etcd takes the items without their values from its index, which has no leases either.
         has_values = not request.keys_only or request.sort_target == SortTarget.VALUE
-        items = _select(request, await self._read_on(query, page, has_values=has_values))
+        items = _select(request, await self._read_rest(query, page, has_values=has_values))
         if 0 < request.limit < len(items):
             response.more = True
             del items[request.limit :]
@@ -82,7 +82,7 @@ class RangeReader:
             items = [item._replace(value=b"") for item in items]
         await extend(response.kvs, items)
 
-    async def _read_on(
+    async def _read_rest(
         self, query: messages.Range, page: RangeResult, *, has_values: bool
     ) -> list[Item]:
         items = self._keep(page, has_values=has_values)

@@ -43,7 +43,7 @@ PROGRESS_RETRY_S = 0.02
 """As in etcd, a request for progress gets no answer if a watch lags. It is tried a few times."""
 
 
-class _Outbox:
+class _SendQueue:
     """The responses that wait for the client, in order."""
 
     def __init__(self, stream: Stream) -> None:
@@ -92,7 +92,7 @@ class _Watcher:
     store's history holds the changes meanwhile.
 
     Attributes:
-        position: All changes up to this revision have gone to the outbox.
+        position: All changes up to this revision have gone to the send queue.
         is_quiet: Whether there was no event since the last notification of progress.
         has_ended: Whether the client was told that the watch is cancelled.
     """
@@ -103,7 +103,7 @@ class _Watcher:
         request: schema.WatchCreateRequest,
         store: StoreInfo,
         session: Session,
-        outbox: _Outbox,
+        send_queue: _SendQueue,
     ) -> None:
         self.id = id
         self.request = request
@@ -114,7 +114,7 @@ class _Watcher:
         self.has_ended = False
         self._store = store  # when the watch was created
         self._session = session
-        self._outbox = outbox
+        self._send_queue = send_queue
         self._native: Watch | None = None
 
     def is_at(self, revision: int) -> bool:
@@ -134,7 +134,7 @@ class _Watcher:
         try:
             while True:
                 await self._follow()
-                await self._outbox.wait_for_room()
+                await self._send_queue.wait_for_room()
         except Compacted:
             compacted = (await self._session.info()).compacted
             self._end(compact_revision=max(compacted, self.position + 2))
@@ -143,7 +143,7 @@ class _Watcher:
 
     def _end(self, *, compact_revision: int = 0, cancel_reason: str = "") -> None:
         self.has_ended = True
-        self._outbox.add(
+        self._send_queue.add(
             schema.WatchResponse(
                 watch_id=self.id,
                 canceled=True,
@@ -153,7 +153,7 @@ class _Watcher:
         )
 
     async def _follow(self) -> None:
-        """Pass on changes until the outbox is full."""
+        """Pass on changes until the send queue is full."""
         request = self.request
         start, end = span(request.key or b"\0", request.range_end)
         store_id = self._store.store_id
@@ -163,7 +163,7 @@ class _Watcher:
         try:
             while True:
                 changes = [await native.next()]
-                if self._outbox.is_full:
+                if self._send_queue.is_full:
                     self.position = changes[0].revision - 1
                     return
                 size_bytes = _size_bytes(changes[0])
@@ -185,14 +185,14 @@ class _Watcher:
             event_bytes = _event_bytes(event)
             if self.request.fragment and size_bytes and size_bytes + event_bytes > RESPONSE_BYTES:
                 response.fragment = True
-                self._outbox.add(response, size_bytes)
+                self._send_queue.add(response, size_bytes)
                 response = self._new_response()
                 size_bytes = 0
             self._fill(response.events.add(), event, revision)  # type: ignore[attr-defined]
             size_bytes += event_bytes
         if size_bytes:
             self.is_quiet = False
-            self._outbox.add(response, size_bytes)
+            self._send_queue.add(response, size_bytes)
 
     def _new_response(self) -> schema.WatchResponse:
         response = schema.WatchResponse(watch_id=self.id)
@@ -208,16 +208,16 @@ class _Watcher:
                     if hidden_by not in filters:
                         yield change.revision, event
 
-    def _fill(self, told: schema.Event, event: Event, revision: int) -> None:
+    def _fill(self, message: schema.Event, event: Event, revision: int) -> None:
         if event.item is None:
-            told.type = EventType.DELETE
-            told.kv.key = event.key
-            told.kv.mod_revision = revision
+            message.type = EventType.DELETE
+            message.kv.key = event.key
+            message.kv.mod_revision = revision
         else:
-            fill(told.kv, event.item)
+            fill(message.kv, event.item)
         # etcd no longer has what the compacted revision replaced, and Kubernetes relies on that.
         if event.previous is not None and revision > self._store.compacted:
-            fill(told.prev_kv, event.previous)
+            fill(message.prev_kv, event.previous)
 
 
 class WatchStream:
@@ -226,7 +226,7 @@ class WatchStream:
     def __init__(self, session: Session, stream: Stream) -> None:
         self._session = session
         self._stream = stream
-        self._outbox = _Outbox(stream)
+        self._send_queue = _SendQueue(stream)
         self._watchers: dict[int, tuple[_Watcher, asyncio.Task[None]]] = {}
         self._ids = count()
         self._tasks = asyncio.TaskGroup()
@@ -234,7 +234,7 @@ class WatchStream:
     async def run(self) -> None:
         """Serve the stream until it is cancelled. Watches go on after the client's last request."""
         async with self._tasks:
-            self._tasks.create_task(self._outbox.send_forever())
+            self._tasks.create_task(self._send_queue.send_forever())
             self._tasks.create_task(self._notify_progress())
             while (request := await self._stream.receive()) is not None:
                 match request.WhichOneof("request_union"):
@@ -244,11 +244,11 @@ class WatchStream:
                         await self._cancel(request.cancel_request.watch_id)
                     case "progress_request":
                         await self._report_progress()
-                await self._outbox.wait_for_room()
+                await self._send_queue.wait_for_room()
 
     def _respond(self, revision: int, response: schema.WatchResponse) -> None:
         response.header.revision = revision
-        self._outbox.add(response)
+        self._send_queue.add(response)
 
     async def _create(self, request: schema.WatchCreateRequest) -> None:
         start, end = span(request.key or b"\0", request.range_end)
@@ -261,7 +261,7 @@ class WatchStream:
             return self._respond(store.revision, refusal)
         id = request.watch_id or next(id for id in self._ids if id not in self._watchers)
         self._respond(store.revision, schema.WatchResponse(watch_id=id, created=True))
-        watcher = _Watcher(id, _trimmed(request), store, self._session, self._outbox)
+        watcher = _Watcher(id, _trimmed(request), store, self._session, self._send_queue)
         self._watchers[id] = watcher, self._tasks.create_task(watcher.run())
 
     async def _objection(self, request: schema.WatchCreateRequest, start: bytes, end: bytes) -> str:
@@ -314,7 +314,7 @@ class WatchStream:
     async def _notify_progress(self) -> None:
         while True:
             await asyncio.sleep(PROGRESS_NOTIFY_S)
-            await self._outbox.wait_for_room()
+            await self._send_queue.wait_for_room()
             if not any(watcher.request.progress_notify for watcher in self._live()):
                 continue
             if (revision := await self._revision()) is None:
