@@ -17,7 +17,7 @@ from quorate.service.api.folder_layout import HEALTH_SOCKET, SOCKET
 from quorate.service.client.sync_client import Client
 from quorate.service.server.folder_daemon import lock_holder
 from servers.process import Process, ProcessFault
-from waiting import HANG_S, wait_until
+from waiting import HANG_S, seconds_until, wait_until
 
 
 def count(folder: str, log: str) -> None:
@@ -39,11 +39,9 @@ def server_of(folder: Path) -> int:
 
 def stop_server(folder: Path, timeout_s: float) -> None:
     """Make the server of a folder stop cleanly, and wait for that up to `timeout_s` seconds."""
-    deadline = time.monotonic() + timeout_s
     for name in (SOCKET, HEALTH_SOCKET):  # the server notices this within a second
         (folder / name).unlink(missing_ok=True)
-    while server_of(folder) > 0 and time.monotonic() < deadline:
-        time.sleep(0.02)
+    seconds_until(lambda: server_of(folder) <= 0, timeout_s)
 
 
 class Workers:

@@ -1,19 +1,13 @@
 """Guards of the shipped service. Removing any of them makes some seed fail.
 
-To find the first seed that detects a missing guard:
-`PYTHONPATH=tests python -m service.guards [SEEDS [NAME…]]`.
+See `guard_search` for how to run this module.
 """
 
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import json
-import sys
-from collections.abc import Callable, Iterator, Mapping
 from functools import partial
-from typing import Any, NamedTuple
-from unittest import mock
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -27,24 +21,15 @@ from quorate.service.client.rpc import connection, dispatcher, session
 from quorate.service.client.rpc import watch as watching
 from quorate.service.replication import lease_clock, watchers
 from quorate.service.store import cursor, keyspace, sessions, state_machine, transaction
-from quorate.testing import Run, SimulationError, run_seed
+from service.guard_search import Guard, main
+from service.patches import Patch, nothing, replaced_by, returns
 from service.seeded_faults import scenario
-from service.workload.setting import Violated
-
-SEEDS = 1_000
-DEFAULTS: dict[str, Any] = {"parts": ("registers", "locks"), "faults_s": 10.0}
-Patch = tuple[Any, str, Callable[[Any], Any]]
-"""A class or module, the name of a function in it, and what makes its replacement."""
 
 
-class Guard(NamedTuple):
-    """A guard: how to remove it, the faults and parts of the workload that reveal its absence (as
-    arguments of `scenario`), and a seed that does."""
-
-    patch: Patch
-    faults: dict[str, Any]
-    seed: int = 0
-    scenario: Callable[..., Any] = partial(scenario, **DEFAULTS)
+def by_seed(patch: Patch, plan: dict[str, Any], seed: int = 0) -> Guard:
+    """A guard that a seed misses, given these faults and parts of the workload."""
+    plan = {"parts": ("registers", "locks"), "faults_s": 10.0} | plan
+    return Guard(patch, partial(scenario, **plan), seed)
 
 
 # Log and disk.
@@ -68,10 +53,6 @@ def forgets_what_came_meanwhile(switch_to: Any) -> Any:
 
 
 # Leaders and votes.
-
-
-def never(_: Any) -> Any:
-    return property(lambda self: False)
 
 
 def always_ready(_: Any) -> Any:
@@ -208,14 +189,6 @@ def stays_behind(take: Any) -> Any:
     return mutant
 
 
-def nothing(_: Any) -> Any:
-    return lambda *_: None
-
-
-def returns(result: Any) -> Callable[[Any], Any]:
-    return lambda _: lambda *_: result
-
-
 BANK: dict[str, Any] = {"kinds": (), "parts": ("bank",), "faults_s": 2.0, "think_s": 0.05}
 LEASES: dict[str, Any] = {"parts": ("leases",)}
 OUTAGES: dict[str, Any] = {"kinds": ("outages",), "at_once": 3}
@@ -230,140 +203,97 @@ LOST: dict[str, Any] = {
 }
 
 GUARDS = {
-    "messages and answers wait until what they promise is forced to disk": Guard(
+    "messages and answers wait until what they promise is forced to disk": by_seed(
         (node.Node, "_perform", leaves_at_once), OUTAGES, seed=1
     ),
-    "the disk is told to write": Guard(
+    "the disk is told to write": by_seed(
         (disk.Disk, "sync", nothing), OUTAGES
     ),
-    "a replica whose disk was emptied does not vote": Guard(
+    "a replica whose disk was emptied does not vote": by_seed(
         (reconfigurable_paxos.Replica, "update_ready", always_ready),
         {"kinds": ("emptied",), "at_once": 2}
     ),
-    "a new segment of the log takes over what was forced while it was written": Guard(
+    "a new segment of the log takes over what was forced while it was written": by_seed(
         (wal.Wal, "_switch_to", forgets_what_came_meanwhile), OUTAGES, seed=3
     ),
-    "a copy of a disk does not vote while the original may": Guard(
-        (reconfigurable_paxos.Replica, "copied", never), {"kinds": ("older",), "at_once": 2}
+    "a copy of a disk does not vote while the original may": by_seed(
+        (reconfigurable_paxos.Replica, "copied", replaced_by(property(lambda _: False))),
+        {"kinds": ("older",), "at_once": 2}
     ),
-    "a replica that cannot use what it is told waits before it asks again": Guard(
+    "a replica that cannot use what it is told waits before it asks again": by_seed(
         (reconfigurable_paxos, "Replica", asks_again), LOST, seed=82
     ),
-    "a write that is sent again takes effect once": Guard(
+    "a write that is sent again takes effect once": by_seed(
         (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=2
     ),
-    "a write that was given up takes no effect afterwards": Guard(
+    "a write that was given up takes no effect afterwards": by_seed(
         (session.Call, "give_up", may_happen_later), SILENT, seed=13
     ),
-    "a client leaves a replica that is silent": Guard(
-        (dispatcher, "SILENCE_S", lambda _: 1e9), LONG, seed=3
+    "a client leaves a replica that is silent": by_seed(
+        (dispatcher, "SILENCE_S", replaced_by(1e9)), LONG, seed=3
     ),
-    "a client cut off from the leader is carried on by another replica": Guard(
+    "a client cut off from the leader is carried on by another replica": by_seed(
         (connection.Connection, "request_relay", leads_nowhere),
         {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
     ),
-    "a holder renews its lease": Guard(
+    "a holder renews its lease": by_seed(
         (lease.Renewal, "_renew", never_renews), {"kinds": ()}
     ),
-    "the oldest place in the queue has the lock": Guard(
+    "the oldest place in the queue has the lock": by_seed(
         (lock_queue.LockSpec, "__init__", with_two_permits), {"kinds": ()}
     ),
-    "the token of a lock is the revision of its place": Guard(
+    "the token of a lock is the revision of its place": by_seed(
         (lock_queue.Contender, "_queue", numbered_by_lease), {"kinds": ()}
     ),
-    "a replica counts from a reading of a boot clock only if that is its own": Guard(
+    "a replica counts from a reading of a boot clock only if that is its own": by_seed(
         (lease_clock, "_clock_id", returns(1)), LEASES | {"kinds": ("crash",), "lasts_s": (1.5,)}
     ),
-    "the time is written into the log while there are leases": Guard(
-        (lease_clock, "CHECKPOINT_MS", lambda _: 1 << 40), LEASES | OUTAGES | {"faults_s": 30.0}
+    "the time is written into the log while there are leases": by_seed(
+        (lease_clock, "CHECKPOINT_MS", replaced_by(1 << 40)),
+        LEASES | OUTAGES | {"faults_s": 30.0}
     ),
-    "the keys of a lease end in one revision": Guard(
+    "the keys of a lease end in one revision": by_seed(
         (keyspace.Keyspace, "delete", key_by_key), LEASES | {"kinds": (), "faults_s": 1.0}
     ),
-    "a transaction is one revision": Guard(
+    "a transaction is one revision": by_seed(
         (transaction.Transaction, "_put", commits_each_put), BANK
     ),
-    "a transaction writes only if its comparisons hold": Guard(
+    "a transaction writes only if its comparisons hold": by_seed(
         (transaction.Transaction, "_holds", returns(True)), BANK
     ),
-    "a read of the past undoes the changes since": Guard(
+    "a read of the past undoes the changes since": by_seed(
         (keyspace.Keyspace, "_undone", returns({})), BANK
     ),
-    "the pages of a range are of one revision": Guard(
+    "the pages of a range are of one revision": by_seed(
         (keyspace.Keyspace, "page", later_pages_of_the_present), BANK
     ),
-    "the history is part of a snapshot": Guard(
+    "the history is part of a snapshot": by_seed(
         (state_machine, "_undo_chunks", returns(())), OUTAGES | {"parts": ("bank",)}
     ),
-    "a backup keeps the items that change while it is read": Guard(
+    "a backup keeps the items that change while it is read": by_seed(
         (cursor.Cursor, "preserve", nothing), BANK | {"parts": ("bank", "backups"), "think_s": 0.01}
     ),
-    "a watch gets every event": Guard(
+    "a watch gets every event": by_seed(
         (watchers.Watchers, "_send_news", drops_one_event), BANK
     ),
-    "a client holds back a revision until it is whole": Guard(
+    "a client holds back a revision until it is whole": by_seed(
         (watching.Watch, "take", delivers_fragments), OUTAGES | {"parts": ("bank",)}
     ),
-    "a watch is told when its changes are gone": Guard(
+    "a watch is told when its changes are gone": by_seed(
         (watchers.Watchers, "_is_compacted", returns(False)),
         {"kinds": ("unreachable",), "parts": ("registers",), "think_s": 0.05}, seed=3
     ),
-    "a quiet watch is told how far it has come": Guard(
+    "a quiet watch is told how far it has come": by_seed(
         (watchers.Watchers, "_report_progress", nothing),
         {"kinds": (), "parts": ("registers",), "think_s": 0.05}, seed=2
     ),
-    "a watch goes on from the revision that it names": Guard(
+    "a watch goes on from the revision that it names": by_seed(
         (watchers.Watchers, "add", begins_now), RESTARTS
     ),
-    "a client names the latest revision that it was told": Guard(
+    "a client names the latest revision that it was told": by_seed(
         (watching.Watch, "take", stays_behind), RESTARTS
     ),
 }  # fmt: skip
-
-
-@contextlib.contextmanager
-def removed(guard: Guard) -> Iterator[None]:
-    """The service without this guard."""
-    where, name, make = guard.patch
-    present = vars(where).get(name)
-    with mock.patch.object(where, name, make(present), create=present is None):
-        yield
-
-
-def run(guard: Guard, seed: int) -> Run[int]:
-    """Run one seed of the world in which the guard is needed."""
-    return run_seed(partial(guard.scenario, **guard.faults), seed)
-
-
-def finds(guard: Guard, seed: int) -> str:
-    """The promise that this seed breaks, or an empty string. Any other error is raised."""
-    error = run(guard, seed).error
-    if isinstance(error, SimulationError):
-        error = error.__cause__ or error  # of a program on some host
-    if isinstance(error, Violated):
-        return error.promise
-    if error is not None:
-        raise error
-    return ""
-
-
-def search(guard: Guard, seeds: range) -> tuple[int, str]:
-    """The first of these seeds that reveals the missing guard, and the promise that it breaks.
-    Raises LookupError if no seed does."""
-    with removed(guard):
-        for seed in seeds:
-            if promise := finds(guard, seed):
-                return seed, promise
-    raise LookupError(f"{seeds} show nothing")
-
-
-def main(guards: Mapping[str, Guard]) -> None:
-    """Print how many seeds it takes to miss each guard that the command line names."""
-    most = int(sys.argv[1]) if len(sys.argv) > 1 else SEEDS
-    for name, guard in guards.items():
-        if len(sys.argv) < 3 or any(word in name for word in sys.argv[2:]):
-            seed, promise = search(guard, range(most))
-            print(json.dumps({"guard": name, "broken": promise, "seeds": seed + 1}), flush=True)
 
 
 if __name__ == "__main__":

@@ -1,35 +1,29 @@
 """Guards of scheduled jobs. Removing any of them makes some seed break a promise of the oracle.
 
-To find the first seed that detects a missing guard:
-`PYTHONPATH=tests python -m service.job_guards [SEEDS [NAME…]]`.
+See `guard_search` for how to run this module.
 """
 
 from __future__ import annotations
 
-import json
 import socket
-import sys
-from typing import Any, NamedTuple
-from unittest import mock
+from typing import Any
 
 from quorate.service.client.recipes.jobs import worker
 from quorate.service.client.recipes.jobs.roster import Registration, Roster
 from quorate.service.client.recipes.jobs.state import Definition, JobState, Run
 from quorate.service.client.recipes.jobs.worker import Turn, Worker
-from quorate.testing import run_seed
-from service.guards import Patch, nothing, returns
+from service.guard_search import Guard, main
+from service.patches import Patch, nothing, replaced_by, returns
 from service.seeded_jobs import scenario
-from service.workload.setting import Violated
-
-SEEDS = 300
 
 
-class Guard(NamedTuple):
-    """A guard: how to remove it, the promise that is then broken, and a seed that shows that."""
+def by_seed(patch: Patch, promise: str, seed: int = 0) -> Guard:
+    """A guard without which a seed breaks this promise."""
+    return Guard(patch, scenario, seed, promise)
 
-    patch: Patch
-    promise: str
-    seed: int = 0
+
+def always(value: Any) -> Any:
+    return replaced_by(property(value))
 
 
 def forgets_the_old_schedule(redefine: Any) -> Any:
@@ -67,76 +61,57 @@ def keeps_the_lock(release: Any) -> Any:
     return mutant
 
 
-def always(value: Any) -> Any:
-    return lambda _: property(value)
-
-
 GUARDS = {
-    "a new schedule counts from the change on": Guard(
+    "a new schedule counts from the change on": by_seed(
         (JobState, "_start_from", nothing), "outcome"
     ),
-    "the old schedule counts until the change": Guard(
+    "the old schedule counts until the change": by_seed(
         (JobState, "redefine", forgets_the_old_schedule), "outcome", seed=5
     ),
-    "an old worker that restarts beside its peers takes nothing back": Guard(
+    "an old worker that restarts beside its peers takes nothing back": by_seed(
         (Roster, "_generation_of_peers", returns(0)), "outcome", seed=16
     ),
-    "the old version carries on after a rollback": Guard(
+    "the old version carries on after a rollback": by_seed(
         (Roster, "_is_newest", never_goes_back), "outcome", seed=26
     ),
-    "a time that is skipped gets a record": Guard(
+    "a time that is skipped gets a record": by_seed(
         (JobState, "_skip", nothing), "outcome", seed=5
     ),
-    "a call that completes in the grace period is not repeated": Guard(
+    "a call that completes in the grace period is not repeated": by_seed(
         (Turn, "interruption", always(lambda turn: turn.signal.reason)), "once", seed=32
     ),
-    "all attempts have one id": Guard(
+    "all attempts have one id": by_seed(
         (Run, "id", counts_attempts), "id", seed=4
     ),
-    "a function that returns because it was told to stop is not done": Guard(
+    "a function that returns because it was told to stop is not done": by_seed(
         (Turn, "interruption", always(lambda turn: None)), "done", seed=32
     ),
-    "an orderly stop gives its attempt back": Guard(
+    "an orderly stop gives its attempt back": by_seed(
         (JobState, "refund", nothing), "attempts", seed=3
     ),
-    "a run that has started is never skipped": Guard(
+    "a run that has started is never skipped": by_seed(
         (Run, "may_be_skipped", always(lambda run: not run.trigger)), "skipped", seed=4
     ),
-    "as many times are made up for as `catch_up` says": Guard(
+    "as many times are made up for as `catch_up` says": by_seed(
         (JobState, "_limit_backlog", only_the_latest), "skipped", seed=20
     ),
-    "a run that is too late is skipped": Guard(
+    "a run that is too late is skipped": by_seed(
         (JobState, "skip_late_runs", nothing), "punctual", seed=10
     ),
-    "all workers use one lock": Guard(
+    "all workers use one lock": by_seed(
         (worker, "LockSpec", locks_its_host), "exclusion", seed=18
     ),
-    "a worker that stops releases the lock": Guard(
+    "a worker that stops releases the lock": by_seed(
         (Worker, "_release_if_ended", keeps_the_lock), "hand-over", seed=3
     ),
-    "a paused job starts no scheduled run": Guard(
+    "a paused job starts no scheduled run": by_seed(
         (JobState, "set_paused", nothing), "pause", seed=6
     ),
-    "a trigger queues a run": Guard(
+    "a trigger queues a run": by_seed(
         (JobState, "trigger", nothing), "trigger"
     ),
 }  # fmt: skip
 
 
-def search(guard: Guard, seeds: range) -> int:
-    """The first of these seeds that breaks the guard's promise without it. Raises LookupError."""
-    where, name, make = guard.patch
-    with mock.patch.object(where, name, make(vars(where)[name])):
-        for seed in seeds:
-            error = run_seed(scenario, seed).error
-            if isinstance(error, Violated) and error.promise == guard.promise:
-                return seed
-    raise LookupError(f"{seeds} show nothing")
-
-
 if __name__ == "__main__":
-    most = int(sys.argv[1]) if len(sys.argv) > 1 else SEEDS
-    for name, guard in GUARDS.items():
-        if len(sys.argv) < 3 or any(word in name for word in sys.argv[2:]):
-            seeds = search(guard, range(most)) + 1
-            print(json.dumps({"guard": name, "broken": guard.promise, "seeds": seeds}), flush=True)
+    main(GUARDS)

@@ -3,13 +3,13 @@
 Most are missed by a seed of `seeded_liars`. The others have `by_test`: they limit a cost, or need
 an attack that the workload does not meet by chance, and a test of their own removes them.
 
-To find the first seed that detects a missing guard:
-`PYTHONPATH=tests python -m service.pbft_guards [SEEDS [NAME…]]`.
+See `guard_search` for how to run this module.
 """
 
 from __future__ import annotations
 
 import contextlib
+from functools import partial
 from typing import Any
 
 from quorate.protocols import pbft
@@ -31,23 +31,19 @@ from quorate.service.replication.pbft.fetcher import Fetcher
 from quorate.service.replication.pbft.pieces import PieceServer
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker
-from service import guards
-from service.guards import Guard, Patch, returns
+from service.guard_search import Guard, main
+from service.patches import Patch, patched, replaced_by, returns
 from service.seeded_liars import scenario
 
 
 def by_seed(patch: Patch, liar: str, seed: int = 0, **plan: Any) -> Guard:
     """A guard that this liar overcomes in a seed, with these changes of the seed's plan."""
-    return Guard(patch, {"liar": liar, **plan}, seed, scenario)
+    return Guard(patch, partial(scenario, liar=liar, **plan), seed)
 
 
 def by_test(patch: Patch) -> Guard:
     """A guard that no seed misses."""
-    return Guard(patch, {})
-
-
-def replaced_by(replacement: Any) -> Any:
-    return lambda _: replacement
+    return Guard(patch)
 
 
 def weak_quorum(self: Reading, group: Any, agreeing: frozenset[str]) -> bool:
@@ -168,13 +164,11 @@ GUARDS = {
     "reports are sanitized": by_test((hearsay, "sanitized", replaced_by(lambda report, _: report))),
 }  # fmt: skip
 
-SEEDED = {name: guard for name, guard in GUARDS.items() if guard.faults}
 
-
-def without(name: str) -> contextlib.AbstractContextManager[None]:
+def without(name: str) -> contextlib.AbstractContextManager[Any]:
     """The service without the guard of this name."""
-    return guards.removed(GUARDS[name])
+    return patched(GUARDS[name].patch)
 
 
 if __name__ == "__main__":
-    guards.main(SEEDED)
+    main(GUARDS)

@@ -6,9 +6,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from service.transactions.harness.random_faults import Fault, RandomFaults
+from service.transactions.harness.faults import AT_RANDOM, Fault
+from service.transactions.harness.random_faults import RandomFaults
 from service.transactions.harness.site import Servers, Site, start_servers
-from service.transactions.harness.step_faults import StepFault, run_trial
+from service.transactions.harness.step_faults import run_trial
 from service.transactions.harness.steps import COMMIT_STEPS, Step
 from service.transactions.harness.teller import Method, Settings
 
@@ -23,7 +24,7 @@ def servers() -> Iterator[Servers]:
 
 def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
     with Site(servers, Settings(idle_timeout=60, store_timeout=30)) as site:
-        trials = [run_trial(site, StepFault.KILL, step) for step in COMMIT_STEPS]
+        trials = [run_trial(site, Fault.KILL, step) for step in COMMIT_STEPS]
     assert [trial for trial in trials if trial.problems] == []
     # One transfer precedes each trial's own, which commits exactly if it was decided.
     assert [trial.audit.committed - 1 for trial in trials] == [0, 0, 0, 1, 1, 1]
@@ -31,7 +32,7 @@ def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
 
 def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
     with Site(servers, Settings(Method.TWOPHASE), limit_s=0.5) as site:
-        trial = run_trial(site, StepFault.KILL, Step.COMMITTED_ONE)
+        trial = run_trial(site, Fault.KILL, Step.COMMITTED_ONE)
     assert trial.problems == [
         "money made or lost",
         "in one database only",
@@ -41,7 +42,9 @@ def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
 
 
 def test_300_transfers_under_random_faults(servers: Servers) -> None:
-    faults = [fault for fault in Fault if fault not in (Fault.KILL_POSTGRES, Fault.KILL_MARIADB)]
+    faults = [
+        fault for fault in AT_RANDOM if fault not in (Fault.KILL_POSTGRES, Fault.KILL_MARIADB)
+    ]
     faults.remove(Fault.KILL_LEADER)  # with one replica, this is an outage
     with Site(servers, Settings(retention=2.0)) as site:
         run = RandomFaults(site, seed=1).run(faults, transfers=300, gap=12)

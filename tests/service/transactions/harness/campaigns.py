@@ -19,10 +19,11 @@ from typing import Any
 from benchmarks.machine import describe_machine
 from meta.source import ROOT
 from service.transactions.harness.bank import Audit
-from service.transactions.harness.guards import GUARDS
-from service.transactions.harness.random_faults import Fault, RandomFaults
+from service.transactions.harness.faults import AT_A_STEP, AT_RANDOM, OF_THE_STORE, Fault
+from service.transactions.harness.guards import GUARDS, problems
+from service.transactions.harness.random_faults import RandomFaults
 from service.transactions.harness.site import LIMIT_S, STUCK_S, Servers, Site, start_servers
-from service.transactions.harness.step_faults import StepFault, run_trial
+from service.transactions.harness.step_faults import run_trial
 from service.transactions.harness.steps import COMMIT_STEPS
 from service.transactions.harness.teller import Method, Settings
 
@@ -31,8 +32,6 @@ GAP = 80
 # Recovery has its default patience. Decisions are forgotten soon, so that this meets the faults.
 QUORATE = Settings(patience=1.0, retention=4.0, store_timeout=2.0)
 TWOPHASE = replace(QUORATE, method=Method.TWOPHASE)
-STORE_FAULTS = {StepFault.KILL_LEADER, StepFault.KILL_WITH_LEADER}
-STORE_FAULTS |= {Fault.STORE_OUTAGE, Fault.KILL_LEADER}
 
 Figures = dict[str, Any]
 
@@ -42,8 +41,8 @@ def open_site(servers: Servers, settings: Settings, replicas: int) -> Site:
     return Site(servers, settings, replicas=replicas, limit_s=limit_s)
 
 
-def faults_for(settings: Settings, kinds: Any) -> list[Any]:
-    return [fault for fault in kinds if settings is QUORATE or fault not in STORE_FAULTS]
+def faults_for(settings: Settings, kinds: Sequence[Fault]) -> list[Fault]:
+    return [fault for fault in kinds if settings is QUORATE or fault not in OF_THE_STORE]
 
 
 def summarize(audits: Sequence[Audit], free_s: Sequence[float | None]) -> Figures:
@@ -64,7 +63,7 @@ def steps(servers: Servers) -> tuple[Figures, bool]:
     rows = []
     for settings, replicas in (QUORATE, 3), (TWOPHASE, 1):
         with open_site(servers, settings, replicas) as site:
-            for fault in faults_for(settings, StepFault):
+            for fault in faults_for(settings, AT_A_STEP):
                 trials = [run_trial(site, fault, step) for step in COMMIT_STEPS]
                 for trial in trials:
                     print(settings.method, fault, trial.step, trial.free_s, trial.problems)
@@ -81,7 +80,7 @@ def transfers(servers: Servers) -> tuple[Figures, bool]:
     rows = []
     for settings, replicas in (QUORATE, 3), (QUORATE, 1), (TWOPHASE, 1):
         with open_site(servers, settings, replicas) as site:
-            faults = faults_for(settings, Fault)
+            faults = faults_for(settings, AT_RANDOM)
             run = RandomFaults(site, seed).run(faults, transfers=TRANSFERS // 2, gap=GAP)
         print(f"SEED={seed}", settings.method, run)
         row = {"method": settings.method, "replicas": replicas, "failed": bool(run.problems)}
@@ -93,9 +92,9 @@ def transfers(servers: Servers) -> tuple[Figures, bool]:
 def guards(servers: Servers) -> tuple[Figures, bool]:
     """The scenario of each guard, with the guard and without."""
     rows = []
-    for guard in GUARDS:
-        row = {"rule": guard.rule, "with": guard.problems(servers, is_removed=False)}
-        rows.append(row | {"without": guard.problems(servers, is_removed=True)})
+    for name in GUARDS:
+        row = {"rule": name, "with": problems(name, servers, is_removed=False)}
+        rows.append(row | {"without": problems(name, servers, is_removed=True)})
         print(rows[-1])
     return {"rows": rows}, all(row["without"] and not row["with"] for row in rows)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import shutil
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, NamedTuple
 
 import msgspec
@@ -17,6 +18,7 @@ from quorate.service.transactions.commit import Commit
 from quorate.service.transactions.dialects import MariaDb
 from quorate.service.transactions.lanes import Decision, LaneRecord, Lanes
 from quorate.service.transactions.recovery import Outcome
+from service.patches import Patch, nothing, patched, replaced_by, returns
 from service.transactions.harness.site import DECISION, LIMIT_S, STUCK_S, Servers, Site
 from service.transactions.harness.steps import Step
 from service.transactions.harness.teller import Settings, Teller
@@ -142,130 +144,107 @@ def store_is_restored(site: Site) -> None:
     finish(teller, Step.PREPARED_BOTH)
 
 
-# Mutations. Each runs in a teller's process.
+# Mutations.
 
 
-def decide_in_closed_lane() -> None:
-    Lanes._is_open = lambda self, key, lane: key.version > 0
+def exists(self: Lanes, key: Key, lane: Any) -> Any:
+    return key.version > 0
 
 
-def decide_in_missing_lane() -> None:
-    is_open = Lanes._is_open
+def or_missing(is_open: Any) -> Any:
+    def mutant(self: Lanes, key: Key, lane: Any) -> Any:
+        is_missing = self._read(lane.next_id)[1] is None
+        return key.version == 0 if is_missing else is_open(self, key, lane)
 
-    def is_open_or_missing(self: Lanes, key: Key, lane: Any) -> Any:
-        exists = self._read(lane.next_id)[1] is not None
-        return is_open(self, key, lane) if exists else key.version == 0
-
-    Lanes._is_open = is_open_or_missing
+    return mutant
 
 
-def decide_in_any_store() -> None:
-    write = Lanes._write
-    Lanes._write = lambda self, *change: write(self, *change[:-1], self._learn_store_id())
+def to_any_store(write: Any) -> Any:
+    return lambda self, *change: write(self, *change[:-1], self._learn_store_id())
 
 
-def ignore_failed_prepare() -> None:
-    prepare = Commit._prepare_branch
-
-    def prepare_or_not(self: Commit, branch: Any) -> None:
+def ignores_failure(prepare: Any) -> Any:
+    def mutant(self: Commit, branch: Any) -> None:
         try:
             prepare(self, branch)
         except Exception:
             branch.abandon()
 
-    Commit._prepare_branch = prepare_or_not
+    return mutant
 
 
-def abort_without_closing() -> None:
-    Lanes.settle = Lanes.read
+def closes_without_comparing(self: Lanes, item: Any, store_id: int) -> None:
+    closed = msgspec.structs.replace(LaneRecord.of(item), closed=True)
+    self._client.put(item.key, msgspec.json.encode(closed))
 
 
-def close_without_comparing() -> None:
-    def close(self: Lanes, item: Any, store_id: int) -> None:
-        closed = msgspec.structs.replace(LaneRecord.of(item), closed=True)
-        self._client.put(item.key, msgspec.json.encode(closed))
-
-    Lanes.close = close
+def with_forgotten_as_aborted(outcomes: Any) -> Any:
+    return outcomes | {Decision.FORGOTTEN: Outcome.ABORTED}
 
 
-def abort_without_answer() -> None:
-    Commit._outcome_of_unanswered_decision = lambda self: Outcome.ABORTED
-
-
-def call_forgotten_aborted() -> None:
-    recovery.OUTCOMES[Decision.FORGOTTEN] = Outcome.ABORTED
-
-
-def reuse_lane_after_abort() -> None:
-    Commit.release_lane = lambda self: self._lanes.give_back(self._lane)
-
-
-def trust_any_store() -> None:
-    Lanes._is_foreign = lambda self, id, store_id: False
-
-
-def forget_without_receipts() -> None:
-    Collector._has_committed = lambda self, database, id: True
-
-
-def spare_owner() -> None:
-    MariaDb._kill = lambda self, connection_id: None
-
-
-def alarm_without_store() -> None:
-    Commit._is_remembered = lambda self: True
+def reuses_the_lane(self: Commit) -> None:
+    self._lanes.give_back(self._lane)
 
 
 class Guard(NamedTuple):
-    """A guard, the mutation that removes it, and the scenario that needs it."""
+    """How a guard is removed, and the scenario that needs it."""
 
-    rule: str
-    mutate: Callable[[], None]
+    patch: Patch
     scenario: Callable[[Site], None]
     settings: Settings = REMEMBERING
 
-    def problems(self, servers: Servers, *, is_removed: bool) -> list[str]:
-        """Run the scenario, and return what the audit finds."""
-        settings = replace(self.settings, mutate=self.mutate if is_removed else None)
-        with Site(servers, settings, limit_s=2 * STUCK_S if is_removed else LIMIT_S) as site:
-            self.scenario(site)
-            return site.audit().problems
+
+GUARDS = {
+    "The decision needs every vote": Guard(
+        (Commit, "_prepare_branch", ignores_failure), prepare_is_lost
+    ),
+    "The decision needs an open lane": Guard(
+        (Lanes, "_is_open", replaced_by(exists)), recovery_aborts_first
+    ),
+    "The decision needs a lane that exists": Guard(
+        (Lanes, "_is_open", or_missing), forgotten_at(Step.PREPARED_BOTH), FORGETTING
+    ),
+    "The decision names its store": Guard((Lanes, "_write", to_any_store), store_is_restored),
+    "Recovery closes a lane before it aborts": Guard(
+        (Lanes, "settle", replaced_by(Lanes.read)), recovery_aborts_first
+    ),
+    "A lane is closed by compare-and-set": Guard(
+        (Lanes, "close", replaced_by(closes_without_comparing)), decision_overtakes_recovery
+    ),
+    "No answer does not mean aborted": Guard(
+        (Commit, "_outcome_of_unanswered_decision", returns(Outcome.ABORTED)),
+        recovery_commits_unanswered,
+    ),
+    "Forgotten does not mean aborted": Guard(
+        (recovery, "OUTCOMES", with_forgotten_as_aborted), unanswered_is_forgotten, FORGETTING
+    ),
+    "An abort retires its lane": Guard(
+        (Commit, "release_lane", replaced_by(reuses_the_lane)), prepare_arrives_after_next_transfer
+    ),
+    "Branches of other stores are left alone": Guard(
+        (Lanes, "_is_foreign", returns(False)), recovery_has_another_store
+    ),
+    "Forgetting needs all receipts": Guard(
+        (Collector, "_has_committed", returns(True)), collector_overtakes_recovery, FORGETTING
+    ),
+    "Recovery kills the owner of a MariaDB branch": Guard(
+        (MariaDb, "_kill", nothing), coordinator_stays_paused
+    ),
+    "`Damaged` needs the store's word": Guard(
+        (Commit, "_is_remembered", returns(True)), forgotten_at(Step.DECIDED), FORGETTING
+    ),
+}
 
 
-GUARDS = (
-    Guard("The decision needs every vote", ignore_failed_prepare, prepare_is_lost),
-    Guard("The decision needs an open lane", decide_in_closed_lane, recovery_aborts_first),
-    Guard(
-        "The decision needs a lane that exists",
-        decide_in_missing_lane,
-        forgotten_at(Step.PREPARED_BOTH),
-        FORGETTING,
-    ),
-    Guard("The decision names its store", decide_in_any_store, store_is_restored),
-    Guard("Recovery closes a lane before it aborts", abort_without_closing, recovery_aborts_first),
-    Guard(
-        "A lane is closed by compare-and-set", close_without_comparing, decision_overtakes_recovery
-    ),
-    Guard("No answer does not mean aborted", abort_without_answer, recovery_commits_unanswered),
-    Guard(
-        "Forgotten does not mean aborted",
-        call_forgotten_aborted,
-        unanswered_is_forgotten,
-        FORGETTING,
-    ),
-    Guard("An abort retires its lane", reuse_lane_after_abort, prepare_arrives_after_next_transfer),
-    Guard("Branches of other stores are left alone", trust_any_store, recovery_has_another_store),
-    Guard(
-        "Forgetting needs all receipts",
-        forget_without_receipts,
-        collector_overtakes_recovery,
-        FORGETTING,
-    ),
-    Guard("Recovery kills the owner of a MariaDB branch", spare_owner, coordinator_stays_paused),
-    Guard(
-        "`Damaged` needs the store's word",
-        alarm_without_store,
-        forgotten_at(Step.DECIDED),
-        FORGETTING,
-    ),
-)
+def remove(name: str) -> None:
+    """Remove a guard for the life of this process, which is a teller."""
+    patched(GUARDS[name].patch).start()
+
+
+def problems(name: str, servers: Servers, *, is_removed: bool) -> list[str]:
+    """Run the scenario of a guard, and return what the audit finds."""
+    guard = GUARDS[name]
+    settings = replace(guard.settings, mutate=partial(remove, name) if is_removed else None)
+    with Site(servers, settings, limit_s=2 * STUCK_S if is_removed else LIMIT_S) as site:
+        guard.scenario(site)
+        return site.audit().problems

@@ -5,7 +5,6 @@ A seed chooses the faults and the accounts. The timing is that of real processes
 
 from __future__ import annotations
 
-import enum
 import random
 import time
 from collections import Counter
@@ -13,6 +12,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from service.transactions.harness.bank import Audit, Told
+from service.transactions.harness.faults import Fault
 from service.transactions.harness.site import DECISION, Site
 from service.transactions.harness.teller import Method, Teller
 from service.transactions.harness.wire import Wire
@@ -20,21 +20,6 @@ from waiting import seconds_until, wait_until
 
 TELLERS = 3
 CUT_WAIT_S = 20.0
-
-
-class Fault(enum.StrEnum):
-    """A kind of fault."""
-
-    KILL = "coordinator killed"
-    PAUSE = "coordinator paused"
-    CUT_ALL = "all connections to a server cut"
-    LOSE_REQUEST = "request lost"
-    LOSE_ANSWER = "answer lost"
-    DELAY_REQUEST = "request delivered after its connection ended"
-    STORE_OUTAGE = "all replicas of the store killed"
-    KILL_LEADER = "store's leader killed"
-    KILL_POSTGRES = "PostgreSQL killed"
-    KILL_MARIADB = "MariaDB killed"
 
 
 @dataclass(frozen=True)

@@ -2,24 +2,13 @@
 
 from __future__ import annotations
 
-import enum
 from dataclasses import dataclass
 
 from service.transactions.harness.bank import Audit
+from service.transactions.harness.faults import AT_A_STEP, Fault
 from service.transactions.harness.site import LIMIT_S, Site
 from service.transactions.harness.steps import Step
 from waiting import seconds_until
-
-
-class StepFault(enum.StrEnum):
-    """What happens while the coordinator is at the step."""
-
-    KILL = "coordinator killed"
-    PAUSE = "coordinator paused"
-    KILL_POSTGRES = "PostgreSQL killed"
-    KILL_MARIADB = "MariaDB killed"
-    KILL_LEADER = "store's leader killed"
-    KILL_WITH_LEADER = "coordinator and store's leader killed"
 
 
 @dataclass(frozen=True)
@@ -32,7 +21,7 @@ class Trial:
         audit: The state of the bank at the end, when a paused coordinator has continued.
     """
 
-    fault: StepFault
+    fault: Fault
     step: Step
     free_s: float | None
     audit: Audit
@@ -43,29 +32,30 @@ class Trial:
         return self.audit.problems + (["rows stay locked"] if self.free_s is None else [])
 
 
-def run_trial(site: Site, fault: StepFault, step: Step) -> Trial:
+def run_trial(site: Site, fault: Fault, step: Step) -> Trial:
     """Strike one transfer. Another process runs recovery; a killed coordinator never returns."""
+    assert fault in AT_A_STEP
     site.reset()
     survivor = site.survivor(hold=[Step.SWEEPING])  # so that it cannot abort the transfer early
     teller = site.teller_at(step)
-    is_killed = fault in (StepFault.KILL, StepFault.KILL_WITH_LEADER)
-    if fault in (StepFault.KILL_LEADER, StepFault.KILL_WITH_LEADER):
+    is_killed = fault in (Fault.KILL, Fault.KILL_WITH_LEADER)
+    if fault in (Fault.KILL_LEADER, Fault.KILL_WITH_LEADER):
         site.store.crash("leader")
     if is_killed:
         teller.kill()
-    elif fault is StepFault.PAUSE:
+    elif fault is Fault.PAUSE:
         teller.pause()
-    elif fault is StepFault.KILL_LEADER:
+    elif fault is Fault.KILL_LEADER:
         teller.release(step)
     else:
-        server = site.servers.postgres if fault is StepFault.KILL_POSTGRES else site.servers.mariadb
+        server = site.servers.postgres if fault is Fault.KILL_POSTGRES else site.servers.mariadb
         server.kill()
         teller.release(step)
         seconds_until(teller.has_answer, LIMIT_S)
         server.start()
     survivor.release(Step.SWEEPING)
     free_s = site.seconds_until_free()
-    if fault is StepFault.PAUSE:
+    if fault is Fault.PAUSE:
         teller.resume()
         teller.release(step)
     if not is_killed:

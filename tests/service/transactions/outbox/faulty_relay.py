@@ -21,6 +21,7 @@ from quorate import Client, Outbox, OutboxMessage, first_time
 from quorate.service.client.sql import adapt
 from quorate.service.transactions.outbox.relay import Relay
 from servers.process import ProcessFault
+from service.patches import patched
 from service.transactions.outbox.promises import MUTANTS
 
 TTL_S = 1.0
@@ -109,7 +110,7 @@ def main(endpoint: str, name: str, url: str, fault: str, step: str, mutant: str)
 
     with (
         mock.patch.multiple(Relay, _record=record_after_fault, _work=work_then_exit),
-        MUTANTS[mutant].applied() if mutant else contextlib.nullcontext(),
+        patched(MUTANTS[mutant].patch) if mutant else contextlib.nullcontext(),
         Client([endpoint]) as client,
     ):
         options = {"attempts": 1000, "backoff": 0.05, "poll": 0.02, "ttl": TTL_S}

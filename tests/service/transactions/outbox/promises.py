@@ -5,13 +5,13 @@ from __future__ import annotations
 import enum
 from collections import Counter
 from collections.abc import Sequence
-from typing import Any, NamedTuple
-from unittest import mock
+from typing import NamedTuple
 
 from quorate.service.transactions.outbox import inbox
 from quorate.service.transactions.outbox.relay import Results
 from quorate.service.transactions.outbox.schema import MESSAGES
 from quorate.service.transactions.outbox.table import MessageTable
+from service.patches import Patch, replaced_by, returns
 
 
 class Promise(enum.Enum):
@@ -40,16 +40,10 @@ def broken_promises(committed: Sequence[tuple[str, str]], effects: Sequence[str]
 
 
 class Mutant(NamedTuple):
-    """A replacement for a guard, and the promise that it breaks."""
+    """How a guard is removed, and the promise that is then broken."""
 
-    owner: Any
-    guard: str
-    replacement: Any
+    patch: Patch
     breaks: Promise
-
-    def applied(self) -> Any:
-        """A context in which the guard is missing."""
-        return mock.patch.object(self.owner, self.guard, self.replacement)
 
 
 async def always(*_: object) -> bool:
@@ -67,9 +61,13 @@ def any_key(_: MessageTable) -> str:
 
 
 MUTANTS = {
-    "keeps-a-position": Mutant(MessageTable, "delete", delete_up_to, Promise.NOTHING_LOST),
-    "no-lock-on-keys": Mutant(MessageTable, "_lock_key", always, Promise.IN_ORDER),
-    "overtakes-in-backoff": Mutant(MessageTable, "_key_is_free", any_key, Promise.IN_ORDER),
-    "overtakes-in-a-batch": Mutant(Results, "holds_back", lambda *_: False, Promise.IN_ORDER),
-    "no-receipts": Mutant(inbox, "_record", always, Promise.ONCE),
+    "keeps-a-position": Mutant(
+        (MessageTable, "delete", replaced_by(delete_up_to)), Promise.NOTHING_LOST
+    ),
+    "no-lock-on-keys": Mutant((MessageTable, "_lock_key", replaced_by(always)), Promise.IN_ORDER),
+    "overtakes-in-backoff": Mutant(
+        (MessageTable, "_key_is_free", replaced_by(any_key)), Promise.IN_ORDER
+    ),
+    "overtakes-in-a-batch": Mutant((Results, "holds_back", returns(False)), Promise.IN_ORDER),
+    "no-receipts": Mutant((inbox, "_record", replaced_by(always)), Promise.ONCE),
 }

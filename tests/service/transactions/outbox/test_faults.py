@@ -24,6 +24,7 @@ from quorate.service.client.sql import adapt
 from quorate.service.transactions.outbox.schema import _SERIAL
 from servers.drivers import DRIVERS
 from servers.process import ProcessFault
+from service.patches import patched
 from service.transactions.outbox import faulty_relay
 from service.transactions.outbox.faulty_relay import Step, connect, execute, fetch
 from service.transactions.outbox.promises import MUTANTS, Promise, broken_promises
@@ -170,5 +171,5 @@ def test_the_trial_detects_a_missing_guard(
         url = request.getfixturevalue("postgres_server").create_database().url()
         return Trial(endpoints, url, name).run(2 * SHORT)
 
-    with MUTANTS[name].applied():
+    with patched(MUTANTS[name].patch):
         assert any(MUTANTS[name].breaks in trial() for _ in range(5))

@@ -31,6 +31,7 @@ from quorate.service.client.sql import adapt, resolve
 from quorate.service.transactions.outbox.table import NEVER, MessageTable
 from servers.drivers import DRIVERS
 from servers.server import Database
+from service.patches import patched
 from service.transactions.outbox.faulty_relay import connect, fetch
 from service.transactions.outbox.promises import MUTANTS, Promise, broken_promises
 from waiting import HANG_S
@@ -135,7 +136,7 @@ def test_concurrent_senders_of_a_key_are_ordered_by_their_commits(
 ) -> None:
     server = request.getfixturevalue(f"{kind}_server")
     assert race_for_a_key(server.create_database(), kind) == set()
-    with MUTANTS["no-lock-on-keys"].applied():
+    with patched(MUTANTS["no-lock-on-keys"].patch):
         assert race_for_a_key(server.create_database(), kind) == {Promise.IN_ORDER}
 
 

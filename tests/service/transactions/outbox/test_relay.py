@@ -27,6 +27,7 @@ from quorate.service.client.async_client import store_of
 from quorate.service.transactions.outbox.relay import Relay
 from quorate.service.transactions.status import OutboxStatus, read_statuses
 from quorate.testing import World, run_seed, start_service
+from service.patches import patched
 from service.transactions.outbox.promises import MUTANTS, Promise, always, broken_promises
 
 pytestmark = pytest.mark.slow
@@ -132,7 +133,7 @@ def test_the_promises_hold_under_faults_of_relays_and_store(simulate: Any, seeds
 @pytest.mark.parametrize("name", [name for name in MUTANTS if name != "no-lock-on-keys"])
 def test_seeds_detect_a_missing_guard(name: str, simulate: Any) -> None:
     """SQLite has one writer at a time, so test_outbox.py has the mutant without the lock."""
-    with MUTANTS[name].applied():
+    with patched(MUTANTS[name].patch):
         assert any(MUTANTS[name].breaks in simulate(under_faults, seed) for seed in range(5))
 
 
