@@ -8,8 +8,10 @@ from typing import Any
 import pytest
 
 from quorate import AsyncClient, Compacted
+from quorate.protocols.pbft import group_of
 from quorate.service.api import messages
 from quorate.service.api.items import Change
+from quorate.service.api.pbft.feeds import PUSH_BYTES, Push, Subscribe
 from quorate.service.client.async_client import store_of
 from quorate.service.client.rpc.pbft import link, watches
 from quorate.service.client.rpc.watch import WatchSpec
@@ -65,6 +67,29 @@ def test_a_watch_sees_the_truth_beside_a_liar(seed: int, liar: str) -> None:
 def test_without_its_guard_a_flood_takes_the_memory_of_the_client() -> None:
     with without("events that nobody confirms are dropped"), pytest.raises(AssertionError):
         on_cluster(follow, list(LIARS).index("floods_with_events"), "floods_with_events")
+
+
+@pytest.mark.parametrize(("excess", "is_read"), [(0, True), (1, False)])
+def test_a_push_beyond_its_bound_is_not_read(excess: int, is_read: bool) -> None:
+    def frame(id: int, value: bytes) -> bytes:
+        event = b"k", (value, 2, 2, 1, 0), 2, None
+        return messages.encode(messages.Changes(id, 2, False, [event], False, 0))
+
+    async def unconfirmed_bytes() -> int:
+        sent: dict[str, Any] = {}
+        group = group_of(4, False, 2, 4, 0, True)
+        client = watches.QuorumWatches(group, lambda _: None, sent.__setitem__, lambda _: None)
+        client.begin(messages.Watch(id=7, start=b"k", end=b"l", since=1))
+        client.on_answer(messages.Changes(1, 1, False, [], True, 0))
+        subscription: Subscribe = sent["r1"]
+        id = subscription.request.id
+        overhead = len(frame(id, bytes(PUSH_BYTES))) - PUSH_BYTES
+        data = frame(id, bytes(PUSH_BYTES - overhead + excess))
+        client.on_message("r1", Push(subscription.feed, 0, data))
+        client.stop()
+        return client.unconfirmed_bytes
+
+    assert (asyncio.run(unconfirmed_bytes()) > 0) == is_read
 
 
 async def read_after_changes(world: World, cluster: SimulatedCluster, client: AsyncClient) -> None:
