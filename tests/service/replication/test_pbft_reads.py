@@ -38,6 +38,7 @@ def test_reads_are_not_ordered_unless_the_cluster_says_so(fast_reads: bool, batc
         assert (await client.info()).revision == revision
         await asyncio.sleep(0.1)
         assert machine.slot - before == batches
+        assert cluster.backend("n1").statistics.reads == 3
 
     beside_cluster(work, fast_reads=fast_reads)
 

@@ -27,6 +27,11 @@ PROGRESS_S = 1.0
 _Pages = Generator[messages.Changes, None, None]
 
 
+def knows_revision(machine: StateMachine, watch: messages.Watch) -> bool:
+    """Whether the revision after which a watch begins is one that this store has had."""
+    return watch.store_id in (0, machine.store_id) and watch.since <= machine.revision
+
+
 class _Watch(msgspec.Struct, eq=False):
     """A client's watch.
 
@@ -104,15 +109,11 @@ class Watchers:
         watch = _Watch(requester, request, request.since, snapshot)
         self._watches.setdefault(requester, {})[request.id] = watch
         self._lagging.setdefault(requester, {})[watch] = None
-        if request.since != messages.NO_REVISION and not self._knows_revision(request):
+        if request.since != messages.NO_REVISION and not knows_revision(self._machine, request):
             self._refuse(watch, f"revision {request.since} is of another store than this one")
         elif self._may_send(requester):
             self._send_backlog(watch)
         self._schedule_catch_up()
-
-    def _knows_revision(self, request: messages.Watch) -> bool:
-        machine = self._machine
-        return request.store_id in (0, machine.store_id) and request.since <= machine.revision
 
     def remove(self, requester: Requester, id: int) -> None:
         """End a watch."""

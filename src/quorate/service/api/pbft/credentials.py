@@ -38,9 +38,9 @@ TIMEOUT_DELAYS = 2
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
 Answers = list[Written | Answer | Changes | SnapshotPart | Refused]
-"""The result of one operation: an answer to each of its requests. That to a Watch has no events: it
-admits the watch, and names the present revision. That to a ReadSnapshot has the digest of the store
-as its body."""
+"""The result of one operation: an answer to each of its requests. The answer to a Watch has no
+events: it admits the watch, and names the present revision. The answer to a ReadSnapshot has the
+digest of the store as its body."""
 
 
 def replica_group(members: Members) -> Group:
@@ -49,11 +49,11 @@ def replica_group(members: Members) -> Group:
     return Group(
         strong,
         weak,
-        members.signed,
-        CHECKPOINT_INTERVAL,
-        WINDOW,
-        0,
-        True,
+        signed=members.signed,
+        interval=CHECKPOINT_INTERVAL,
+        window=WINDOW,
+        views_max=0,
+        resends=True,
         served=True,
         reads=members.fast_reads,
         forwards=True,

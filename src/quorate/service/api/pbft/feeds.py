@@ -42,7 +42,10 @@ class Received(Message, frozen=True):
 
 
 class Push(Message, frozen=True):
-    """Replica → client: the bytes from `offset` on. Without data, it reveals a loss at the end."""
+    """Replica → client: the bytes from `offset` on.
+
+    An empty one is sent so that the client notices if the last bytes were lost.
+    """
 
     feed: int
     offset: int

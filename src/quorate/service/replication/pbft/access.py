@@ -19,7 +19,7 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
 CACHED_TICKETS_MAX = 4096
-"""A ticket is verified once while it is among so many. The cache changes no result."""
+"""How many verified tickets are remembered. The cache saves time, and changes no result."""
 
 RequestT = TypeVar("RequestT", bound=messages.Request)
 
@@ -49,7 +49,7 @@ class AccessControl:
         return token_hash_in(client, self._cluster)
 
     def is_new_root(self, client: NodeId) -> bool:
-        """Whether a client has the token of the configuration, which the store has not seen."""
+        """Whether a client has the configured root token, and the store does not know it yet."""
         if not self._root_hash or self._root_hash in self._machine.users.root_hashes:
             return False
         return self._token_hash(client) == self._root_hash

@@ -4,8 +4,9 @@ The changes of a checkpoint are a file `<number>.changes` in the format of a sna
 record is the digest of the tree that they apply to. When these files have grown by half the size of
 the store, a new snapshot is written in the background, and replaces them.
 
-Loading never fails for damage, and believes no digest: it yields whatever trees the files give. If
-the checkpoint that the protocol asks for is not among them, the replica fetches what differs.
+Damage does not make loading fail. Every digest is computed from the data, so damaged files merely
+give other trees. If the checkpoint that the protocol asks for is not among those that were loaded,
+the replica fetches what differs.
 """
 
 from __future__ import annotations
@@ -44,9 +45,9 @@ from quorate.service.store.state_machine import SnapshotChunk, encode
 SUFFIX = ".changes"
 WRITING_FILE = "new changes"
 FILE_BYTES_MIN = 64 << 10
-"""The least that a file of changes counts for, which limits their number."""
+"""Added to the size of each file of changes, so that many small ones also cause a snapshot."""
 KEPT_MAX = WINDOW // CHECKPOINT_INTERVAL + 2
-"""The stable checkpoint, those in the window, and one that was fetched."""
+"""How many checkpoints are kept: the stable one, those in the window, and one that was fetched."""
 RETRY_S = 1.0
 
 
@@ -204,19 +205,20 @@ class Archive:
         kept = next((it for it in reversed(self._kept) if it.tree.digest == stable), None)
         if kept is None or self._saving:
             return
-        if self._is_damaged or self._bytes_up_to(kept.number) > self._usual_bytes():
+        if self._is_damaged or self._bytes_up_to(kept.number) > self._threshold_bytes():
             self._saving.spawn(self._save(kept))
 
     def _bytes_up_to(self, last: int) -> int:
         return sum(size for number, size in self._file_bytes.items() if number <= last)
 
-    def _usual_bytes(self) -> int:
+    def _threshold_bytes(self) -> int:
+        """The size of the files of changes at which a snapshot is due."""
         return max(compaction.LOG_BYTES_MIN, self.latest.size_bytes // 2)
 
     async def _save(self, kept: _Kept) -> None:
         def is_urgent() -> bool:
             later = self._bytes_up_to(self._number) - self._bytes_up_to(kept.number)
-            return later > self._usual_bytes() // 2
+            return later > self._threshold_bytes() // 2
 
         began = time.monotonic()
         header = await asyncio.to_thread(state_tree.header_of, kept.tree)  # it has all sessions

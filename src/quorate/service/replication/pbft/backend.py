@@ -1,7 +1,7 @@
-"""The backend on PBFT, which is correct even if some replicas and any clients lie.
+"""Connects the replica of PBFT with the store, its checkpoints and its watches.
 
-Clients are nodes of the protocol, named by their public keys. They talk to the protocol's replicas,
-not to the handler: what one replica admits or refuses by itself proves nothing.
+Clients are nodes of the protocol, named by their public keys. They talk to the protocol's replicas
+and bypass the server's handler, because the answer of a single replica proves nothing.
 """
 
 from __future__ import annotations
@@ -47,7 +47,7 @@ class PbftBackend(Backend):
 
     def __init__(self, config: Config, make_node: Callable[[Backend], Node]) -> None:
         super().__init__(config, make_node)
-        self._users_version = 0  # of which the handler knows
+        self._users_version = 0  # when `on_users_changed` was last called
         self.access = AccessControl(config.cluster, _root_hash(config), self.machine)
         self.checkpoints = Checkpoints(
             config, self.node, self.machine, self.events, self._on_installed
@@ -56,15 +56,15 @@ class PbftBackend(Backend):
             self.machine, self.access, self.checkpoints.offer_backup, self.statistics
         )
         self.ticker = Ticker(
-            agreed_clock(config),
-            self.machine,
-            leads=lambda: self.status().role is Role.PRIMARY,
-            on_due=lambda: self.submit(Tick()),
+            agreed_clock(config), self.machine, lambda: self._replica.leads, self._tick
         )
         self.reads = FastReads(self.executor, self.ticker.has_due_lease)
-        self.feeds = Feeds(
-            self.node, self.machine, self.executor.admit_watch, lambda: self.submit(Tick())
-        )
+        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch, self._tick)
+
+    @property
+    def _replica(self) -> Replica:
+        assert isinstance(self.node.actor, Replica)
+        return self.node.actor
 
     @staticmethod
     def initial_state(config: Config) -> Actor:
@@ -97,8 +97,7 @@ class PbftBackend(Backend):
         return time_of_day_ms()
 
     def status(self) -> ProtocolStatus:
-        replica = self.node.actor
-        assert isinstance(replica, Replica)
+        replica = self._replica
         if replica.leaving is not None:
             role = Role.CHANGING_VIEW
             leader = ""
@@ -116,8 +115,7 @@ class PbftBackend(Backend):
         return super().unready_reason()
 
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
-        replica = self.node.actor
-        assert isinstance(replica, Replica)
+        replica = self._replica
         claims = dict(replica.claims.latest.items())
         claims[replica.me] = claims_of(replica.checkpoints)
         return {
@@ -153,7 +151,7 @@ class PbftBackend(Backend):
     def on_message(self, peer: NodeId, message: Message) -> None:
         if isinstance(message, FetchPieces | Pieces):
             self.checkpoints.on_message(peer, message)
-        else:
+        elif isinstance(message, Subscribe | Received):
             self.feeds.on_message(peer, message)
 
     def on_output(self, role: NodeId, output: Output) -> None:
@@ -173,8 +171,12 @@ class PbftBackend(Backend):
         elif type(output) is StateNeeded:
             self.checkpoints.restore(output)
 
+    def _tick(self) -> None:
+        """Request an empty operation, so that the agreed time advances."""
+        self.submit(Tick())
+
     def _on_installed(self) -> None:
-        """Follow the store, which has been given the state of a checkpoint."""
+        """Update all that depends on the store, after a checkpoint was installed in it."""
         self.feeds.reset()
         self.ticker.schedule()
         self.on_users_changed()

@@ -34,7 +34,8 @@ LOG_BYTES_MIN = 16 << 20
 """The protocol's log is not compacted below this size."""
 BACKLOG_RECORDS_MAX = 4_096
 BACKLOG_BYTES_MAX = 4 << 20
-"""So many changes are hashed before the checkpoint is due, so that no pause is long."""
+"""Once the unhashed changes exceed either limit, they are hashed without waiting for the next
+checkpoint. This keeps each pause short."""
 
 
 class Checkpoints:
@@ -44,8 +45,8 @@ class Checkpoints:
         config: The configuration of the replica.
         node: Its node.
         machine: Its store, which is empty.
-        events: Is told of transfers, lies and damage.
-        on_installed: Called when the store has been given another state, which happens in one step.
+        events: The log for transfers, false pieces and damaged files.
+        on_installed: Called after the state of the store was replaced by that of a checkpoint.
 
     Attributes:
         server: Serves the checkpoints to others.
@@ -84,7 +85,7 @@ class Checkpoints:
         self._archive.load()
 
     async def stop(self) -> None:
-        """Abandon a transfer, and whatever is being written."""
+        """Cancel the current transfer and any writing of files."""
         self.server.stop()
         await self._tasks.cancel()
         await self._archive.stop()
@@ -134,7 +135,7 @@ class Checkpoints:
         return await self._archive.add(tree)
 
     def _compact_log(self) -> None:
-        """Rewrite the protocol's log just after it was truncated, when that takes least."""
+        """Rewrite the protocol's log just after it was truncated, when there is least to write."""
         if self._node.log_bytes > LOG_BYTES_MIN and self._compacted_at < self._replica.stable_seq:
             self._compacted_at = self._replica.stable_seq
             self._node.compact()
@@ -149,18 +150,14 @@ class Checkpoints:
     def restore(self, needed: StateNeeded) -> None:
         """Give the store the state of a checkpoint, in place of any that was needed before."""
         self._compact_log()
-        is_running = self.is_restoring
+        was_restoring = self.is_restoring
         self._needed = needed
-        if is_running:
-            return
-        if (tree := self.find(needed.digest)) is not None:
+        if was_restoring:
+            return  # the transfer that is under way will go on to this checkpoint
+        if (tree := self._archive.find(needed.digest)) is not None:
             self._install(tree, needed)
         else:
             self._tasks.spawn(self._transfer())
-
-    def find(self, digest: bytes) -> Branch | None:
-        """The checkpoint on this replica's disk whose data has this digest."""
-        return self._archive.find(digest)
 
     async def _transfer(self) -> None:
         """Fetch the checkpoint that is needed. If a later one is needed by then, fetch what has

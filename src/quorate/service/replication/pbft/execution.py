@@ -28,6 +28,7 @@ from quorate.service.api.messages import Refused, encode_body
 from quorate.service.api.pbft.credentials import Requests
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
+from quorate.service.replication.watchers import knows_revision
 from quorate.service.store.budget import CHANGES_PER_UNIT, ENTRY_WORK, Budget
 from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
@@ -62,7 +63,7 @@ class Executor:
         self.access = access
         self._agreed_access = access  # that of the latest batch
         self._offer_backup = offer_backup
-        self.statistics = statistics
+        self._statistics = statistics
 
     def execute_batch(self, batch: Ordered) -> tuple[bytes, ...]:
         """Execute operations at the time that was agreed for them, and return their results."""
@@ -96,7 +97,7 @@ class Executor:
                 if not commands and len(answer) > ANSWER_BYTES_MAX:
                     error = InvalidArgument("the answer is too long: ask for less, with a limit")
                     answer = encode_body(Refused.of(request, error))
-                    room -= ANSWER_BYTES_MAX // 16  # it cost time like any answer
+                    room -= ANSWER_BYTES_MAX // 16  # limits how many of these one operation has
                 elif not commands and len(answer) > room:  # it will fit into another operation
                     answer = encode_body(Refused.of(request, Overloaded(_NO_ROOM)))
                     room = 0
@@ -125,7 +126,7 @@ class Executor:
         machine = self.machine
         self._admit_watch(self._agreed_access, client, watch)
         if watch.since != messages.NO_REVISION:
-            if watch.store_id not in (0, machine.store_id) or watch.since > machine.revision:
+            if not knows_revision(machine, watch):
                 raise Compacted(f"revision {watch.since} is of another store than this one")
             if watch.since < machine.keyspace.history.compacted:
                 raise Compacted(f"the changes after revision {watch.since} are compacted")
@@ -137,19 +138,20 @@ class Executor:
         request: messages.Write | messages.Query | messages.Watch | messages.ReadSnapshot,
         budget: Budget,
     ) -> messages.Written | messages.Answer | messages.Changes | messages.SnapshotPart | Refused:
+        authorize = self._agreed_access.authorize
+        now_s = self.machine.now_ms / 1000
         try:
             if isinstance(request, messages.Watch):
                 return self._begin_watch(client, request)
             if isinstance(request, messages.ReadSnapshot):
-                self._agreed_access.authorize(client, request, self.machine.now_ms / 1000)
+                authorize(client, request, now_s)
                 budget.charge(ENTRY_WORK)  # hashing may take as long as all else together
                 return self._offer_backup(client)
             request.validate()
-            now_s = self.machine.now_ms / 1000
             if isinstance(request, messages.Query):
-                query, _ = self._agreed_access.authorize(client, request, now_s)
+                query, _ = authorize(client, request, now_s)
                 return self.read(query, budget)
-            _, caller = self._agreed_access.authorize(client, request, now_s)
+            _, caller = authorize(client, request, now_s)
             return self._write(client, request, budget, caller)
         except RequestFailed as error:
             return Refused.of(request, error)
@@ -157,11 +159,12 @@ class Executor:
     def read(self, query: messages.Query, budget: Budget) -> messages.Answer:
         """Answer a valid query. An answer beyond ANSWER_BYTES_MAX may be incomplete."""
         machine = self.machine
-        # The most frequent query costs no budget, and needs no measuring item by item.
+        # A query that only gets keys is the most frequent. It is cheap, and so is not charged for.
         get = machine.keyspace.get
         items = [get(read.key) for read in query.reads if type(read) is messages.Get]
         value_bytes = sum([len(item[0]) for item in items if item is not None])
         if len(items) == len(query.reads) and value_bytes <= ANSWER_BYTES_MAX:
+            self._statistics.reads += len(items)
             return messages.Answer(query.id, 0, machine.revision, items, machine.store_id)
         results = []
         size = 0
@@ -175,7 +178,7 @@ class Executor:
             size += len(encode_body(results[-1]))
             if size > ANSWER_BYTES_MAX:
                 break  # it will be refused
-        self.statistics.reads += len(results)
+        self._statistics.reads += len(results)
         return messages.Answer(query.id, 0, machine.revision, results, machine.store_id)
 
     def _write(
@@ -184,12 +187,13 @@ class Executor:
         if self.may_be_replayed(write):
             raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")
         results = self.machine.write(write, client, budget, caller)
-        self.statistics.writes += len(results)
+        self._statistics.writes += len(results)
         return messages.Written(write.session, write.first, results)
 
 
 def _first_store_id(batch: Ordered, stamp: Stamp) -> int:
-    """The id of a store that begins with this batch. The names of its clients are random."""
+    """The id of a store that begins with this batch. Its random part comes from the names of the
+    clients, so that all replicas compute the same."""
     return store_ids.new_id(stamp.time_ms, int.from_bytes(digest(batch.operations)))
 
 

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from quorate.kernel import Message, NodeId
+from quorate.kernel import NodeId
 from quorate.runtime import Node
 from quorate.service.api import messages
 from quorate.service.api.errors import Overloaded, RequestFailed
@@ -25,13 +25,14 @@ from quorate.service.store.state_machine import StateMachine
 WATCHES_MAX = 100_000
 """The most watches of one client."""
 EARLY_WATCHES_MAX = 1_000
-"""The most that wait for a later revision. Each batch costs time for each of them."""
+"""The most watches of one client that begin at a revision which this replica has not reached.
+They are all looked at again after each batch."""
 SWEEP_S = 5.0
 """How often the feeds of clients that have gone are dropped, and expired tokens noticed."""
 
 
 class Feed:
-    """The way to one client, as a Requester.
+    """The stream of frames to one client. It is the Requester of that client's watches.
 
     Attributes:
         id: The client's name for it.
@@ -89,7 +90,7 @@ class Feeds:
         node: The node, to which clients are linked.
         machine: The store.
         admit: Raises RequestFailed unless the client with this name may have the watch.
-        tick: Has the agreed time advanced.
+        tick: Requests a tick, so that the agreed time advances.
     """
 
     def __init__(
@@ -110,10 +111,8 @@ class Feeds:
         self._admitted_until_ms = 0.0  # when the next token expires
         self._sweep_timer: asyncio.TimerHandle | None = None
 
-    def on_message(self, client: NodeId, message: Message) -> None:
-        """Handle a message from a client, unless it is not about feeds."""
-        if not isinstance(message, Subscribe | Received):
-            return
+    def on_message(self, client: NodeId, message: Subscribe | Received) -> None:
+        """Handle a message from a client. If an earlier one is missing, its feed is lost."""
         number = message.number if isinstance(message, Subscribe) else message.requests
         if isinstance(message, Subscribe) and number == 0:
             self._open(client, message.feed)
@@ -153,13 +152,13 @@ class Feeds:
             self.watchers.report_progress_to(feed)
 
     def _admit_again(self) -> None:
-        """End the watches that would no longer be admitted."""
+        """End the watches whose clients have lost the right to them."""
         users = self._machine.users
         self._users_digest = users.digest
         self._admitted_until_ms = 1000 * users.next_expiry(self._machine.now_ms / 1000)
         for feed in self._feeds.values():
             for watch in list(feed.watches.values()):
-                self._check(feed, watch)
+                self._admit_or_refuse(feed, watch)
 
     def reset(self) -> None:
         """End all feeds, because the store has skipped changes. Clients then open new ones."""
@@ -179,7 +178,7 @@ class Feeds:
         request = subscription.request
         feed.drop(request.id)
         self.watchers.remove(feed, request.id)
-        if isinstance(request, messages.Unwatch) or not self._check(feed, request):
+        if isinstance(request, messages.Unwatch) or not self._admit_or_refuse(feed, request):
             return
         is_early = self._is_early(request)
         is_full = len(feed.watches) + len(feed.early) >= WATCHES_MAX
@@ -199,8 +198,8 @@ class Feeds:
         )
         return is_same_store and watch.since > machine.revision
 
-    def _check(self, feed: Feed, watch: messages.Watch) -> bool:
-        """Refuse a watch unless it is admitted. Returns whether it is."""
+    def _admit_or_refuse(self, feed: Feed, watch: messages.Watch) -> bool:
+        """Return whether the client may have a watch. If not, end it and tell the client."""
         try:
             self._admit(feed.client, watch)
         except RequestFailed as error:

@@ -1,4 +1,4 @@
-"""Fetches a tree whose digest is certain from replicas of which some may lie.
+"""Fetches a tree with a known digest from replicas, some of which may lie.
 
 It descends from the root, and only into nodes that it does not have. Each piece is checked against
 the digest that its parent gives for it, so no source is trusted.
@@ -27,9 +27,9 @@ TIMEOUT_S = 1.0
 TIMEOUT_S_MAX = 30.0
 """How long to wait for an answer. The time doubles whenever all sources have failed."""
 PENALTY_S = 5.0
-"""What a bad or missing answer counts for."""
+"""The time that a source is charged for a bad or missing answer."""
 REQUEST_S = 0.001
-"""What a request counts for at least."""
+"""The time that it is charged for each request, in addition to the time that it took."""
 RETRY_S = 0.2
 
 
@@ -46,7 +46,7 @@ class _Wanted(NamedTuple):
 
 
 class Fetcher:
-    """Fetches one tree after another, and no piece that it has kept from an earlier one.
+    """Fetches one tree after another. The pieces of an abandoned tree are used for the next.
 
     Args:
         sources: The replicas to ask.
@@ -78,7 +78,7 @@ class Fetcher:
         self._known: dict[bytes, Node] = {}  # complete nodes, by digest
         self._awaited: dict[tuple[NodeId, int], asyncio.Future[Pieces]] = {}
         self._root = b""
-        self._is_obsolete: Callable[[], bool] = bool
+        self._is_obsolete: Callable[[], bool] = lambda: False
         self._done_bytes = 0
         self._total_bytes = 0
 
@@ -117,7 +117,8 @@ class Fetcher:
             for node, piece in zip(missing, pieces, strict=False):
                 if piece[0] == merkle.BRANCH_TAG:
                     size, digests = merkle.read_branch(piece)
-                    self._total_bytes = self._total_bytes if node.path else size
+                    if not node.path:  # the root
+                        self._total_bytes = size
                     branches[node.digest] = digests
                     children += self._children(node, digests)
                 else:
@@ -129,7 +130,7 @@ class Fetcher:
 
     def _children(self, parent: _Wanted, digests: list[bytes]) -> list[_Wanted]:
         present = () if parent.present is None else parent.present.children
-        # Records shift within a bucket, and move down when it splits, so they go by their digests.
+        # A record shifts within its bucket, and moves down in a split, so it is found by digest.
         self._known.update((node.digest, node) for node in present)
         return [
             _Wanted(
@@ -141,7 +142,7 @@ class Fetcher:
         ]
 
     async def _request(self, wanted: list[_Wanted]) -> tuple[bytes, ...]:
-        """The true pieces of the first of these nodes, at least one."""
+        """Fetch and verify the pieces of one or more of these nodes, from the first on."""
         while True:
             source = self.choose_source()
             began = time.monotonic()

@@ -21,17 +21,17 @@ ANSWER_BYTES = 256 << 10
 BYTES_PER_S = 64 << 20
 PAUSE_FACTOR = 3
 PAUSE_S_MAX = 0.25
-"""The pause after an answer lasts for its size at this rate, and for this multiple of the time that
-it took to make, but at most so long."""
+"""The pause after an answer is its size divided by BYTES_PER_S, plus PAUSE_FACTOR times as long as
+it took to make, up to PAUSE_S_MAX."""
 REQUEST_BYTES = 4 << 10
-"""What a request costs without its answer."""
+"""The charge for a request, in addition to the size of its answer."""
 BUDGET_STORES = 2
 BUDGET_BYTES_MIN = 16 << 20
-"""A full budget is this multiple of the size of the store, and this much more."""
+"""A full budget is BUDGET_STORES times the size of the store, plus BUDGET_BYTES_MIN."""
 REFILL_S = 600.0
 """How long an empty budget takes to fill while the store does not change."""
 PATH_BYTES = 2 << 10
-"""What the branches above a changed record cost at most, on average."""
+"""A generous average for the size of the branches above one changed record."""
 PINNED_S = 60.0
 """How long a checkpoint is kept for a peer after its last request."""
 BACKUPS_MAX = 4
@@ -74,7 +74,7 @@ class PieceServer:
         self._clients: dict[NodeId, _Reader] = {}
 
     def stop(self) -> None:
-        """Answer nothing more."""
+        """Drop the requests that wait for the end of a pause."""
         for reader in (*self._replicas.values(), *self._clients.values()):
             if reader.pause is not None:
                 reader.pause.cancel()
@@ -87,7 +87,7 @@ class PieceServer:
             del self._clients[next(iter(self._clients))]
 
     def note_checkpoint(self, records: int, size_bytes: int) -> None:
-        """Allow for fetching what a checkpoint has changed, and drop trees that nobody reads."""
+        """Add the changes of a new checkpoint to each budget, and drop trees that nobody reads."""
         expired_s = time.monotonic() - PINNED_S
         for reader in self._replicas.values():
             reader.spent_bytes = max(reader.spent_bytes - size_bytes - records * PATH_BYTES, 0)

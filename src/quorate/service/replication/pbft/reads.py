@@ -49,7 +49,7 @@ class FastReads:
         its id, and each ends the leases that are due."""
         return bool(self._machine.store_id) and not self._has_due_lease()
 
-    def admit(self, client: NodeId, query: messages.Query) -> messages.Query:
+    def _admit(self, client: NodeId, query: messages.Query) -> messages.Query:
         """The query as it is to be answered. Raises RequestFailed unless the client may ask it."""
         query.validate()
         # The store's time stands still while nothing is ordered, and tokens must expire anyway.
@@ -61,7 +61,7 @@ class FastReads:
         room = execution.ANSWER_BYTES_MAX
         answers = []
         for query in queries:
-            answer = self._executor.read(self.admit(client, query), budget)
+            answer = self._executor.read(self._admit(client, query), budget)
             encoded = messages.encode_body(without_revision(query, answer))
             room -= len(encoded)
             if room < 0:

@@ -48,7 +48,7 @@ class Ticker:
         self._on_due = on_due
         self._timer: asyncio.Handle | None = None
         self._timer_at = math.inf
-        self._next_tick_at = 0.0  # the earliest, on the clock of the loop
+        self._next_tick_at = 0.0  # no tick before this time of the event loop
         self._ticked_for_ms = 0  # the expiry that the latest tick was for
 
     def schedule(self) -> None:

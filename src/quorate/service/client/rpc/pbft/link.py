@@ -1,4 +1,4 @@
-"""The way to a Byzantine cluster: the client believes only what enough replicas answer alike.
+"""The link to a Byzantine cluster, which believes an answer only if enough replicas agree.
 
 It runs the client role of PBFT on links to all replicas. Its name is the public key of a key pair
 that it generates. It trusts only the public keys in the cluster's roster; see `Passport`.
@@ -25,7 +25,6 @@ from quorate.protocols.pbft.messages import Invoke, ReadAccepted
 from quorate.runtime import Node
 from quorate.runtime.event_loop import require_assertions
 from quorate.runtime.keys import KEY_BYTES
-from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.api.errors import TlsError, Unavailable
 from quorate.service.api.pbft.credentials import Answers, node_credentials, replica_group
@@ -66,7 +65,7 @@ class _Identity:
 class QuorumLink:
     """A link to all replicas, which passes on an answer once enough of them have given it.
 
-    They execute one operation at a time. Messages that are written meanwhile form the next one.
+    One operation is in flight at a time. Messages that are written meanwhile form the next one.
     """
 
     def __init__(self, passport: Passport, identity: _Identity, receiver: Receiver) -> None:
@@ -82,7 +81,7 @@ class QuorumLink:
         self._identity = identity
         self.group = replica_group(members)
         self._unsent: deque[Any] = deque()
-        self._queries: list[messages.Query] = []  # of the operation in flight, if it has no others
+        self._queries: list[messages.Query] = []  # of the operation in flight, if it is read-only
         self._submitted_at: float | None = None  # of the operation that is in flight
         cluster, authenticator = node_credentials(identity.name, identity.private_key, members)
         self._node = Node(
@@ -90,7 +89,7 @@ class QuorumLink:
             directory=None,
             cluster=cluster,
             authenticator=authenticator,
-            peers={node: address(replica.peer) for node, replica in members.replicas.items()},
+            peers=passport.peers,
             listen=None,
             on_output=self._on_output,
             on_stop=lambda _: self.lost.set(),
@@ -246,7 +245,7 @@ class PbftConnector(Connector):
 
 
 def check_usable(members: Members | None) -> None:
-    """Raise now whatever would later end the task that connects, such as a missing library."""
+    """Raise errors such as a missing library now, and not later in the task that connects."""
     require_assertions()
     require_cryptography()
     if members is not None:

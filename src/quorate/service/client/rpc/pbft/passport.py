@@ -14,7 +14,7 @@ from quorate.service.api.pbft.credentials import Keyring, client_name
 from quorate.service.client.rpc import trust
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.roster import fetch_roster
-from quorate.service.config import Members
+from quorate.service.config import Address, Members, address
 from quorate.service.connection_string import NO_CREDENTIALS
 
 
@@ -40,6 +40,11 @@ class Passport:
         """The latest roster, once there is one."""
         assert self._members is not None
         return self._members
+
+    @property
+    def peers(self) -> dict[NodeId, Address]:
+        """The address of each replica for messages of the protocol."""
+        return {node: address(replica.peer) for node, replica in self.members.replicas.items()}
 
     async def renew(self) -> None:
         """Read the credentials again, and fetch the roster and the CA if they are missing.

@@ -16,7 +16,6 @@ from quorate.protocols.pbft.state import Operation, Sealed
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.transport import Transport
-from quorate.service.addresses import address
 from quorate.service.api import messages
 from quorate.service.api.pbft.credentials import Requests, node_credentials, replica_group
 from quorate.service.client.rpc.pbft.passport import Passport
@@ -40,7 +39,7 @@ class Probe:
         self._transport = Transport(
             self._name,
             cluster,
-            {node: address(replica.peer) for node, replica in members.replicas.items()},
+            passport.peers,
             None,
             messages=messages_of((pbft.Client(self._name, self.group, 0),)),
             receive=self._on_frame,

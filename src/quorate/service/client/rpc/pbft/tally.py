@@ -53,8 +53,9 @@ class Account:
         """The revision up to which, if this replica is right, no event is missing."""
         return self.events[0].place[0] - 1 if self.events else self._complete
 
-    def add(self, page: messages.Changes) -> None:
-        """Take a page."""
+    def add(self, page: messages.Changes) -> int:
+        """Take a page, and return by how much `size_bytes` has grown."""
+        before = self.size_bytes
         for event in page.events:
             key, item, revision, previous = event
             revision = page.revision if page.is_snapshot else revision
@@ -66,6 +67,7 @@ class Account:
         self._complete = page.revision - 1 if page.is_snapshot and page.more else page.revision
         self.is_in_sync = not page.more
         self.store_id = page.store_id
+        return self.size_bytes - before
 
     def advance(self, progress: messages.Progress) -> None:
         """Take the news that nothing else has happened up to a revision."""
@@ -128,8 +130,8 @@ class Tally:
         return replicas > self._faults
 
     def agreed_revision(self, claims: list[int]) -> int:
-        """The highest revision that a correct replica has reached for certain, and that faulty
-        ones cannot keep down."""
+        """The highest revision that f + 1 replicas claim. Liars can neither raise it beyond all
+        correct replicas, nor keep it below them."""
         return sorted(claims, reverse=True)[self._faults]
 
     def is_behind(self, news: messages.Answer | messages.Progress) -> bool:

@@ -114,12 +114,12 @@ class QuorumWatches:
         self._order = order
         self._tell = tell
         self._deliver = deliver
-        # Replicas know a watch by an id of its own. The client's stays the same when it begins
-        # anew, and pages for its earlier request may still be on their way.
+        # Each request gets a new id for the replicas. The client reuses its own id when it restarts
+        # a watch, while pages for the earlier request may still be on their way.
         self._new_ids = count(1)
         self._ids: dict[int, int] = {}  # by the client's id
         self._requests: dict[int, messages.Watch] = {}
-        self._in_order: set[int] = set()  # the watches that wait for an ordered answer
+        self._awaiting_order: set[int] = set()  # the watches whose request is being ordered
         self._tallies: dict[int, Tally] = {}  # those that were admitted
         self._feeds: dict[NodeId, _Feed] = {}
         self._answers: deque[messages.Answer] = deque()  # that wait for the watches
@@ -151,7 +151,7 @@ class QuorumWatches:
         """End a watch."""
         id = self._ids.pop(client_id, 0)
         self._requests.pop(id, None)
-        self._in_order.discard(id)
+        self._awaiting_order.discard(id)
         tally = self._tallies.pop(id, None)
         if tally is not None:
             for replica, feed in self._feeds.items():
@@ -160,8 +160,8 @@ class QuorumWatches:
             self._release_answers()
 
     def _ask(self, request: messages.Watch) -> None:
-        if request.id not in self._in_order:
-            self._in_order.add(request.id)
+        if request.id not in self._awaiting_order:
+            self._awaiting_order.add(request.id)
             self._order(request)
 
     def on_answer(self, answer: Any) -> None:
@@ -177,11 +177,11 @@ class QuorumWatches:
 
     def _on_admitted(self, start: messages.Changes) -> None:
         id = start.id
-        self._in_order.discard(id)
+        self._awaiting_order.discard(id)
         if id not in self._requests or id in self._tallies:
             return
         if not self._tallies:
-            self._feeds = {}  # nobody has checked them meanwhile
+            self._feeds = {}  # they were not checked while there was no watch, and may be lost
         group = self._group
         self._tallies[id] = Tally(self._requests[id], start, group.nodes, group.strong.faults)
         for replica in group.nodes:
@@ -193,7 +193,7 @@ class QuorumWatches:
 
     def _on_refused(self, refusal: messages.Refused) -> None:
         id = refusal.id
-        self._in_order.discard(id)
+        self._awaiting_order.discard(id)
         request = self._requests.get(id)
         if request is None:
             return
@@ -201,7 +201,8 @@ class QuorumWatches:
         if refusal.code is Code.OVERLOADED:  # its operation had no room left
             self._ask(replace(request, id=id) if tally is None else tally.remainder(id))
             return
-        # The client first: if it begins anew, held answers must find the watch catching up.
+        # Tell the client first. If it restarts the watch, that must happen before `end` releases
+        # the answers that were held for it.
         self._deliver(replace(refusal, id=request.id))
         if self._ids.get(request.id) == id:
             self.end(request.id)
@@ -215,7 +216,7 @@ class QuorumWatches:
         self._release_answers()
 
     def must_wait(self, answer: messages.Answer) -> bool:
-        """Whether a watch lacks changes before an answer, and does not say that it lags."""
+        """Whether a watch that the client takes to be in sync lacks changes before an answer."""
         return any(it.is_in_sync and it.is_behind(answer) for it in self._tallies.values())
 
     def _release_answers(self) -> None:
@@ -236,7 +237,7 @@ class QuorumWatches:
         feed.send(tally.remainder(id), tally.needs_snapshot)
 
     def _give_up(self, feed: _Feed) -> None:
-        """Forget a feed and all that it has told. Open another, but not more often than checks."""
+        """Forget a feed and all that it has told. Open another, at most once in CHECK_S."""
         del self._feeds[feed.replica]
         for tally in self._tallies.values():
             tally.accounts[feed.replica] = Account()
@@ -275,16 +276,15 @@ class QuorumWatches:
             return
         elif type(frame) is messages.Changes:
             tally = self._tallies[frame.id]
-            self._count(tally, (tally.accounts[feed.replica], frame))
+            feed.unconfirmed_bytes += tally.accounts[feed.replica].add(frame)
+            self._count(tally)
         else:
             self.on_refusal_by(feed.replica, frame)
 
-    def _count(self, tally: Tally, news: tuple[Account, messages.Changes] | None = None) -> None:
+    def _count(self, tally: Tally) -> None:
         """Pass on what is agreed, now that an account has got a page or has advanced."""
         for replica, feed in self._feeds.items():
             feed.unconfirmed_bytes -= tally.accounts[replica].size_bytes
-        if news is not None:
-            news[0].add(news[1])
         pages = tally.count()
         for replica, feed in self._feeds.items():
             feed.unconfirmed_bytes += tally.accounts[replica].size_bytes
