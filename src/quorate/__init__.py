@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from quorate.service.api.items import Event as Event
     from quorate.service.api.items import Item as Item
     from quorate.service.api.items import Items as Items
+    from quorate.service.api.messages import Operation as Operation
     from quorate.service.api.results import RangeResult as RangeResult
     from quorate.service.api.results import StoreInfo as StoreInfo
     from quorate.service.api.results import WriteResult as WriteResult
@@ -45,6 +46,7 @@ if TYPE_CHECKING:
     from quorate.service.api.users import Role as Role
     from quorate.service.api.users import Token as Token
     from quorate.service.api.users import User as User
+    from quorate.service.api.values import Duration as Duration
     from quorate.service.client.async_client import AsyncClient as AsyncClient
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
@@ -53,7 +55,9 @@ if TYPE_CHECKING:
     from quorate.service.client.fencing.database import fence as fence
     from quorate.service.client.fencing.files import fence_file as fence_file
     from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
+    from quorate.service.client.fencing.tokens import Fenceable as Fenceable
     from quorate.service.client.fencing.tokens import fence_headers as fence_headers
+    from quorate.service.client.operations import Condition as Condition
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
     from quorate.service.client.operations import branch as branch
@@ -96,7 +100,7 @@ _EXPORTS = {
     "quorate.service.client.fencing.database": ("create_fence", "fence"),
     "quorate.service.client.fencing.files": ("fence_file",),
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
-    "quorate.service.client.fencing.tokens": ("fence_headers",),
+    "quorate.service.client.fencing.tokens": ("Fenceable", "fence_headers"),
     "quorate.service.transactions.outbox.inbox": ("create_inbox", "first_time", "prune_inbox"),
     "quorate.service.transactions.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
     "quorate.service.transactions.outbox.table": ("OutboxMessage",),
@@ -118,7 +122,9 @@ _EXPORTS = {
     "quorate.service.client.sync_lease": ("Lease",),
     "quorate.service.client.sync_transaction": ("Transaction",),
     "quorate.service.client.sync_watch": ("ChangeStream",),
-    "quorate.service.client.operations": ("Key", "KeyRange", "branch"),
+    "quorate.service.client.operations": ("Condition", "Key", "KeyRange", "branch"),
+    "quorate.service.api.messages": ("Operation",),
+    "quorate.service.api.values": ("Duration",),
     "quorate.service.api.errors": (
         "Code",
         "Compacted",

@@ -2,7 +2,9 @@
 
 As in `python -m asyncio`, they may use `await`, `async with` and `async for` at the top level. An
 example of the service that mentions `client` finds one ready, on an empty store: an AsyncClient if
-the example has `await` or `async`, and a Client otherwise. $QUORATE names the same store.
+the example has `await` or `async`, and a Client otherwise. $QUORATE names the same store. An
+example of atomic commit finds a `coordinator` of the engines `orders` and `ledger`, each with a
+table `entries`; $ORDERS_URL and $LEDGER_URL name the same databases.
 """
 
 from __future__ import annotations
@@ -22,6 +24,7 @@ import pytest
 
 import quorate
 from lint_docstrings import public_objects
+from servers.server import Server
 
 OBJECTS = {
     name: thing for name, thing in public_objects().items() if ">>>" in (thing.__doc__ or "")
@@ -34,6 +37,25 @@ def endpoints(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """One replica for all examples, because starting a process takes longer than they do."""
     with quorate.LocalCluster(tmp_path_factory.mktemp("examples"), nodes=1, port=0) as cluster:
         yield ",".join(cluster.endpoints)
+
+
+@pytest.fixture(scope="module")
+def databases(postgres_server: Server) -> dict[str, str]:
+    """The URLs of two databases, by name."""
+    created = {name: postgres_server.create_database() for name in ("orders", "ledger")}
+    for database in created.values():
+        database.sql("CREATE TABLE entries (amount INT)")
+    return {name: database.url("psycopg") for name, database in created.items()}
+
+
+def ready_coordinator(client: Any, urls: dict[str, str], stack: ExitStack) -> dict[str, object]:
+    """A coordinator and its engines, by name. It has no recovery to abort a slow example."""
+    from sqlalchemy import NullPool, create_engine
+
+    engines = {name: create_engine(url, poolclass=NullPool) for name, url in urls.items()}
+    coordinator = stack.enter_context(quorate.Coordinator(client, engines, recover=False))
+    coordinator.install()
+    return {"coordinator": coordinator, **engines}
 
 
 def ready_client(source: str, endpoints: str, runner: asyncio.Runner, stack: ExitStack) -> object:
@@ -68,10 +90,15 @@ def test_an_example_prints_what_it_shows(
     report: list[str] = []
     with ExitStack() as stack:
         stack.callback(runner.close)
-        if is_of_a_client and re.search(r"\bclient\b", source):
+        if "coordinator" in source or (is_of_a_client and re.search(r"\bclient\b", source)):
             endpoints = request.getfixturevalue("endpoints")
             monkeypatch.setenv("QUORATE", endpoints)
             test.globs["client"] = ready_client(source, endpoints, runner, stack)
+        if "coordinator" in source:
+            urls = request.getfixturevalue("databases")
+            for database, url in urls.items():
+                monkeypatch.setenv(f"{database.upper()}_URL", url)
+            test.globs.update(ready_coordinator(test.globs["client"], urls, stack))
         doctest.DocTestRunner(optionflags=doctest.ELLIPSIS).run(
             test, compileflags=ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, out=report.append
         )

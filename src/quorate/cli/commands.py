@@ -414,6 +414,7 @@ GROUPS = {
 }
 """The summary of each word that has subcommands, and is not a command itself."""
 
+METAVARS = {"int": "N", "int range": "N", "path": "PATH", "str": "TEXT"}
 HELP_FLAGS = ("-h", "--help")
 
 EXTRAS = {
@@ -464,4 +465,14 @@ def load(name: str) -> Any:
     )
     register = app.command(cls=_CommandWithExamples, epilog=format_examples(command.examples))
     register(getattr(importlib.import_module(module), function))
-    return typer.main.get_command(app)
+    loaded = typer.main.get_command(app)
+    for parameter in loaded.params:
+        parameter.metavar = parameter.metavar or _metavar(parameter)
+    return loaded
+
+
+def _metavar(parameter: Any) -> str | None:
+    """A placeholder in capitals, as in other programs. Typer would write `key` or `<int range>`."""
+    if parameter.param_type_name == "argument" and parameter.type.name != "choice":
+        return str(parameter.name).upper()
+    return METAVARS.get(parameter.type.name)

@@ -29,7 +29,7 @@ def print_main_help() -> None:
     terminal.say("For more, see: quorate COMMAND --help")
     terminal.say(
         "Exit codes: 0 holds or done, 1 violated or not found, 2 unknown, 3 no leader, "
-        "254 bad arguments, 255 crash."
+        "254 bad arguments, 255 crash. TIME is in seconds, or like 500ms, 30m, 12h or 90d."
     )
 
 

@@ -94,7 +94,7 @@ class FaultyCluster(LocalCluster):
         etcd: bool = False,
     ) -> None:
         super().__init__(directory, nodes, 0, secure=secure, etcd=etcd)
-        self.names = tuple(config.node for config in self.configs)
+        self.names: tuple[str, ...] = tuple(config.node for config in self.configs)
         self._peer_proxy = FaultProxy(self.names)
         self._client_proxy = _ClientProxy((CLIENTS, *self.names), self.processes)
         self._cuts: list[frozenset[Link]] = []

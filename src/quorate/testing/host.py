@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import signal
-from typing import Any, TypeVar
+from collections.abc import Callable, Coroutine
+from pathlib import Path
+from typing import Any, TypeVar, TypeVarTuple
 
+from quorate.testing.clocks import Clocks
 from quorate.testing.disk import Disk
 from quorate.testing.network import Network
 from quorate.testing.process import Process
-from quorate.testing.programs import Program, Programs
+from quorate.testing.programs import Programs
 
 T = TypeVar("T")
+Arguments = TypeVarTuple("Arguments")
 
 
 class Host:
@@ -44,17 +48,19 @@ class Host:
     """
 
     def __init__(self, process: Process, disk: Disk, network: Network) -> None:
-        self.name = process.name
-        self.address = process.machine.address
-        self.directory = process.files.directory
+        self.name: str = process.name
+        self.address: str = process.machine.address
+        self.directory: Path = process.files.directory
         self.disk = disk
-        self.clocks = process.clocks
+        self.clocks: Clocks = process.clocks
         self._machine = process.machine
         self._process = process
         self._programs = Programs(process)
         self._network = network
 
-    def run(self, program: Program[T], *args: Any) -> asyncio.Future[T]:
+    def run(
+        self, program: Callable[[*Arguments], Coroutine[Any, Any, T]], *args: *Arguments
+    ) -> asyncio.Future[T]:
         """Run a program on this host, and again after each restart, until it ends.
 
         Args:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import random
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
+from quorate.testing.event_queue import Event
 from quorate.testing.faults import DEFAULT_FAULTS, LASTS_S, Fault, FaultKind
 from quorate.testing.host import Host
 from quorate.testing.network import Link, names_of
@@ -24,11 +27,11 @@ class World:
 
     def __init__(self, simulation: Simulation) -> None:
         self._simulation = simulation
-        self.seed = simulation.queue.seed
-        self.draw = simulation.queue.draw
-        self.events = simulation.queue.events
-        self.faults = simulation.nemesis.faults
-        self.counts = simulation.nemesis.counts
+        self.seed: int = simulation.queue.seed
+        self.draw: random.Random = simulation.queue.draw
+        self.events: list[Event] = simulation.queue.events
+        self.faults: list[Fault] = simulation.nemesis.faults
+        self.counts: Counter[str] = simulation.nemesis.counts
 
     @property
     def now(self) -> float:

@@ -133,7 +133,7 @@ class Declaration:
     def __init__(self, function: Function, domains: dict[str, Any]) -> None:
         self.name: str = getattr(function, "__name__", "")
         self.__doc__ = function.__doc__
-        self.domains = {name: _values(name, each) for name, each in domains.items()}
+        self.domains: dict[str, Any] = {name: _values(name, each) for name, each in domains.items()}
         # A class body can lose a declaration, for example by using its name twice. Leave a record
         # there, so that `Spec.__init_subclass__` notices.
         frame = sys._getframe()

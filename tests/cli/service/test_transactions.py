@@ -25,7 +25,7 @@ pytestmark = pytest.mark.slow
 def site(
     mariadb_server: Server, postgres_server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[Site]:
-    settings = Settings(timeout=60, store_timeout=60)
+    settings = Settings(idle_timeout=60, store_timeout=60)
     with Site(Servers(postgres_server, mariadb_server), settings) as site:
         monkeypatch.setenv("QUORATE", site.store.endpoints[0])
         monkeypatch.setenv("LEDGER", site.bank.mariadb.url())

@@ -41,6 +41,8 @@ def test_both_kinds_have_the_same_interface(name: str) -> None:
     blocking = interface(getattr(quorate, name))
     other = interface(getattr(quorate, f"Async{name}"))
     assert blocking.keys() ^ other.keys() == DIFFERENCES[name]
+    is_context_manager = hasattr(getattr(quorate, name), "__enter__")
+    assert hasattr(getattr(quorate, f"Async{name}"), "__aenter__") == is_context_manager
     for shared in blocking.keys() & other.keys():
         assert blocking[shared] == other[shared], shared
 

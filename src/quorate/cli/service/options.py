@@ -19,9 +19,8 @@ Endpoints = Annotated[
     typer.Option(
         envvar="QUORATE",
         metavar="HOST,…|FOLDER",
-        help="The replicas, a file with a connection string, or a folder: "
-        "one used without a server, or that of quorate up. With "
-        "NAME@HOST,…, only the cluster of that name is used. etcd://HOST,… names an etcd cluster.",
+        help="Where the store is: a connection string or a file that has it, addresses, a folder, "
+        "or etcd://HOST. With NAME@HOST, only the cluster of that name is used.",
     ),
 ]
 Timeout = Annotated[float, time_option("How long to try.", least_s=0.1)]

@@ -71,7 +71,7 @@ class LocalCluster:
         options: Mapping[str, Sequence[str]] | None = None,
     ) -> None:
         # Absolute, because the working directory may change; ~ is expanded as Client does.
-        self.directory = Path(os.path.expanduser(directory)).absolute()
+        self.directory: Path = Path(os.path.expanduser(directory)).absolute()
         files = prepare(self.directory, nodes, port, protocol, signed, secure=secure, etcd=etcd)
         self._supervisor = Supervisor(self.directory, files, options=options, record=record)
 

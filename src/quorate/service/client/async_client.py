@@ -751,7 +751,7 @@ class AsyncClient:
                 The program must then check `Change.is_snapshot`, and forget what it knew.
 
         Returns:
-            An asynchronous iterator of `Change`.
+            An asynchronous iterator of `Change`, which is also a context manager.
 
         Raises:
             Compacted: From the iterator, if the next changes are gone: the watch has fallen behind

@@ -92,6 +92,11 @@ class AsyncLease:
 
         Returns:
             The seconds until it ends unless it is renewed, or None if it has ended.
+
+        Raises:
+            Unavailable: If no leader was reached in time.
+            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            UsageError: If the lease has not been granted.
         """
         result = await self._store.write(messages.TimeToLive(self._granted_id()), timeout)
         return result.ttl_ms / 1000 if result.succeeded else None
@@ -104,6 +109,11 @@ class AsyncLease:
 
         Returns:
             False if it had ended before.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was changed.
+            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            UsageError: If the lease has not been granted.
         """
         command = messages.Revoke(self._granted_id())
         self._is_revoked = True

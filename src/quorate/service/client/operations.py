@@ -27,7 +27,10 @@ class HasLeaseId(Protocol):
 
 
 class Condition:
-    """A comparison that the store evaluates. It has no truth value in Python."""
+    """A comparison that the store evaluates. It has no truth value in Python.
+
+    Created by comparing a field of a `Key` or `KeyRange`, as in `Key("owner").version == 0`.
+    """
 
     def __init__(self, compare: messages.Compare) -> None:
         self.compare = compare
@@ -147,6 +150,9 @@ class Key(_Keys):
 
         Returns:
             An operation whose result is a `WriteResult`.
+
+        Raises:
+            InvalidArgument: If `ttl` is not positive, or `lease` has not been granted.
         """
         return put_command(self._start, value, ttl, lease, previous=previous)
 
@@ -208,6 +214,9 @@ class KeyRange(_Keys):
 
         Returns:
             An operation whose result is a `RangeResult`.
+
+        Raises:
+            ValueError: If `limit` is negative.
         """
         return range_query(self._start, self._end, limit=limit, reverse=reverse, revision=revision)
 
@@ -231,6 +240,9 @@ class KeyRange(_Keys):
 
         Returns:
             An operation whose result is a `WriteResult` with the number `deleted`.
+
+        Raises:
+            ValueError: If `limit` is negative.
         """
         return messages.Delete(self._start, self._end, bool(previous), _checked_limit(limit))
 

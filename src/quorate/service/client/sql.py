@@ -19,14 +19,31 @@ import inspect
 import itertools
 import logging
 import re
-from collections.abc import Coroutine, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Awaitable, Coroutine, Mapping
+from typing import Any, NamedTuple, Protocol, TypeVar
 
 logger = logging.getLogger(__name__)
 
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
 Row = tuple[Any, ...]
 MYSQL_IN_TRANSACTION = 1
 """The flag in PyMySQL's `server_status` that says that a transaction is open."""
+
+
+class _Commits(Protocol[T_co]):
+    def commit(self) -> T_co: ...
+
+
+class _Closes(Protocol[T_co]):
+    def close(self) -> T_co: ...
+
+
+# These let type checkers tell the connections of all drivers apart, and so find a missing `await`.
+# An overload for `Any` follows them, for cursors and for proxies that hide their methods.
+Blocking = _Commits[None]
+Asynchronous = _Commits[Awaitable[None]] | _Closes[Awaitable[None]]
+Awaited = Coroutine[Any, Any, T]
 
 
 class Dialect(enum.Enum):

@@ -76,6 +76,11 @@ class Lease:
 
         Returns:
             The seconds until it ends unless it is renewed, or None if it has ended.
+
+        Raises:
+            Unavailable: If no leader was reached in time.
+            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            UsageError: If the lease has not been granted.
         """
         return self._loop.call(self._lease.time_to_live(timeout=timeout))
 
@@ -87,6 +92,11 @@ class Lease:
 
         Returns:
             False if it had ended before.
+
+        Raises:
+            Unavailable: If no leader was reached in time. Nothing was changed.
+            OutcomeUnknown: If the request was sent, but its result did not come in time.
+            UsageError: If the lease has not been granted.
         """
         return self._loop.call(self._lease.revoke(timeout=timeout))
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import functools
 import random
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Coroutine, Mapping
 from datetime import timedelta
-from typing import Any, Self
+from typing import Any, Concatenate, ParamSpec, Protocol, Self, TypeVar, overload
 
 from quorate._util.fork import current_pid
 from quorate.errors import UsageError
@@ -29,6 +29,22 @@ from quorate.service.transactions.transaction import GlobalTransaction
 
 UPKEEP_S = 60.0
 """The longest time between two checks of a database's settings."""
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+class KeyedDecorator(Protocol):
+    """The result of `retrying` with a key. A call whose key was committed before returns None."""
+
+    @overload
+    def __call__(
+        self, function: Callable[Concatenate[GlobalTransaction, P], Coroutine[Any, Any, T]], /
+    ) -> Callable[P, Coroutine[Any, Any, T | None]]: ...
+    @overload
+    def __call__(
+        self, function: Callable[Concatenate[GlobalTransaction, P], T], /
+    ) -> Callable[P, T | None]: ...
 
 
 class Coordinator:
@@ -56,6 +72,24 @@ class Coordinator:
         Refused: If a database is SQLite.
         UsageError: If a duration is not positive, or a database is given in another way.
         Unsupported: If the client uses etcd.
+
+    Example:
+        >>> import os, quorate
+        >>> from sqlalchemy import create_engine, text
+        >>> orders = create_engine(os.environ["ORDERS_URL"])
+        >>> ledger = create_engine(os.environ["LEDGER_URL"])
+        >>> databases = {"orders": orders, "ledger": ledger}
+        >>> coordinator = quorate.Coordinator(client, databases, patience=30)
+        >>> coordinator.install()
+        >>> with orders.connect() as one, ledger.connect() as other:
+        ...     with coordinator.transaction() as tx:
+        ...         _ = tx.enlist(one).execute(text("INSERT INTO entries VALUES (-5)"))
+        ...         _ = tx.enlist(other).execute(text("INSERT INTO entries VALUES (5)"))
+        >>> tx.outcome.value
+        'committed'
+        >>> coordinator.close()
+        >>> orders.dispose()
+        >>> ledger.dispose()
     """
 
     def __init__(
@@ -127,6 +161,19 @@ class Coordinator:
 
         Raises:
             TypeError: If `key` is not text, or is empty.
+
+        Example:
+            >>> from sqlalchemy import text
+            >>> for attempt in range(2):
+            ...     with orders.connect() as connection:
+            ...         with coordinator.transaction(key="order 7") as tx:
+            ...             _ = tx.enlist(connection)
+            ...             _ = connection.execute(text("INSERT INTO entries VALUES (5)"))
+            ...             print("inserted")
+            ...     print(tx.outcome.value, tx.repeated)
+            inserted
+            committed False
+            committed True
         """
         # An empty key is usually a missing one, and would make all such calls look repeated.
         if not isinstance(key, str | None) or key == "":
@@ -135,13 +182,21 @@ class Coordinator:
         lock_s = self._timeouts.lock_s * random.uniform(0.75, 1.25)
         return GlobalTransaction(self._services(), self._timeouts._replace(lock_s=lock_s), key)
 
+    @overload
+    def retrying(
+        self, *, attempts: int = 5, backoff: Duration = 0.1, key: None = None
+    ) -> Callable[[Callable[Concatenate[GlobalTransaction, P], T]], Callable[P, T]]: ...
+    @overload
+    def retrying(
+        self, *, attempts: int = 5, backoff: Duration = 0.1, key: Callable[..., str]
+    ) -> KeyedDecorator: ...
     def retrying(
         self,
         *,
         attempts: int = 5,
         backoff: Duration = 0.1,
         key: Callable[..., str] | None = None,
-    ) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
+    ) -> Callable[..., Any]:
         """Decorate a function so that it runs in a transaction, and again after `Aborted`.
 
         The function, which may be `async`, gets the transaction before the caller's arguments.
@@ -158,6 +213,16 @@ class Coordinator:
 
         Raises:
             UsageError: If `attempts` is less than 1.
+
+        Example:
+            >>> from sqlalchemy import text
+            >>> @coordinator.retrying(key=lambda connection, order: f"payment {order}")
+            ... def pay(tx, connection, order):
+            ...     tx.enlist(connection).execute(text("INSERT INTO entries VALUES (5)"))
+            ...     return "paid"
+            >>> with ledger.connect() as connection:
+            ...     print(pay(connection, 7), pay(connection, 7))
+            paid None
         """
         if attempts < 1:
             raise UsageError(f"`attempts` is at least 1, not {attempts}")
@@ -167,14 +232,28 @@ class Coordinator:
     def outcome(self, id: str) -> Outcome:
         """Find out what has become of a transaction. One that is still undecided is aborted.
 
-        If the store cannot be reached and no database shows a commit, the client's error is raised.
-
         Args:
             id: The `id` of an `InDoubt` or of a transaction.
 
         Returns:
             The outcome. It is UNKNOWN for a transaction that has been forgotten, and for a commit
             in one phase, unless a database shows its idempotency key.
+
+        Raises:
+            ServiceError: If the store cannot be reached, and no database shows a commit.
+
+        Example:
+            >>> import quorate
+            >>> from sqlalchemy import text
+            >>> with orders.connect() as one, ledger.connect() as other:
+            ...     try:
+            ...         with coordinator.transaction() as tx:
+            ...             _ = tx.enlist(one).execute(text("INSERT INTO entries VALUES (-5)"))
+            ...             _ = tx.enlist(other).execute(text("INSERT INTO entries VALUES (5)"))
+            ...     except quorate.InDoubt as doubt:
+            ...         print("ask later about", doubt.id)
+            >>> coordinator.outcome(tx.id).value
+            'committed'
         """
         services = self._services()
         if transaction := TransactionId.parse(id):
@@ -190,6 +269,10 @@ class Coordinator:
 
         Returns:
             The branches, the oldest first. Those of running commits are among them.
+
+        Example:
+            >>> [branch.id for branch in coordinator.in_doubt() if branch.age > 60]
+            []
         """
         return self._services().recovery.in_doubt()
 
@@ -208,6 +291,11 @@ class Coordinator:
         Raises:
             Refused: If it began with another store and `adopt` is false.
             UsageError: If `id` is not the id of a transaction that can be prepared.
+
+        Example:
+            >>> # Their store is lost for good, and all of its programs have stopped.
+            >>> for id in {branch.id for branch in coordinator.in_doubt() if branch.foreign}:
+            ...     print(id, coordinator.resolve(id, adopt=True).value)
         """
         transaction = TransactionId.parse(id)
         if transaction is None:

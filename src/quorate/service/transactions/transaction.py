@@ -6,9 +6,10 @@ import asyncio
 import contextlib
 import logging
 from collections.abc import Callable
-from typing import Any, Self
+from typing import Any, Protocol, Self, TypeVar, overload
 
 from quorate.errors import UsageError
+from quorate.service.client.sql import Asynchronous, Awaited
 from quorate.service.transactions.commit import Commit, Offload, Services, aborted_by
 from quorate.service.transactions.dialects import Timeouts, is_conflict
 from quorate.service.transactions.errors import Damaged, InDoubt, Refused
@@ -23,6 +24,16 @@ from quorate.service.transactions.resources import (
 )
 
 log = logging.getLogger("quorate")
+
+
+class _OfSqlAlchemy(Protocol):
+    @property
+    def run_sync(self) -> object: ...
+
+
+T = TypeVar("T")
+AsyncSqlAlchemy = TypeVar("AsyncSqlAlchemy", bound=_OfSqlAlchemy)
+AsyncDriver = TypeVar("AsyncDriver", bound=Asynchronous)
 
 
 class GlobalTransaction:
@@ -63,6 +74,12 @@ class GlobalTransaction:
         """The names of databases that were down after the decision. Recovery commits there."""
         return list(self._commit.pending) if self._commit else []
 
+    @overload
+    def enlist(self, resource: AsyncSqlAlchemy) -> AsyncSqlAlchemy: ...
+    @overload
+    def enlist(self, resource: AsyncDriver) -> Awaited[AsyncDriver]: ...
+    @overload
+    def enlist(self, resource: T) -> T: ...
     def enlist(self, resource: Any) -> Any:
         """Make a session or connection part of the transaction, before its first statement.
 
@@ -76,11 +93,19 @@ class GlobalTransaction:
 
         Raises:
             Refused: If it cannot take part, or is in a transaction already.
+
+        Example:
+            >>> from sqlalchemy import text
+            >>> from sqlalchemy.orm import Session
+            >>> with Session(orders) as session, coordinator.transaction() as tx:
+            ...     tx.enlist(session).scalar(text("SELECT 1"))
+            1
         """
         if self._commit is None or not self._is_open:
             raise Refused("enlist within the `with` block of the transaction")
         if resource in self._enlisted:
-            return resource
+            enlisted = self._resources[self._enlisted.index(resource)]
+            return asyncio.sleep(0, resource) if self._is_awaited(enlisted) else resource
         if is_asynchronous(resource) != self._is_async:
             raise Refused(
                 "use `async with` for asynchronous sessions and connections, and `with` for others"
@@ -88,10 +113,13 @@ class GlobalTransaction:
         enlisted = resource_for(self._commit, resource)
         self._enlisted.append(resource)
         self._resources.append(enlisted)
-        if self._is_async and isinstance(enlisted, DriverConnection):
+        if self._is_awaited(enlisted):
             return _join_later(enlisted, resource)
         enlisted.join()
         return resource
+
+    def _is_awaited(self, enlisted: Resource) -> bool:
+        return self._is_async and isinstance(enlisted, DriverConnection)
 
     def __enter__(self) -> Self:
         return self._begin(lambda function, *arguments: function(*arguments))

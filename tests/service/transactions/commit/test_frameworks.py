@@ -203,6 +203,7 @@ def test_connections_of_asynchronous_drivers(accounts: Accounts, coordinator: Co
             async with coordinator.transaction() as tx:
                 await (await tx.enlist(one)).execute(WITHDRAW.format(0))
                 await (await tx.enlist(other)).query(DEPOSIT.format(0))
+                assert await tx.enlist(one) is one
             with pytest.raises(Refused, match="async with"), coordinator.transaction() as tx:
                 tx.enlist(one)
             with pytest.raises(Refused, match="await"):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, overload
 
 from quorate.errors import UsageError
 from quorate.service.client.fencing.tokens import (
@@ -11,7 +11,14 @@ from quorate.service.client.fencing.tokens import (
     stale_token_error,
     storage_name,
 )
-from quorate.service.client.sql import Dialect, SqlConnection, adapt
+from quorate.service.client.sql import (
+    Asynchronous,
+    Awaited,
+    Blocking,
+    Dialect,
+    SqlConnection,
+    adapt,
+)
 
 TABLE = "quorate_fence"
 CREATE_TABLE = (
@@ -23,6 +30,12 @@ _INSERT = f"INSERT INTO {TABLE} (name, token) VALUES (?, ?)"
 _SELECT = f"SELECT token FROM {TABLE} WHERE name = ?"
 
 
+@overload
+def create_fence(connection: Blocking) -> None: ...
+@overload
+def create_fence(connection: Asynchronous) -> Awaited[None]: ...
+@overload
+def create_fence(connection: Any) -> Any: ...
 def create_fence(connection: Any) -> Any:
     """Create the table that `fence` needs, unless it exists. Commit afterwards.
 
@@ -46,6 +59,12 @@ def create_fence(connection: Any) -> Any:
     return sql.run(sql.create_table(TABLE, CREATE_TABLE))
 
 
+@overload
+def fence(connection: Blocking, lock: Fenceable) -> None: ...
+@overload
+def fence(connection: Asynchronous, lock: Fenceable) -> Awaited[None]: ...
+@overload
+def fence(connection: Any, lock: Fenceable) -> Any: ...
 def fence(connection: Any, lock: Fenceable) -> Any:
     """Make a database refuse this transaction if a later holder of the lock has been there.
 

@@ -9,7 +9,7 @@ from collections import deque
 from collections.abc import AsyncGenerator, Callable, Iterable, Iterator
 from itertools import groupby
 from operator import itemgetter
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
 
 import msgspec
 
@@ -262,9 +262,16 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
 
     Created by `AsyncClient.watch`.
 
-    The watch begins when the first change is awaited, and ends with `aclose` or when the stream is
-    garbage-collected. Unlike a generator, the stream can be used again after a wait was cancelled,
-    for example by a timeout.
+    The watch begins when the first change is awaited, and ends with `aclose`, at the end of an
+    `async with` block, or when the stream is garbage-collected. Unlike a generator, the stream can
+    be used again after a wait was cancelled, for example by a timeout.
+
+    Example:
+        >>> async with client.watch("config/") as changes:
+        ...     print((await anext(changes)).is_snapshot)
+        True
+        >>> [change async for change in changes]
+        []
     """
 
     def __init__(self, begin: Callable[[], Watch], end: Callable[[Watch], None]) -> None:
@@ -293,6 +300,12 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
         if watch is None or not watch.is_answered or watch.changes:
             return self._last_read
         return watch.position
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.aclose()
 
     # The base class builds `__anext__` on `asend`, and `aclose` on `athrow`.
 

@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, overload
 
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.client.sql import Dialect, SqlConnection, adapt
+from quorate.service.client.sql import (
+    Asynchronous,
+    Awaited,
+    Blocking,
+    Dialect,
+    SqlConnection,
+    adapt,
+)
 from quorate.service.transactions.outbox.schema import (
     RECEIPTS,
     create_table,
@@ -15,6 +22,12 @@ from quorate.service.transactions.outbox.schema import (
 )
 
 
+@overload
+def create_inbox(connection: Blocking) -> None: ...
+@overload
+def create_inbox(connection: Asynchronous) -> Awaited[None]: ...
+@overload
+def create_inbox(connection: Any) -> Any: ...
 def create_inbox(connection: Any) -> Any:
     """Create the table that `first_time` needs, unless it exists. Commit afterwards.
 
@@ -31,6 +44,12 @@ def create_inbox(connection: Any) -> Any:
     return sql.run(create_table(sql, RECEIPTS))
 
 
+@overload
+def first_time(connection: Blocking, id: str) -> bool: ...
+@overload
+def first_time(connection: Asynchronous, id: str) -> Awaited[bool]: ...
+@overload
+def first_time(connection: Any, id: str) -> Any: ...
 def first_time(connection: Any, id: str) -> Any:
     """Record an id in this transaction, and tell whether it is new.
 
@@ -69,6 +88,12 @@ def first_time(connection: Any, id: str) -> Any:
     return sql.run(_record(sql, storage_name(id)))
 
 
+@overload
+def prune_inbox(connection: Blocking, *, older_than: Duration) -> int: ...
+@overload
+def prune_inbox(connection: Asynchronous, *, older_than: Duration) -> Awaited[int]: ...
+@overload
+def prune_inbox(connection: Any, *, older_than: Duration) -> Any: ...
 def prune_inbox(connection: Any, *, older_than: Duration) -> Any:
     """Forget old ids, so that `first_time` takes them for new. Commit afterwards.
 

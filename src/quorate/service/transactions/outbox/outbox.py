@@ -3,14 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar, overload
 
 import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.fencing.database import create_fence
-from quorate.service.client.sql import SqlConnection, adapt, resolve
+from quorate.service.client.sql import (
+    Asynchronous,
+    Awaited,
+    Blocking,
+    SqlConnection,
+    adapt,
+    resolve,
+)
 from quorate.service.transactions.outbox.schema import KEYS, MESSAGES, create_table, now_ms
 from quorate.service.transactions.outbox.table import MessageTable, OutboxMessage
 
@@ -54,6 +61,14 @@ class Outbox:
             raise TypeError(f'an outbox needs a name, as in Outbox("orders"), not {name!r}')
         self.name = name
 
+    @overload
+    def send(self, connection: Blocking, payload: Any, *, key: str | None = None) -> str: ...
+    @overload
+    def send(
+        self, connection: Asynchronous, payload: Any, *, key: str | None = None
+    ) -> Awaited[str]: ...
+    @overload
+    def send(self, connection: Any, payload: Any, *, key: str | None = None) -> Any: ...
     def send(self, connection: Any, payload: Any, *, key: str | None = None) -> Any:
         """Add a message to the current transaction. This does not need Quorate to be reachable.
 
@@ -151,6 +166,14 @@ class Outbox:
 
         return decorate
 
+    @overload
+    def dead(self, connection: Blocking, *, limit: int = 1000) -> list[OutboxMessage]: ...
+    @overload
+    def dead(
+        self, connection: Asynchronous, *, limit: int = 1000
+    ) -> Awaited[list[OutboxMessage]]: ...
+    @overload
+    def dead(self, connection: Any, *, limit: int = 1000) -> Any: ...
     def dead(self, connection: Any, *, limit: int = 1000) -> Any:
         """List the messages that the relay has given up on.
 
@@ -160,10 +183,19 @@ class Outbox:
 
         Returns:
             A list of `OutboxMessage`, oldest first.
+
+        Raises:
+            TypeError: If the driver or the database is not supported.
         """
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).dead(limit))
 
+    @overload
+    def requeue(self, connection: Blocking, id: str) -> bool: ...
+    @overload
+    def requeue(self, connection: Asynchronous, id: str) -> Awaited[bool]: ...
+    @overload
+    def requeue(self, connection: Any, id: str) -> Any: ...
     def requeue(self, connection: Any, id: str) -> Any:
         """Give a dead message all its attempts again. It keeps its id and its place in the order.
 
@@ -173,10 +205,19 @@ class Outbox:
 
         Returns:
             Whether there was a dead message with this id.
+
+        Raises:
+            TypeError: If the driver or the database is not supported.
         """
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).requeue(id))
 
+    @overload
+    def discard(self, connection: Blocking, id: str) -> bool: ...
+    @overload
+    def discard(self, connection: Asynchronous, id: str) -> Awaited[bool]: ...
+    @overload
+    def discard(self, connection: Any, id: str) -> Any: ...
     def discard(self, connection: Any, id: str) -> Any:
         """Delete a dead message, so that the later ones of its key are delivered without it.
 
@@ -186,11 +227,20 @@ class Outbox:
 
         Returns:
             Whether there was a dead message with this id.
+
+        Raises:
+            TypeError: If the driver or the database is not supported.
         """
         sql = adapt(connection)
         return sql.run(MessageTable(sql, self.name).discard(id))
 
 
+@overload
+def create_outbox(connection: Blocking) -> None: ...
+@overload
+def create_outbox(connection: Asynchronous) -> Awaited[None]: ...
+@overload
+def create_outbox(connection: Any) -> Any: ...
 def create_outbox(connection: Any) -> Any:
     """Create the tables that all outboxes of a database share, and the fence's. Commit afterwards.
 
@@ -207,6 +257,12 @@ def create_outbox(connection: Any) -> Any:
     return sql.run(_create_tables(sql, connection))
 
 
+@overload
+def prune_outbox(connection: Blocking, *, older_than: Duration) -> int: ...
+@overload
+def prune_outbox(connection: Asynchronous, *, older_than: Duration) -> Awaited[int]: ...
+@overload
+def prune_outbox(connection: Any, *, older_than: Duration) -> Any: ...
 def prune_outbox(connection: Any, *, older_than: Duration) -> Any:
     """Delete the rows by which senders lock keys that are no longer used. Commit afterwards.
 

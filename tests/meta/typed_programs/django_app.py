@@ -1,0 +1,18 @@
+"""The `jobs.py` of a Django app."""
+
+from __future__ import annotations
+
+from typing import assert_type
+
+import quorate
+from quorate.contrib.django import client, coordinator
+
+
+@client.cron("@daily")
+def settle(run: quorate.JobRun) -> None:
+    with coordinator.transaction(key=run.id) as tx:
+        assert_type(tx, quorate.GlobalTransaction).enlist("ledger")
+
+
+def mistakes() -> None:
+    client.corn("@daily")  # rejected
