@@ -34,7 +34,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[LocalCluster]:
-    with LocalCluster(tmp_path / "data", 3, free_port()) as running:
+    with LocalCluster(tmp_path / "data", 3, port=0) as running:
         yield running
 
 
@@ -187,7 +187,7 @@ def test_garbage_on_either_port_ends_only_its_own_connection(
 def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_not(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with LocalCluster(tmp_path, 3, free_port(), record=True) as cluster:
+    with LocalCluster(tmp_path, 3, port=0, record=True) as cluster:
         with Client(cluster.endpoints, timeout=HANG_S) as client:
             for number in range(50):
                 client.put(f"k{number}", "v")
@@ -248,7 +248,7 @@ def test_recordings_of_live_replicas_conform_to_multi_paxos_and_altered_ones_do_
 
 
 def test_a_replica_with_another_secret_is_kept_out(tmp_path: Path) -> None:
-    cluster = LocalCluster(tmp_path, 3, free_port())
+    cluster = LocalCluster(tmp_path, 3, port=0)
     with cluster:  # all replicas are needed to start
         pass
     stranger = msgspec.structs.replace(cluster.configs[0], secret="x" * 32, directory="n1")

@@ -15,7 +15,6 @@ from benchmarks.speed.recorded_user import User
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.async_client import AsyncClient
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
-from servers.ports import free_port
 
 CLIENTS = 6
 KILLS = 4
@@ -67,7 +66,7 @@ async def run(cluster: LocalCluster) -> tuple[Operation, ...]:
 def test_clients_of_a_cluster_whose_leader_is_killed_see_one_linearizable_store(
     tmp_path: Path,
 ) -> None:
-    with LocalCluster(tmp_path / "data", 3, free_port()) as cluster:
+    with LocalCluster(tmp_path / "data", 3, port=0) as cluster:
         history = asyncio.run(run(cluster))
     outcome = check_history(history, KeyValue())
     assert outcome.verdict == "holds", report(outcome)

@@ -73,7 +73,7 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
     tmp_path: Path,
 ) -> None:
     options = {"n4": ("--adversary", "equivocator", ALLOW_BYZANTINE)}
-    with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft", options=options) as cluster:
+    with LocalCluster(tmp_path, 4, port=0, protocol="pbft", options=options) as cluster:
 
         def kill() -> None:
             cluster.crash("n1")
@@ -87,7 +87,7 @@ def test_a_backup_is_a_traitor_and_another_replica_is_killed_and_comes_back(
 def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path) -> None:
     """The replicas recover from the last checkpoint and from what they accepted after it."""
     count = CHECKPOINT_INTERVAL + 10
-    with LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster:
+    with LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster:
         with Client(str(cluster.cluster_file), timeout=PATIENT_S) as client:
             for number in range(count):
                 client.put(f"k{number:03}", str(number))
@@ -101,7 +101,7 @@ def test_everything_is_there_after_all_were_killed_and_restarted(tmp_path: Path)
 @pytest.mark.slow
 def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path: Path) -> None:
     with (
-        LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
+        LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster,
         Client(cluster.cluster_file, timeout=PATIENT_S) as client,
     ):
         client.put("key", "value")
@@ -182,7 +182,7 @@ def test_a_traitor_is_refused_without_consent(
 @pytest.mark.nightly
 def test_watches_and_reads_go_on_while_replicas_are_killed_in_turn(tmp_path: Path) -> None:
     with (
-        LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
+        LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster,
         Client(cluster.cluster_file, timeout=PATIENT_S) as client,
     ):
         changes = client.watch("key")

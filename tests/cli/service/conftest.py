@@ -11,13 +11,12 @@ import pytest
 from cli.service.processes import Spawn
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.client.sync_client import Client
-from servers.ports import free_port
 from waiting import HANG_S
 
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalCluster]:
-    with LocalCluster(tmp_path_factory.mktemp("cluster"), 3, free_port()) as cluster:
+    with LocalCluster(tmp_path_factory.mktemp("cluster"), 3, port=0) as cluster:
         yield cluster
 
 

@@ -9,7 +9,6 @@ import pytest
 from quorate.cli import run
 from quorate.service.admin.local_cluster import LocalCluster
 from quorate.service.api.messages import Report
-from servers.ports import free_port
 from service.reports import wait_for_report
 
 
@@ -28,7 +27,7 @@ def test_missing_replicas_and_the_reason_for_having_no_leader_are_named(
         assert run(["doctor", "--endpoints", ",".join(cluster.endpoints)]) == code
         return " ".join(capsys.readouterr().out.split())
 
-    with LocalCluster(tmp_path, 3, free_port()) as cluster:
+    with LocalCluster(tmp_path, 3, port=0) as cluster:
         for endpoint in cluster.endpoints:
             wait_for_report(endpoint, is_settled)
         assert "3 replicas answer" in doctor(0)

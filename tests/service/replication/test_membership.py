@@ -138,7 +138,7 @@ def test_a_member_that_has_moved_is_found_at_its_new_address(tmp_path: Path) -> 
 
 
 def test_a_change_of_members_waits_for_the_next_leader(tmp_path: Path) -> None:
-    with LocalCluster(tmp_path, 3, free_port()) as cluster:
+    with LocalCluster(tmp_path, 3, port=0) as cluster:
         there = ("--endpoints", ",".join(cluster.endpoints))
         leader = cluster.leader()
         cluster.crash(leader)
@@ -155,7 +155,7 @@ def test_impossible_changes_of_members_are_refused(
         assert quorate(["member", *words]) == BAD_ARGUMENTS
         return " ".join(capsys.readouterr().err.split())
 
-    with LocalCluster(tmp_path, 3, free_port()) as cluster:
+    with LocalCluster(tmp_path, 3, port=0) as cluster:
         there = ("--endpoints", ",".join(cluster.endpoints))
         free = ("--peer", "127.0.0.1:1", "--client", "127.0.0.1:2")
         assert "n1 is a member already" in refused("add", "n1", *free, *there)

@@ -24,7 +24,6 @@ from quorate.service.replication.pbft import pieces, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.service.replication.snapshots import SnapshotWriter
 from quorate.testing import World, run_seed
-from servers.ports import free_port
 from service.liars.state import FORGED, LIARS
 from service.pbft_guards import without
 from service.simulated_pbft import NAMES, SimulatedCluster
@@ -311,7 +310,7 @@ def test_writes_go_on_while_a_replica_returns_to_a_large_store(
 ) -> None:
     """On real processes. Each of the others once sent it the whole store five times a second."""
     with (
-        LocalCluster(tmp_path, 4, free_port(4), protocol="pbft") as cluster,
+        LocalCluster(tmp_path, 4, port=0, protocol="pbft") as cluster,
         cluster.client(timeout=300) as client,
     ):
         cluster.crash("n4")

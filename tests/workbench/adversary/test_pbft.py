@@ -75,6 +75,14 @@ def failures(task: Task, seeds: Iterable[int], judged: str | None = None) -> lis
     return found
 
 
+@pytest.mark.nightly(
+    except_for=[
+        "P1 two pre-prepares for one number (twins=r1)",
+        "P3 a silent primary (silent=r1)",
+        "V4, V5 two new views (twins=r2)",
+        "C2 MACs that only some can verify (corruptor=c1)",
+    ]
+)
 @pytest.mark.slow
 @pytest.mark.parametrize(("row", "adversaries"), ROWS, ids=[f"{r} ({a})" for r, a in ROWS])
 def test_correct_replicas_agree_and_make_progress(row: str, adversaries: str) -> None:

@@ -20,7 +20,6 @@ from quorate.service.config import CLUSTER_FILE, load_config
 from quorate.service.replication.paxos import PaxosBackend
 from quorate.service.server.folder_daemon import folder_config
 from quorate.testing import World, simulate, start_service
-from servers.ports import free_port
 from service.members import until
 from service.simulated import ENDPOINTS, NAMES, start_replicas
 from waiting import HANG_S
@@ -121,7 +120,7 @@ def test_clusters_and_folders_with_default_settings_have_different_names(tmp_pat
 
 @pytest.mark.slow
 def test_a_new_cluster_at_the_same_port_is_refused(tmp_path: Path) -> None:
-    with LocalCluster(tmp_path / "first", 1, free_port()) as first:
+    with LocalCluster(tmp_path / "first", 1, port=0) as first:
         client = first.client(timeout=HANG_S)
         client.put("order", "paid")
     _, port = address(first.endpoints[0])
