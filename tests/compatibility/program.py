@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import select
 import sys
 
 import quorate
@@ -18,16 +19,19 @@ LARGE_BYTES = 100_000
 """Messages of this size travel in pieces between replicas."""
 
 
+def is_told_to_stop() -> bool:
+    return bool(select.select([sys.stdin], [], [], 0)[0])
+
+
 async def main(name: str) -> None:
     prefix = f"programs/{name}/"
     written: list[tuple[bytes, bytes, int]] = []
-    stop = asyncio.ensure_future(asyncio.to_thread(sys.stdin.read))
     async with (
         quorate.AsyncClient(timeout=WAIT_MAX_S) as client,
         client.lock(name, ttl=WAIT_MAX_S / 4) as lock,
     ):
         changes = client.watch(prefix, since=0)
-        for number in itertools.takewhile(lambda _: not stop.done(), itertools.count()):
+        for number in itertools.takewhile(lambda _: not is_told_to_stop(), itertools.count()):
             key = f"{prefix}{number:06}".encode()
             value = b"%d" % number + bytes(0 if number % 50 else LARGE_BYTES)
             revision = await client.put(key, value)
