@@ -1,38 +1,47 @@
-"""The package as a user gets it: on every Python, without a compiler, and without extras."""
+"""The package as a user gets it: its files, and each extra alone on each Python.
+
+The tests that build or install it need the package index. `make nightly-package` runs them all.
+"""
 
 from __future__ import annotations
 
+import ast
+import contextlib
+import email
 import importlib
+import os
+import re
 import shutil
+import signal
 import subprocess
 import sys
+import tarfile
 import tomllib
 import zipfile
+from collections.abc import Callable, Iterator
+from functools import cache
 from pathlib import Path
 
 import pytest
 
-from meta.source import ROOT
+from meta.source import PACKAGE, ROOT, tracked
+from quorate import __version__
 from quorate.cli.commands import EXTRAS
+from release import Release
+from servers.etcd import Etcd
+from servers.ports import free_port
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
-PYTHONS = ("3.11", "3.12", "3.13", "3.14")
+PYTHONS = re.findall(r"Python :: (3\.\d+)", " ".join(PROJECT["classifiers"]))
+OLDEST, *BETWEEN, NEWEST = PYTHONS
+RELEASE = Release(f"v{__version__}", "Owner/name")
+UV = (sys.executable, "-m", "uv", "--quiet")
+HANG_S = 900
 
 
-def pip(*arguments: str | Path) -> None:
-    command = [sys.executable, "-m", "pip", "--disable-pip-version-check", "-q"]
-    ran = subprocess.run([*command, *map(str, arguments)], capture_output=True, text=True)
-    assert ran.returncode == 0, ran.stderr
-
-
-@pytest.mark.nightly
-@pytest.mark.parametrize("python", PYTHONS)
-def test_the_core_installs_without_a_compiler(python: str, tmp_path: Path) -> None:
-    """Needs the package index."""
-    assert f"Programming Language :: Python :: {python}" in PROJECT["classifiers"]
-    wheels = ["--only-binary=:all:", "--python-version", python]
-    pip("install", "--dry-run", "--ignore-installed", "--target", tmp_path, *wheels,
-        *PROJECT["dependencies"])  # fmt: skip
+def test_the_metadata_agrees_with_the_readme_and_itself() -> None:
+    assert f"**{PROJECT['description']}**" in (ROOT / "README.md").read_text()
+    assert PROJECT["requires-python"] == f">={OLDEST}"
 
 
 def test_each_extra_brings_the_packages_that_commands_name() -> None:
@@ -48,65 +57,178 @@ def test_pytest_finds_the_fixture() -> None:
         assert importlib.import_module(module).quorate_cluster
 
 
+def test_the_changelog_and_the_deployments_name_this_version() -> None:
+    assert re.search(rf"^## {re.escape(__version__)}\b", (ROOT / "CHANGELOG.md").read_text(), re.M)
+    manifest = (ROOT / "deploy" / "kubernetes.yaml").read_text()
+    assert re.findall(r"image: \S+/quorate:(\S+)", manifest) == [__version__]
+
+
+def test_a_release_needs_tag_version_and_changelog_to_agree() -> None:
+    release = Release("v1.2.0", "Owner/name")
+    release.check("1.2.0", "# Changelog\n\n## 1.2.0\n\n## 1.1.0\n")
+    with pytest.raises(SystemExit, match="The tag is"):
+        release.check("1.2.1", "## 1.2.1\n")
+    for changelog in ("", "## 1.1.0\n", "## 1.2.0rc1\n", "## Unreleased\n\n## 1.2.0\n"):
+        with pytest.raises(SystemExit, match="The first section"):
+            release.check("1.2.0", changelog)
+
+
+def run(*command: str | Path, cwd: Path = ROOT) -> str:
+    """Return the output of a command that succeeds. None of its processes outlives it."""
+    with subprocess.Popen(
+        command,
+        cwd=cwd,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        start_new_session=True,
+    ) as process:
+        try:
+            output, _ = process.communicate(timeout=HANG_S)
+        finally:
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)
+    assert process.returncode == 0, output
+    return output
+
+
 @pytest.fixture(scope="module")
-def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    place = tmp_path_factory.mktemp("wheel")
-    pip("wheel", "--no-deps", "--no-build-isolation", "-w", place, ROOT)
-    return next(place.glob("quorate-*.whl"))
+def _environment() -> Iterator[None]:
+    """uv reaches the index as pip does, and programs see nothing of this installation."""
+    listed = run(sys.executable, "-m", "pip", "config", "list")
+    with pytest.MonkeyPatch.context() as patch:
+        for setting, variable in {"index-url": "UV_DEFAULT_INDEX", "cert": "SSL_CERT_FILE"}.items():
+            for value in re.findall(rf"\.{setting}=(.*)", listed):
+                patch.setenv(variable, ast.literal_eval(value))
+        patch.delenv("PYTHONPATH", raising=False)
+        patch.delenv("QUORATE", raising=False)
+        yield
+
+
+@pytest.fixture(scope="module")
+def wheel(_environment: None, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The wheel of a release. Its sdist is in the same directory."""
+    dist = tmp_path_factory.mktemp("dist")
+    RELEASE.build(dist)
+    return dist / f"quorate-{__version__}-py3-none-any.whl"
+
+
+def check_files(wheel: Path) -> None:
+    """The archives have every file of the package, and nothing else but its description."""
+    package = {
+        str(path.relative_to(PACKAGE.parent)) for path in tracked() if PACKAGE in path.parents
+    }
+    assert {"quorate/py.typed", "quorate/service/dashboard/static/index.html"} < package
+    name = f"quorate-{__version__}"
+    metadata = ("METADATA", "RECORD", "WHEEL", "entry_points.txt", "licenses/LICENSE")
+    with zipfile.ZipFile(wheel) as archive:
+        assert set(archive.namelist()) == package | {f"{name}.dist-info/{it}" for it in metadata}
+    beside = {".gitignore", "CHANGELOG.md", "LICENSE", "PKG-INFO", "README.md", "pyproject.toml"}
+    with tarfile.open(wheel.with_name(f"{name}.tar.gz")) as archive:
+        found = {member.removeprefix(f"{name}/") for member in archive.getnames()}
+    assert found == {f"src/{file}" for file in package} | beside
+
+
+def check_links(wheel: Path) -> None:
+    """The links of the README are absolute, so that they work on PyPI."""
+    with zipfile.ZipFile(wheel) as archive:
+        text = archive.read(f"quorate-{__version__}.dist-info/METADATA").decode()
+    metadata = email.message_from_string(text)
+    assert "Documentation, https://owner.github.io/name/" in metadata.get_all("Project-URL")
+    links = re.findall(r'(?:\]\(|src="|href="|^\[.*\]: )([^)"\s]+)', text, re.MULTILINE)
+    assert [link for link in links if not link.startswith(("https://", "#"))] == []
+    assert {
+        "https://owner.github.io/name/reference/limits.html",
+        f"https://github.com/Owner/name/blob/{RELEASE.tag}/LICENSE",
+        f"https://raw.githubusercontent.com/Owner/name/{RELEASE.tag}/docs/assets/takeover.svg",
+    } < set(links)
+
+
+def install(python: str, directory: Path, *arguments: str | Path) -> Path:
+    """Create a virtual environment, install into it without a compiler, and return its Python."""
+    run(*UV, "venv", "--python", python, directory / "venv")
+    inside = directory / "venv" / "bin" / "python"
+    run(*UV, "pip", "install", "--python", inside, "--only-binary=:all:", *arguments)
+    return inside
+
+
+def use(python: Path, directory: Path, part: str, *arguments: str | Path) -> None:
+    """Run a part of installed.py."""
+    run(python, "-I", Path(__file__).with_name("installed.py"), part, *arguments, cwd=directory)
 
 
 @pytest.mark.slow
-def test_the_wheel_works_with_the_core_alone(wheel: Path, tmp_path: Path) -> None:
-    """Needs the package index."""
-    with zipfile.ZipFile(wheel) as files:
-        names = files.namelist()
-    assert "quorate/py.typed" in names
-    assert any(name.endswith("licenses/LICENSE") for name in names)
-    pip("install", "--target", tmp_path / "there", wheel)
-    for arguments in (["--help"], ["protocols"], ["simulate", "paxos", "--seed", "1"]):
-        command = [sys.executable, "-S", "-m", "quorate", *arguments]
-        ran = subprocess.run(
-            command, capture_output=True, text=True, cwd=tmp_path, env={"PYTHONPATH": "there"}
-        )
-        assert ran.returncode == 0, ran.stderr
-
-
-SERVED = """
-import asyncio, quorate
-
-async def write_and_read():
-    async with quorate.AsyncClient("./folder") as client:
-        await client.put("colour", "green")
-        print((await client.get("colour")).value.decode())
-
-asyncio.run(write_and_read())
-"""
-
-
-def newest_python(directory: Path) -> str:
-    """The newest supported Python, if it is installed or conda-forge has it; otherwise this one."""
-    found = shutil.which(name := f"python{PYTHONS[-1]}")
-    if found is None and (conda := shutil.which("micromamba")):
-        create = [conda, "create", "-y", "-q", "-p", directory, "-c", "conda-forge"]
-        subprocess.run([*create, f"python={PYTHONS[-1]}"], check=True, capture_output=True)
-        found = str(directory / "bin" / name)
-    return found or sys.executable
+def test_the_package_is_complete_and_works_alone(wheel: Path, tmp_path: Path) -> None:
+    """One test, because each worker of pytest-xdist would build the package again. It uses the
+    locked versions, so that a release of another project cannot fail a change of ours."""
+    check_files(wheel)
+    check_links(wheel)
+    python = install(sys.executable, tmp_path, "--constraint", ROOT / "requirements.lock", wheel)
+    use(python, tmp_path, "basics")
 
 
 @pytest.mark.nightly
-@pytest.mark.slow
-def test_the_newest_python_serves(wheel: Path, tmp_path: Path) -> None:
-    """Needs the package index."""
-    python = newest_python(tmp_path / "python")
-    says = [python, "-c", "import sys; print('%d.%d' % sys.version_info[:2])"]
-    version = subprocess.run(says, capture_output=True, text=True, check=True).stdout.strip()
-    binary = ["--only-binary=:all:", "--python-version", version]
-    pip("install", "--target", tmp_path / "there", *binary, wheel)
-    ran = subprocess.run(
-        [python, "-c", SERVED],
-        capture_output=True,
-        text=True,
-        cwd=tmp_path,
-        env={"PYTHONPATH": str(tmp_path / "there")},
-    )
-    assert (ran.stdout, ran.stderr) == ("green\n", "")
+def test_twine_accepts_the_archives(wheel: Path, tmp_path: Path) -> None:
+    python = install(sys.executable, tmp_path, "twine")
+    run(python, "-m", "twine", "check", "--strict", *wheel.parent.iterdir())
+
+
+@pytest.fixture(scope="module")
+def find_python(tmp_path_factory: pytest.TempPathFactory) -> Callable[[str], str]:
+    """Returns the Python of a version, such as 3.12: from the PATH, or else from conda-forge."""
+
+    @cache
+    def find(version: str) -> str:
+        name = f"python{version}"
+        found = shutil.which(name)  # may be a shim of pyenv, for a version that is not active
+        if found and subprocess.run([found, "--version"], capture_output=True).returncode == 0:
+            return found
+        assert shutil.which("micromamba"), f"put {name} or micromamba on the PATH"
+        prefix = tmp_path_factory.mktemp("conda") / name
+        run("micromamba", "create", "-yq", "-p", prefix, "-c", "conda-forge", f"python={version}")
+        return str(prefix / "bin" / name)
+
+    return find
+
+
+MATRIX = [
+    *(
+        (extra, version, resolution)
+        for extra in ("plain", *PROJECT["optional-dependencies"])
+        for version, resolution in [
+            (OLDEST, "lowest-direct"),
+            (OLDEST, "highest"),
+            (NEWEST, "highest"),
+        ]
+    ),
+    *(("plain", version, "highest") for version in BETWEEN),
+]
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize(("extra", "version", "resolution"), MATRIX)
+def test_each_extra_works_alone(
+    extra: str,
+    version: str,
+    resolution: str,
+    wheel: Path,
+    find_python: Callable[[str], str],
+    tmp_path: Path,
+) -> None:
+    # Only the requirements on the command line count as direct, and those of the wheel do not.
+    direct = [*PROJECT["dependencies"], *PROJECT["optional-dependencies"].get(extra, [])]
+    package = wheel if extra == "plain" else f"{wheel}[{extra}]"
+    python = install(find_python(version), tmp_path, "--resolution", resolution, package, *direct)
+    assert run(python, "--version").startswith(f"Python {version}.")
+    print(run(*UV[:-1], "pip", "freeze", "--python", python))  # shown if the test fails
+    match extra:
+        case "server":
+            first = free_port(3)
+            use(python, tmp_path, extra, *map(str, range(first, first + 3)))
+        case "etcd":
+            with Etcd() as etcd:
+                use(python, tmp_path, extra, etcd.url)
+        case "lab":
+            use(python, tmp_path, extra, ROOT / "examples" / "gallery" / "allocator.py")
+        case _:
+            use(python, tmp_path, extra)
