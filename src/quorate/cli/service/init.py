@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from quorate._util import terminal
-from quorate.service.admin.provisioning import init_cluster
+from quorate.service.admin.provisioning import init_cluster, is_local
 from quorate.service.config import (
     CLUSTER_FILE,
     CONNECTION_FILE,
@@ -58,12 +58,15 @@ def init_command(
         etcd=etcd,
         protocol=protocol,
     )
+    members = load_members(directory / CLUSTER_FILE)
     if json:
-        replicas = load_members(directory / CLUSTER_FILE).clients()
-        terminal.print_json({"connection": connection.reveal(), "replicas": replicas})
+        terminal.print_json({"connection": connection.reveal(), "replicas": members.clients()})
+        return
+    if is_local(members.replicas):
+        print(f"Start all replicas with `quorate up --dir {shlex.quote(str(directory))}`, or each:")
     else:
         print("Copy each replica's files to its host, and start it there:")
-        print_next_steps(directory, connection)
+    print_next_steps(directory, connection)
 
 
 def print_next_steps(directory: Path, connection: ConnectionString) -> None:
