@@ -2,7 +2,7 @@
 
 The tests follow the README from top to bottom, in a copy of the repository and a new virtual
 environment. Programs and commands come from its code blocks; only the ports are replaced by free
-ones. They need the package index.
+ones. They need the package index. `make test` only runs the program, in its own environment.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from servers.process import Process
 from waiting import wait_until
 from workbench.playground.player import Player
 
-pytestmark = [pytest.mark.nightly, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 README = (ROOT / "README.md").read_text()
 PROGRAM, *SHELL_BLOCKS = [block[3] for block in BLOCK.finditer(README)]
@@ -123,7 +123,18 @@ def with_cluster(terminal: Terminal) -> Iterator[Terminal]:
         yield terminal.after(EXPORT)
 
 
+def test_the_program_of_the_readme(tmp_path: Path) -> None:
+    (folder := tmp_path / "project").mkdir()
+    (folder / "worker.py").write_text(PROGRAM)
+    kill_the_active_worker(Terminal(folder, f'PATH="{Path(sys.executable).parent}:$PATH"'))
+
+
+@pytest.mark.nightly
 def test_one_worker_of_many(terminal: Terminal) -> None:
+    kill_the_active_worker(terminal)
+
+
+def kill_the_active_worker(terminal: Terminal) -> None:
     with terminal.start(WORKER) as first:
         wait_until(lambda: "sends the mail" in first.output)
         with terminal.start(WORKER) as second:
@@ -135,6 +146,7 @@ def test_one_worker_of_many(terminal: Terminal) -> None:
             wait_until(lambda: f"process {second.pid} sends the mail" in second.output)
 
 
+@pytest.mark.nightly
 def test_a_secured_cluster_serves_only_those_with_credentials(
     terminal: Terminal, with_cluster: Terminal
 ) -> None:
@@ -150,6 +162,7 @@ def test_a_secured_cluster_serves_only_those_with_credentials(
     assert with_cluster.run("quorate get colour") == "green\n"
 
 
+@pytest.mark.nightly
 def test_the_dashboard_shows_three_replicas_and_the_worker(
     with_cluster: Terminal, browser: Browser
 ) -> None:
@@ -165,6 +178,7 @@ def test_the_dashboard_shows_three_replicas_and_the_worker(
         expect(page.locator("[data-job=mailer]")).to_contain_text(f":{worker.pid}")
 
 
+@pytest.mark.nightly
 def test_the_bank_loses_no_money(terminal: Terminal) -> None:
     terminal.run(INSTALL_DRIVERS)
     plain, ours = terminal.run(BANK).split("with the decision in Quorate")
@@ -173,6 +187,7 @@ def test_the_bank_loses_no_money(terminal: Terminal) -> None:
     assert balances.findall(ours) == [("100", "100"), ("70", "130")]
 
 
+@pytest.mark.nightly
 def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
     terminal.run(INSTALL_LAB)
     counterexample = terminal.run(CHECK, exit_code=1)
@@ -180,6 +195,7 @@ def test_the_checker_finds_two_decisions(terminal: Terminal) -> None:
     assert "Decided(v2)" in counterexample
 
 
+@pytest.mark.nightly
 def test_a_click_in_the_playground_delivers_a_message(terminal: Terminal, browser: Browser) -> None:
     with terminal.start(PLAY) as play, browser.new_page() as page:
         page.goto(page_address(play))

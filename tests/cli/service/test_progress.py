@@ -14,6 +14,7 @@ from quorate._util import progress
 from quorate.cli import run as quorate
 from quorate.cli.service import status
 from quorate.service.api.messages import Report, Role, SnapshotTransfer
+from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.store import cursor
 
 pytestmark = pytest.mark.slow
@@ -69,7 +70,7 @@ def test_status_says_how_far_a_replica_has_caught_up(capsys: pytest.CaptureFixtu
     report = Report(
         "n3", "orders", Role.FOLLOWER, "n1", "", 0, 0, 0, 0, 0, {}, catching_up=transfer
     )
-    answer = mock.Mock(endpoint="127.0.0.1:7003", report=report, error=None)
+    answer = ReplicaStatus("127.0.0.1:7003", report=report)
     with mock.patch.object(status, "survey_cluster", return_value=[answer]):
         quorate(["status", "--endpoints", answer.endpoint])
     assert capsys.readouterr().err == "n3 is catching up: 42% of a snapshot of 47.7 MiB from n1\n"

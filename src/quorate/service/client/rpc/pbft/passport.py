@@ -10,11 +10,12 @@ from msgspec.structs import replace
 from quorate._util import tls
 from quorate.kernel import NodeId
 from quorate.runtime.transport import Transport
+from quorate.service.addresses import Address, address
 from quorate.service.api.pbft.credentials import Keyring, client_name
 from quorate.service.client.rpc import trust
 from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.roster import fetch_roster
-from quorate.service.config import Address, Members, address
+from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS
 
 
