@@ -116,7 +116,6 @@ def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
     assert run_seed(scenario, 0).error is None
 
 
-@pytest.mark.nightly
 def test_a_view_change_is_reported() -> None:
     (missing, change), view = observed(fault=lambda world: world.host("n1").crash())
     assert missing.startswith("n1 is missing")

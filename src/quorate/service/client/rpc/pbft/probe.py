@@ -9,10 +9,10 @@ import time
 from collections.abc import Callable
 from typing import Self
 
-from quorate.kernel import Authenticated, NodeId, Signed, messages_of
+from quorate.kernel import NodeId, Signed, messages_of
 from quorate.protocols import pbft
 from quorate.protocols.pbft.messages import Reply, Request
-from quorate.protocols.pbft.state import Operation, Sealed
+from quorate.protocols.pbft.state import Operation
 from quorate.runtime.keys import KEY_BYTES
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.transport import Transport
@@ -75,7 +75,8 @@ class Probe:
         self._timestamp += 1
         self._results = {}
         operation = Operation(self._name, self._timestamp, messages.encode_body(requests))
-        request = Request(self._seal(operation))
+        # Backups replace a primary that is down only for a request that is signed.
+        request = Request(Signed(self._name, operation))
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(timeout_s):
                 while not enough(set(self._results)):
@@ -91,11 +92,6 @@ class Probe:
                 while not enough(set(self._results)):
                     self._has_news.clear()
                     await self._has_news.wait()
-
-    def _seal(self, operation: Operation) -> Sealed:
-        if self.group.signed:
-            return Signed(self._name, operation)
-        return Authenticated(self._name, operation, self.group.nodes)
 
     def _on_frame(self, replica: NodeId, envelopes: list[Envelope]) -> None:
         for _, _, message in envelopes:
