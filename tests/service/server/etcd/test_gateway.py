@@ -95,6 +95,7 @@ REFUSED = {
         "cut off": b'{"success": [',
         "wrong type": b'{"success": [{"request_put": {"lease": []}}]}',
         "unknown enum": b'{"compare": [{"result": "SMALLER"}]}',
+        "truth value as enum": b'{"compare": [{"result": true}]}',
         "not base64": b'{"compare": [{"key": "a key"}]}',
         "two requests": b"{}{}",
         "deep": b'{"a":' + b"[" * 200 + b"]" * 200 + b"}",

@@ -121,6 +121,8 @@ def _known(value: Any, descriptor: Any) -> Any:
             continue
         if field.type == field.TYPE_BYTES and isinstance(each, str) and not _BASE64.fullmatch(each):
             raise json_format.ParseError(f"{name} is not base64")
+        if field.type == field.TYPE_ENUM and isinstance(each, bool):  # protobuf only warns
+            raise json_format.ParseError(f"{name} is not a name or a number")
         known[field.name] = _known(each, field.message_type)
     return known
 
