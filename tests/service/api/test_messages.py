@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import msgspec
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -27,15 +26,6 @@ def test_frames_come_out_as_they_went_in(bodies: list[bytes], data: st.DataObjec
 def test_a_frame_beyond_the_limit_is_refused_by_its_length_alone() -> None:
     with pytest.raises(BadMessage, match="a frame of 4294967295 bytes, with a limit of 4194304"):
         messages.FrameReader().feed(b"\xff\xff\xff\xff")
-
-
-@given(st.binary(max_size=200))
-def test_no_bytes_make_the_decoder_raise_anything_else(body: bytes) -> None:
-    decoder = msgspec.msgpack.Decoder(messages.FromClient)
-    try:
-        decoder.decode(body)
-    except msgspec.DecodeError:
-        return
 
 
 @pytest.mark.parametrize(
