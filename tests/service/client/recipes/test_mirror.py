@@ -236,9 +236,9 @@ async def test_a_value_that_violates_a_field_constraint_is_not_used(world: World
 async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> None:
     """A new leader may send a large store in many pieces, and answer reads in between."""
     watch = Watch(1, WatchSpec(b"", b""))
-    client = mock.Mock(begin_watch=lambda *_: watch, catch_up=mock.AsyncMock(), timeout=5)
+    store = mock.MagicMock(begin_watch=lambda *_: watch, catch_up=mock.AsyncMock(), timeout=5)
     watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1, None)]))
-    numbers = await open_mirror(client, b"", dict[str, int], None)
+    numbers = await open_mirror(store, b"", dict[str, int], None)
     await asyncio.sleep(3)
     assert numbers.age < 2
     watch.request(LinkProgress())
