@@ -121,9 +121,10 @@ STEPS_MAX = 30
 LONGER = {
     ("quorum_register", "counts_any_answer"): 40,
     ("quorum_register", "version_unnamed"): 40,
+    ("lease", "does_not_wait"): 40,
     ("master_lease", "needs_no_lease"): 40,
+    ("abcast_by_token", "gives_it_twice"): 40,
 }
-LONGER["abcast_by_token", "gives_it_twice"] = 40
 """Protocols with longer traces, because they need several complete writes, reads or multicasts."""
 APART = {"pbft"}
 """Protocols whose traces remain long after shrinking. They have their own tests."""
