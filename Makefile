@@ -32,11 +32,14 @@ check: $(READY)
 	$(PY) -m pytest -n 2 -m "not slow" tests/kernel tests/meta $(wildcard $(CHANGED))
 
 # Each part of `make nightly` can be run alone, and takes less than 45 minutes on two cores.
-NIGHTLY := nightly-checker nightly-simulator nightly-rest nightly-campaigns nightly-seeds nightly-live \
-	nightly-soak nightly-commit nightly-etcd nightly-byzantine nightly-package first-hour
+NIGHTLY := nightly-checker nightly-protocols nightly-simulator nightly-service nightly-rest \
+	nightly-campaigns nightly-seeds nightly-live nightly-soak nightly-commit nightly-etcd \
+	nightly-byzantine nightly-package first-hour
 LARGE := QUORATE_SEEDS=$${QUORATE_SEEDS:-20000} $(PY) -m pytest -n 2 --dist worksteal
-CHECKER := tests/workbench/modelcheck tests/workbench/mutants tests/protocols
+CHECKER := tests/workbench/modelcheck
+PROTOCOLS := tests/workbench/mutants tests/protocols
 SIMULATOR := tests/workbench/sim tests/workbench/adversary
+SERVICE := tests/service
 APPLICATIONS := tests/service/applications
 PACKAGE := tests/meta/test_packages.py
 FIRST_HOUR := tests/meta/test_first_hour.py
@@ -45,10 +48,14 @@ FIRST_HOUR := tests/meta/test_first_hour.py
 nightly: $(NIGHTLY)
 nightly-checker: $(READY)
 	$(LARGE) $(CHECKER)
+nightly-protocols: $(READY)
+	$(LARGE) $(PROTOCOLS)
 nightly-simulator: $(READY)
 	$(LARGE) $(SIMULATOR)
+nightly-service: $(READY)
+	$(LARGE) $(SERVICE) --ignore=$(APPLICATIONS)
 nightly-rest: $(READY)
-	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(SIMULATOR) $(APPLICATIONS) $(PACKAGE) $(FIRST_HOUR))
+	$(LARGE) $(addprefix --ignore=,$(CHECKER) $(PROTOCOLS) $(SIMULATOR) $(SERVICE) $(PACKAGE) $(FIRST_HOUR))
 nightly-package: $(READY)
 	$(LARGE) $(PACKAGE)
 nightly-campaigns: $(READY)
