@@ -14,7 +14,7 @@ from quorate._util import terminal
 from quorate._util.progress import progress_on_stderr
 from quorate.cli.service.failures import exit_on_service_error
 from quorate.cli.service.grow import grow_command
-from quorate.cli.service.init import Insecure, print_next_steps
+from quorate.cli.service.init import COPY_FILES, Insecure, print_next_steps
 from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.errors import UsageError
 from quorate.service.admin.backup import back_up, save_store
@@ -114,9 +114,8 @@ def _restore_pbft(file: Path, folder: Path, hosts: list[str], insecure: bool) ->
         info, connection = asyncio.run(restoring)
     _print(f"{folder} has", info)
     first = next(iter(replicas_on(hosts)))
-    print(f"{first} has the data: copy the directory {folder / first} along with its files.")
-    print("Copy each replica's files to its host, and start it there:")
-    print_next_steps(folder, connection)
+    data = f"{first} has the data: copy the directory {folder / first} along with its files."
+    print_next_steps(folder, connection, f"{data}\n{COPY_FILES}")
 
 
 def raise_tokens_command(

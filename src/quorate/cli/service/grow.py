@@ -46,7 +46,7 @@ def grow_command(
     if is_new:
         print(f"{folder} is new, so the cluster begins empty.")
     if hosts:
-        print("n1 has the data: start it in this folder. Copy the others' files to their hosts:")
-        print_next_steps(folder, connection)
+        steps = "n1 has the data: start it in this folder. Copy the others' files to their hosts:"
+        print_next_steps(folder, connection, steps)
     else:
         print(f"Start it: quorate up --dir {shlex.quote(str(folder))}")

@@ -21,6 +21,7 @@ from quorate.service.connection_string import ConnectionString
 from quorate.service.location import split_endpoints
 
 DEFAULT_DIRECTORY = Path("cluster")
+COPY_FILES = "Copy each replica's files to its host, and start it there:"
 Insecure = Annotated[
     bool, typer.Option("--insecure", help="No TLS and no tokens: trust the whole network.")
 ]
@@ -58,20 +59,26 @@ def init_command(
         etcd=etcd,
         protocol=protocol,
     )
-    members = load_members(directory / CLUSTER_FILE)
     if json:
-        terminal.print_json({"connection": connection.reveal(), "replicas": members.clients()})
-        return
+        replicas = load_members(directory / CLUSTER_FILE).clients()
+        terminal.print_json({"connection": connection.reveal(), "replicas": replicas})
+    else:
+        print_next_steps(directory, connection)
+
+
+def print_next_steps(
+    directory: Path, connection: ConnectionString, on_hosts: str = COPY_FILES
+) -> None:
+    """Print the files and the command of each replica, and the connection string.
+
+    `on_hosts` says how the files get to their hosts. Replicas on this machine do not need it.
+    """
+    members = load_members(directory / CLUSTER_FILE)
     if is_local(members.replicas):
         print(f"Start all replicas with `quorate up --dir {shlex.quote(str(directory))}`, or each:")
     else:
-        print("Copy each replica's files to its host, and start it there:")
-    print_next_steps(directory, connection)
-
-
-def print_next_steps(directory: Path, connection: ConnectionString) -> None:
-    """Print the files and the command of each replica, and the connection string."""
-    replicas = load_members(directory / CLUSTER_FILE).clients()
+        print(on_hosts)
+    replicas = members.clients()
     is_secure = connection.credentials.uses_tls
     for node, endpoint in replicas.items():
         files = f"{shlex.quote(str(directory / node))}.{'*' if is_secure else 'toml'}"
