@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 from unittest import mock
 
@@ -13,8 +14,9 @@ import pytest
 
 from quorate import Code, InvalidArgument, Unsupported
 from quorate.errors import UsageError
+from quorate.kernel import Receive, core
 from quorate.protocols import pbft
-from quorate.protocols.pbft.messages import Group
+from quorate.protocols.pbft.messages import Executed, Group
 from quorate.protocols.pbft.state import Operation
 from quorate.runtime import run
 from quorate.service.admin.bootstrap import prepare
@@ -76,7 +78,13 @@ def test_clients_get_and_put_as_with_a_single_machine(tmp_path: Path, signed: bo
     run(body())
     merged, departure = merge([load_recording(path) for path in sorted(tmp_path.glob("n*.trace"))])
     assert departure is None
-    assert len(merged.records) > 50 * 4
+    # The number of batches depends on timing, but four writes were answered before the last began.
+    executed = Counter[str]()
+    for record in merged.records:
+        match core(record.event):
+            case Receive(msg=Executed()):
+                executed[record.node] += 1
+    assert sum(batches >= 4 for batches in executed.values()) >= 2
 
 
 def test_a_client_serves_one_event_loop_after_another(tmp_path: Path) -> None:
