@@ -10,15 +10,28 @@ import itertools
 import os
 import secrets
 import socket
+from collections.abc import Iterator
 
 HOST = "127.0.0.1"
 
 _worker = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
 CLUSTER_PORTS = range(10_000 + _worker * 1_000, 11_000 + _worker * 1_000)
 """Those from which a cluster with `port=0` chooses; see conftest.py."""
-_ports = range(20_000 + _worker * 3_000, 22_800 + _worker * 3_000, 7)
-# Two runs of pytest on one machine must not begin at the same port.
-_starts = itertools.islice(itertools.cycle(_ports), secrets.randbelow(len(_ports)), None)
+
+
+def _starts_of(worker: int) -> Iterator[int]:
+    ports = range(20_000 + worker * 3_000, 22_800 + worker * 3_000, 7)
+    # Two runs of pytest on one machine must not begin at the same port.
+    return itertools.islice(itertools.cycle(ports), secrets.randbelow(len(ports)), None)
+
+
+_starts = _starts_of(_worker)
+
+
+def use_ports_of(worker: int) -> None:
+    """Give this process a range of its own. Forked workers would all choose the same ports."""
+    global _starts
+    _starts = _starts_of(worker)
 
 
 def free_port(count: int = 3) -> int:

@@ -15,6 +15,7 @@ from concurrent.futures import ProcessPoolExecutor
 
 import uvloop
 
+from servers.ports import use_ports_of
 from service.differential.comparison import Mismatch, comparison
 
 WORKERS = 3
@@ -31,7 +32,8 @@ async def _check(seeds: range) -> Counter[str]:
     return counts
 
 
-def _work(seeds: range) -> Counter[str]:
+def _work(worker: int, seeds: range) -> Counter[str]:
+    use_ports_of(worker)
     try:
         return uvloop.run(_check(seeds))
     except Mismatch as mismatch:
@@ -46,7 +48,7 @@ def main() -> None:
     shares = [seeds[n::WORKERS] for n in range(min(WORKERS, len(seeds)))]
     began_s = time.monotonic()
     with ProcessPoolExecutor(WORKERS) as pool:
-        counts = sum(pool.map(_work, shares), Counter())
+        counts = sum(pool.map(_work, range(WORKERS), shares), Counter())
     took = {"seconds": round(time.monotonic() - began_s), "cpu_seconds": round(sum(os.times()[:4]))}
     print(json.dumps({"first_seed": first, **took, **counts}, indent=1))
     sys.exit(counts["mismatches"] > 0)
