@@ -113,7 +113,7 @@ bench-locks: $(READY)
 bench-jobs: $(READY)
 	$(call record,ledger,$(PY) tests/service/client/ledger.py 2)
 	$(call record,website,$(PY) tests/service/client/website.py 10)
-	$(call record,hand-over,$(PY) tests/frameworks/servers.py 5)
+	$(call record,hand-over,$(PY) -m frameworks.servers 5)
 bench-commit: $(READY)
 	$(call record,commit,$(PY) benchmarks/commit.py)
 

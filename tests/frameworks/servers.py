@@ -1,6 +1,6 @@
 """The programs of the guide to frameworks under real servers, and the hand-over between two.
 
-To measure the hand-over: `PYTHONPATH=.:tests python tests/frameworks/servers.py TIMES`.
+To measure the hand-over: `PYTHONPATH=.:tests python -m frameworks.servers TIMES`.
 """
 
 from __future__ import annotations
