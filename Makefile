@@ -78,8 +78,8 @@ nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has faile
 first-hour: $(READY) # follows the README in a new virtual environment
 	QUORATE_SEEDS=1 $(PY) -m pytest -v $(FIRST_HOUR)
 
-# `make bench` measures the figures of the README and the site again, which takes over an hour on two
-# cores. Run nothing else meanwhile. Each part can be run alone.
+# `make bench` measures the figures of the README and the site again, which takes about 45 minutes on
+# two cores. Run nothing else meanwhile. Each part can be run alone.
 BENCH := bench-workbench bench-service bench-sizing bench-byzantine bench-locks bench-jobs bench-commit
 .PHONY: $(BENCH)
 SPEED := $(PY) -m benchmarks.speed

@@ -114,10 +114,11 @@ def takeover() -> str:
         shapes.append(text(terminal, 58, "$ python worker.py", "#79c0ff"))
     shapes += [text(line.terminal, y(line.at_s), line.text, "#e6edf3") for line in lines]
     successor = next(line for line in lines if line.terminal == 1)
-    note = f"# takes over {successor.at_s - killed_at:.1f} s after the kill"
+    began_s = successor.at_s - 1  # the program sleeps before it prints
+    note = f"# takes over {began_s - killed_at:.1f} s after the kill"
     shapes.append(text(0, y(killed_at), "# kill -9", "#ff7b72"))
     shapes.append(text(1, y(lines[0].at_s), "# stands by", "#9198a1"))
-    shapes.append(text(1, y(successor.at_s - 1), note, "#56d364"))
+    shapes.append(text(1, y(began_s), note, "#56d364"))
     size = f'width="{left[1] + width}" height="{height}" viewBox="0 0 {left[1] + width} {height}"'
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" {size} font-family="{FONT}" font-size="15">\n'

@@ -119,8 +119,10 @@ def _security() -> Parts:
         *("", "callers / connections", "system"),
         *("per second, plain → secured", "change", "CPU µs, plain → secured", "change"),
     )
+    kept = [row["per_second"]["ratio"] for row in found["rows"] if row["system"] == "quorate"]
     return {
         "security": table(headings, rows),
+        "security_met": f"{sum(ratio >= 0.8 for ratio in kept)} of these {len(kept)}",
         "security_run": f"{found['times']} rounds of {found['seconds']:g} s",
         "security_load": found["load_average"],
     }
