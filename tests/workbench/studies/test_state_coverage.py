@@ -130,6 +130,14 @@ def test_more_crashes_lead_to_states_beyond_the_checker() -> None:
     assert Reachable(world, 10_000, crashes=0).visited(trace).beyond > 0
 
 
+def test_a_run_may_lose_an_unforced_write_although_the_checker_has_no_crashes() -> None:
+    settings = {"unsafe_ms": "5000", "heal_ms": "1000"}
+    task = Task(protocol="multi_paxos", world="small", fault_settings=settings)
+    _, trace = task.traced(257)
+    assert any(isinstance(each.event, Crash) and each.event.forgets for each in trace.records)
+    assert Reachable(task.build(), 500_000).visited(trace).states
+
+
 def test_a_mutant_reaches_states_beyond_the_checker() -> None:
     mutant = build_world("two_phase_commit", mutant="does_not_wait")
     sound = build_world("two_phase_commit", "small")

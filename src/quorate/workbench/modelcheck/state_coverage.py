@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from quorate.errors import UsageError
-from quorate.kernel import Crash, Effect, Network, Record, Trace, World, forces
+from quorate.kernel import Crash, Effect, Network, NodeState, Record, Trace, World, forces
 from quorate.workbench.modelcheck.evaluator import Evaluator
 from quorate.workbench.modelcheck.numpy_engine import NumpySearch
 from quorate.workbench.modelcheck.search import Limits
@@ -85,6 +85,8 @@ class _Walk:
         self._numbers = numbers
         self._index = {initial.me: process for process, initial in enumerate(model.initials)}
         self._here = [LocalState(initial) for initial in model.initials]
+        # A model without crashes keeps no unforced writes, but a run may crash and lose some.
+        self._nodes = [NodeState(initial) for initial in model.initials]
         self._forced: list[list[LocalState]] = [
             [] for _ in model.initials
         ]  # before each forcing step
@@ -130,8 +132,17 @@ class _Walk:
         down = isinstance(event, Crash)
         if isinstance(event, Crash) and event.undone:
             before = self._forced[process][-event.undone]
+        node = self._nodes[process]
+        if isinstance(event, Crash):
+            if event.during is not None:
+                node.step(event.during)
+            node.crash(event)
+            event = Crash(event.during, event.sent)
+        else:
+            node.step(event)
         after, effects, sent = model.apply(process, before, event)
         if down:
+            after = after._replace(actor=node.actor)
             self._forced[process] = []
         elif forces(effects):
             self._forced[process].append(before)
