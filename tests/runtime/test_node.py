@@ -459,7 +459,7 @@ class Breaks(Actor):
 
     def on_step(self, ctx: Context, src: NodeId, m: Step) -> None:
         ctx.output(Seen("never"))
-        assert m.label == "good"
+        ctx.require(m.label == "good", "labels are good")
 
 
 def test_a_violated_invariant_stops_the_node_without_a_trace_of_the_step(tmp_path: Path) -> None:
@@ -474,6 +474,7 @@ def test_a_violated_invariant_stops_the_node_without_a_trace_of_the_step(tmp_pat
     (error,) = watch.stops
     assert isinstance(error, ProtocolBug)
     assert "Step" in str(error)
+    assert "labels are good" in str(error)
 
 
 class Chooser(Timed):

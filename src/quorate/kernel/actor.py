@@ -14,7 +14,7 @@ from typing import Any, Self
 
 import msgspec
 
-from quorate.errors import UsageError
+from quorate.errors import ProtocolBug, UsageError
 from quorate.kernel.effects import (
     CancelTimer,
     Change,
@@ -152,6 +152,33 @@ class Context(msgspec.Struct, eq=False, gc=False):
             reason: Why, such as "an earlier ballot".
         """
         self._effects.append(Ignore(reason))
+
+    def require(self, condition: bool, invariant: str) -> None:
+        """Check an invariant of this actor's own state, and stop the actor if it is violated.
+
+        The checker and the simulator report a violation of "no step fails", with the steps that
+        lead to it. A real node discards the effects of the step and stops, so that the damage
+        reaches neither its disk nor its peers. Unlike `assert`, the check also runs under
+        `python -O`.
+
+        Never use it to validate a message from a node that may be Byzantine, which could then stop
+        a correct node at will. Drop such a message with `ignore`.
+
+        Args:
+            condition: Whether the invariant holds.
+            invariant: What must hold, such as "slots are decided in order".
+
+        Raises:
+            ProtocolBug: If `condition` is false.
+
+        Example:
+            >>> from quorate.workbench import Context
+            >>> Context("n1").require(2 + 2 == 5, "sums are correct")
+            Traceback (most recent call last):
+            quorate.errors.ProtocolBug: invariant violated: sums are correct
+        """
+        if not condition:
+            raise ProtocolBug(f"invariant violated: {invariant}")
 
     def sign(self, content: C) -> Signed[C]:
         """Sign a message, so that anyone can verify and relay it.

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 import msgspec
 
-from quorate.errors import QuorateError
+from quorate.errors import ProtocolBug, QuorateError
 from quorate.service.config import Etcd, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing.host import Host
@@ -68,5 +68,7 @@ async def run_replica(host: Host, members: Members, etcd: bool = False) -> None:
         config = msgspec.structs.replace(config, etcd=Etcd())
     try:
         await serve(config)
+    except ProtocolBug:
+        raise  # fail the run: a restart would hide the violated invariant
     except QuorateError as error:
         sys.exit(str(error))
