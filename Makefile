@@ -67,7 +67,7 @@ nightly-byzantine: $(READY) # QUORATE_BYZANTINE_SEEDS=2000:5000 continues a run 
 nightly-live: $(READY) # SEED=n repeats the faults of an earlier run
 	PYTHONPATH=tests $(PY) -m service.live_faults 1800 $(SEED)
 nightly-commit: $(READY)
-	PYTHONPATH=tests $(PY) -m service.transactions.harness.campaigns
+	PYTHONPATH=tests $(PY) -m service.sql.two_phase.harness.campaigns
 nightly-soak: $(READY)
 	PYTHONPATH=tests $(PY) -m service.soak 1800 $(SEED)
 nightly-etcd: $(READY) # SEED=n begins with the sequence of calls that has failed

@@ -57,16 +57,16 @@ if TYPE_CHECKING:
     from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.tokens import Fenceable as Fenceable
     from quorate.service.client.fencing.tokens import fence_headers as fence_headers
+    from quorate.service.client.jobs.context import JobRun as JobRun
+    from quorate.service.client.jobs.context import SingletonRun as SingletonRun
+    from quorate.service.client.jobs.status import JobKind as JobKind
+    from quorate.service.client.jobs.status import JobStatus as JobStatus
+    from quorate.service.client.jobs.status import RunOutcome as RunOutcome
+    from quorate.service.client.jobs.status import RunRecord as RunRecord
     from quorate.service.client.operations import Condition as Condition
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
     from quorate.service.client.operations import branch as branch
-    from quorate.service.client.recipes.jobs.runs import JobRun as JobRun
-    from quorate.service.client.recipes.jobs.runs import SingletonRun as SingletonRun
-    from quorate.service.client.recipes.jobs.status import JobKind as JobKind
-    from quorate.service.client.recipes.jobs.status import JobStatus as JobStatus
-    from quorate.service.client.recipes.jobs.status import RunOutcome as RunOutcome
-    from quorate.service.client.recipes.jobs.status import RunRecord as RunRecord
     from quorate.service.client.recipes.lock import AsyncLock as AsyncLock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
@@ -79,21 +79,21 @@ if TYPE_CHECKING:
     from quorate.service.client.sync_transaction import Transaction as Transaction
     from quorate.service.client.sync_users import Users as Users
     from quorate.service.client.sync_watch import ChangeStream as ChangeStream
-    from quorate.service.transactions.coordinator import Coordinator as Coordinator
-    from quorate.service.transactions.errors import Aborted as Aborted
-    from quorate.service.transactions.errors import Damaged as Damaged
-    from quorate.service.transactions.errors import InDoubt as InDoubt
-    from quorate.service.transactions.errors import Refused as Refused
-    from quorate.service.transactions.outbox.inbox import create_inbox as create_inbox
-    from quorate.service.transactions.outbox.inbox import first_time as first_time
-    from quorate.service.transactions.outbox.inbox import prune_inbox as prune_inbox
-    from quorate.service.transactions.outbox.outbox import Outbox as Outbox
-    from quorate.service.transactions.outbox.outbox import create_outbox as create_outbox
-    from quorate.service.transactions.outbox.outbox import prune_outbox as prune_outbox
-    from quorate.service.transactions.outbox.table import OutboxMessage as OutboxMessage
-    from quorate.service.transactions.recovery import Outcome as Outcome
-    from quorate.service.transactions.recovery import PreparedBranch as PreparedBranch
-    from quorate.service.transactions.transaction import GlobalTransaction as GlobalTransaction
+    from quorate.service.sql.outbox.inbox import create_inbox as create_inbox
+    from quorate.service.sql.outbox.inbox import first_time as first_time
+    from quorate.service.sql.outbox.inbox import prune_inbox as prune_inbox
+    from quorate.service.sql.outbox.outbox import Outbox as Outbox
+    from quorate.service.sql.outbox.outbox import create_outbox as create_outbox
+    from quorate.service.sql.outbox.outbox import prune_outbox as prune_outbox
+    from quorate.service.sql.outbox.table import OutboxMessage as OutboxMessage
+    from quorate.service.sql.two_phase.coordinator import Coordinator as Coordinator
+    from quorate.service.sql.two_phase.errors import Aborted as Aborted
+    from quorate.service.sql.two_phase.errors import Damaged as Damaged
+    from quorate.service.sql.two_phase.errors import InDoubt as InDoubt
+    from quorate.service.sql.two_phase.errors import Refused as Refused
+    from quorate.service.sql.two_phase.recovery import Outcome as Outcome
+    from quorate.service.sql.two_phase.recovery import PreparedBranch as PreparedBranch
+    from quorate.service.sql.two_phase.transaction import GlobalTransaction as GlobalTransaction
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
@@ -101,12 +101,12 @@ _EXPORTS = {
     "quorate.service.client.fencing.files": ("fence_file",),
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("Fenceable", "fence_headers"),
-    "quorate.service.transactions.outbox.inbox": ("create_inbox", "first_time", "prune_inbox"),
-    "quorate.service.transactions.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
-    "quorate.service.transactions.outbox.table": ("OutboxMessage",),
+    "quorate.service.sql.outbox.inbox": ("create_inbox", "first_time", "prune_inbox"),
+    "quorate.service.sql.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
+    "quorate.service.sql.outbox.table": ("OutboxMessage",),
     "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
-    "quorate.service.client.recipes.jobs.runs": ("JobRun", "SingletonRun"),
-    "quorate.service.client.recipes.jobs.status": (
+    "quorate.service.client.jobs.context": ("JobRun", "SingletonRun"),
+    "quorate.service.client.jobs.status": (
         "JobKind",
         "JobStatus",
         "RunOutcome",
@@ -151,10 +151,10 @@ _EXPORTS = {
     "quorate.service.api.users": ("Identity", "Role", "Token", "User"),
     "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
     "quorate.service.client.sync_users": ("Users",),
-    "quorate.service.transactions.coordinator": ("Coordinator",),
-    "quorate.service.transactions.errors": ("Aborted", "Damaged", "InDoubt", "Refused"),
-    "quorate.service.transactions.recovery": ("Outcome", "PreparedBranch"),
-    "quorate.service.transactions.transaction": ("GlobalTransaction",),
+    "quorate.service.sql.two_phase.coordinator": ("Coordinator",),
+    "quorate.service.sql.two_phase.errors": ("Aborted", "Damaged", "InDoubt", "Refused"),
+    "quorate.service.sql.two_phase.recovery": ("Outcome", "PreparedBranch"),
+    "quorate.service.sql.two_phase.transaction": ("GlobalTransaction",),
     "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

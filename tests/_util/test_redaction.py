@@ -10,8 +10,8 @@ from rich.pretty import pretty_repr
 from meta.source import files, label, tree
 from quorate._util.redaction import SECRET_FIELDS
 from quorate.runtime import Cluster
-from quorate.service.admin.provisioning import NewCluster
-from quorate.service.api.messages import Hello, Voucher
+from quorate.service.admin.cluster_init import NewCluster
+from quorate.service.api.messages import ForwardedIdentity, Hello
 from quorate.service.client.async_users import NewToken
 from quorate.service.config import Members
 from quorate.service.connection_string import ConnectionString
@@ -27,7 +27,7 @@ MEMBERS = Members(cluster="orders", replicas={})
         ConnectionString.parse(f"quorate://{SECRET}@host1/orders"),
         EtcdUrl.parse(f"etcd://orders:{SECRET}@localhost"),
         NewCluster(MEMBERS, [MEMBERS.of("n1", SECRET)], SECRET),
-        Hello(token=SECRET, voucher=Voucher("", "orders", SECRET.encode())),
+        Hello(token=SECRET, voucher=ForwardedIdentity("", "orders", SECRET.encode())),
         NewToken("orders", SECRET),
         Cluster("orders", SECRET.encode()),
     ],

@@ -104,7 +104,7 @@ import sys; sys.modules["cryptography"] = None
 import asyncio, tempfile
 from msgspec.structs import replace
 from quorate import AsyncClient
-from quorate.service.admin.provisioning import replicas_on, with_keys
+from quorate.service.admin.cluster_init import replicas_on, with_keys
 from quorate.service.config import Members
 from quorate.service.server.replica import Server
 

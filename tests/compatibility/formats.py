@@ -15,32 +15,32 @@ from compatibility.versions import meaning
 from quorate.kernel import Authenticated, messages_of
 from quorate.protocols import pbft, reconfigurable_paxos
 from quorate.protocols.pbft import state as pbft_state
-from quorate.runtime.handshake import Cluster, Link
+from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1
-from quorate.service.api import messages, roster, users
+from quorate.service.api import messages, users
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.items import Item
-from quorate.service.api.pbft import credentials
-from quorate.service.api.pbft.feeds import FeedLost, Push
+from quorate.service.api.pbft import credentials, signed_config
+from quorate.service.api.pbft.signatures import public_key
+from quorate.service.api.pbft.watch_messages import FeedLost, Push
 from quorate.service.api.results import RangeResult, StoreInfo
-from quorate.service.api.signatures import public_key
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.tokens import hash_token
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.client.recipes.jobs.job_keys import JobKeys
-from quorate.service.client.recipes.jobs.roster import Registration
-from quorate.service.client.recipes.jobs.state import JobState, Run
-from quorate.service.client.recipes.jobs.status import RunRecord
+from quorate.service.client.jobs.repository import JobRepository
+from quorate.service.client.jobs.state import JobState, Run
+from quorate.service.client.jobs.status import RunRecord
+from quorate.service.client.jobs.versions import Registration
 from quorate.service.client.recipes.lock_queue import Holder
 from quorate.service.config import Clocks, Members, Replica
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.auth import Principal
 from quorate.service.server.replica import backend_class, initial_state
+from quorate.service.sql.two_phase import decision_log
+from quorate.service.sql.two_phase.ids import TransactionId, key_id
+from quorate.service.sql.two_phase.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import Header, SnapshotChunk
-from quorate.service.transactions import lanes
-from quorate.service.transactions.ids import TransactionId, key_id
-from quorate.service.transactions.status import InDoubtStatus, OutboxStatus, status_key
 
 ROOT_TOKEN = "the token of root"
 KEYS = {f"n{number}": f"{number:064}" for number in range(1, 5)}
@@ -51,7 +51,7 @@ PAXOS = Members(
     cluster="paxos",
     replicas={name: Replica(f"{name}:7101", f"{name}:7001") for name in [*KEYS][:3]},
 )
-PBFT = roster.signed_by(
+PBFT = signed_config.signed_by(
     OPERATOR_KEY,
     Members(
         cluster="pbft",
@@ -141,7 +141,7 @@ _OF_RECIPES = (
     JobState,
     Registration,
     RunRecord,
-    lanes.LaneRecord,
+    decision_log.CounterRecord,
     InDoubtStatus,
     OutboxStatus,
 )
@@ -184,17 +184,19 @@ def derived_values() -> dict[str, Any]:
     """Names, hashes and proofs at which all versions must arrive."""
     config = PBFT.of(SENDER, KEYS[SENDER])
     with fixed_nonces():
-        greeting = roster.signed_greeting(messages.Hello(node=SENDER), config, PBFT, b"binding")
+        greeting = signed_config.signed_greeting(
+            messages.Hello(node=SENDER), config, PBFT, b"binding"
+        )
     operation = pbft_state.Operation("client", 1, b"operation")
     batch = (Authenticated("client", operation, ()),)
     transaction = TransactionId(255, "1a", 7)
-    job = JobKeys(mock.Mock(), "a job")
+    job = JobRepository(mock.Mock(), "a job")
     values = {
         "hash of a token": hash_token(ROOT_TOKEN),
         "fencing token": fencing_token(1 << 59, 7),
         "roster": greeting.roster,
         "proof of a replica": greeting.proof,
-        "proof of a client": roster.login(ROOT_TOKEN, greeting, b"binding").proof,
+        "proof of a client": signed_config.login(ROOT_TOKEN, greeting, b"binding").proof,
         "voucher": Principal("hash", "name").voucher("secret"),
         "name of a client": credentials.client_name(bytes(32), "pbft", ROOT_TOKEN),
         "digest of a batch": pbft_state.batch_digest(batch, pbft_state.Stamp(1, 2, "settings")),
@@ -206,7 +208,7 @@ def derived_values() -> dict[str, Any]:
         "keys of a job": [job.state, job.workers, job.record(123)],
         "id of a run": Run(90.0, "trigger").id("a job"),
         "row of a lock": storage_name("a lock"),
-        "key of a lane": lanes.PREFIX + transaction.lane_name,
+        "key of a lane": decision_log.PREFIX + transaction.lane_name,
         "name of a branch": transaction.branch_name(1),
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),
@@ -235,13 +237,15 @@ def fixed_nonces() -> Any:
     return mock.patch("secrets.token_bytes", bytes)
 
 
-def new_link(protocol: str, me: str) -> Link:
+def new_link(protocol: str, me: str) -> AuthenticatedLink:
     """One end of a connection that SENDER dials."""
     cluster = Cluster(protocol, KEYS[SENDER].encode())
     if protocol == "pbft":
         cluster, _ = credentials.node_credentials(me, bytes.fromhex(KEYS[me]), PBFT)
         cluster.keys.announcement = b"the roster of " + me.encode()
-    link = Link(me, cluster, None, dial=RECEIVER if me == SENDER else None, frame_bytes_max=1000)
+    link = AuthenticatedLink(
+        me, cluster, None, dial=RECEIVER if me == SENDER else None, frame_bytes_max=1000
+    )
     link.channel_binding = lambda: b"binding"
     return link
 

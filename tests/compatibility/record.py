@@ -44,8 +44,8 @@ from compatibility.stores import (
 from compatibility.versions import HERE
 from quorate import AsyncClient, Key
 from quorate.service.admin.backup import back_up
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
-from quorate.service.api.tokens import hash_token
 from quorate.service.client import async_users
 from quorate.service.config import CLUSTER_FILE, Auth, Members, save_config
 from quorate.service.location import Where
@@ -53,7 +53,7 @@ from quorate.service.replication import compaction
 from quorate.service.replication.pbft import checkpoints
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server
-from quorate.service.transactions.databases import TABLES
+from quorate.service.sql.two_phase.databases import TABLES
 from quorate.testing import World
 
 DAY_S = 86_400
@@ -210,7 +210,7 @@ def record(target: Path) -> None:
     write_json(target / "commit.json", TABLES)
     (target / "sqlite.sql").write_text("\n".join(sqlite_dump()) + "\n")
     # On the machine whose clock has measured them, leases would go on running after the recording.
-    with mock.patch("quorate.service.replication.lease_clock._clock_id", return_value=1):
+    with mock.patch("quorate.service.replication.paxos.lease_clock._clock_id", return_value=1):
         record_folder(target)
         for members in formats.PAXOS, formats.PBFT:
             with tempfile.TemporaryDirectory() as directory:

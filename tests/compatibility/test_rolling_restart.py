@@ -23,7 +23,7 @@ import pytest
 
 import quorate
 from quorate.service.admin.reconfigure import reports_by_node
-from quorate.service.api.messages import Report, Role
+from quorate.service.api.messages import ReplicaRole, Report
 from servers.ports import free_port
 from service.live_faults import POLL_S, WAIT_MAX_S, check_logs, check_processes
 from service.workload.clients import Workload
@@ -34,7 +34,7 @@ pytestmark = pytest.mark.slow
 PROGRAM = Path(__file__).with_name("program.py")
 WRITES = 5
 """How many writes each program makes, at least, in each state of the cluster."""
-SERVING = Role.FOLLOWER, Role.LEADER, Role.BACKUP, Role.PRIMARY
+SERVING = ReplicaRole.FOLLOWER, ReplicaRole.LEADER, ReplicaRole.BACKUP, ReplicaRole.PRIMARY
 
 CREATE_CLUSTER = """
 import json, sys, msgspec, quorate

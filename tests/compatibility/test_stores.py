@@ -17,7 +17,7 @@ from quorate import AsyncClient, PermissionDenied
 from quorate.errors import UsageError
 from quorate.runtime import wal_segment
 from quorate.service.admin.restore import restore
-from quorate.service.api.tokens import hash_token
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.config import CLUSTER_FILE, Auth, Replica, load_config, save_config
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.server.replica import Server

@@ -12,9 +12,9 @@ import pytest
 import quorate
 from compatibility.versions import HERE, VERSIONS, recorded
 from quorate.service.client.sql import adapt
-from quorate.service.transactions.outbox.table import MessageTable
+from quorate.service.sql.outbox.table import MessageTable
 from servers.server import Database
-from service.transactions.commit.accounts import Accounts
+from service.sql.two_phase.accounts import Accounts
 from waiting import HANG_S
 
 pytestmark = pytest.mark.parametrize("version", VERSIONS)

@@ -10,30 +10,30 @@ from hypothesis import strategies as st
 
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
-from quorate.runtime.handshake import VERSION, Cluster, Link
+from quorate.runtime.handshake import VERSION, AuthenticatedLink, Cluster
 from runtime.fixtures import CLUSTER
 
 PEERS = frozenset({"a", "b", "c"})
 LIMIT = 10_000
 
 
-def link(me: NodeId, dial: NodeId | None = None, cluster: Cluster = CLUSTER) -> Link:
-    return Link(me, cluster, PEERS - {me}, dial=dial, frame_bytes_max=LIMIT)
+def link(me: NodeId, dial: NodeId | None = None, cluster: Cluster = CLUSTER) -> AuthenticatedLink:
+    return AuthenticatedLink(me, cluster, PEERS - {me}, dial=dial, frame_bytes_max=LIMIT)
 
 
-def receive(link: Link, data: bytes) -> list[bytes]:
+def receive(link: AuthenticatedLink, data: bytes) -> list[bytes]:
     """The message bodies in `data`."""
     return list(map(bytes, link.receive(data)))
 
 
-def connect(dialer: Link, listener: Link) -> None:
+def connect(dialer: AuthenticatedLink, listener: AuthenticatedLink) -> None:
     """Complete the handshake between the two."""
     for _ in range(2):
         receive(listener, dialer.take_reply())
         receive(dialer, listener.take_reply())
 
 
-def pair() -> tuple[Link, Link]:
+def pair() -> tuple[AuthenticatedLink, AuthenticatedLink]:
     dialer, listener = link("a", dial="b"), link("b")
     connect(dialer, listener)
     return dialer, listener
@@ -142,7 +142,7 @@ def test_both_ends_notice_that_the_secrets_differ() -> None:
         (link("b", dial="b"), "not a peer"),
     ],
 )
-def test_a_hello_of_the_wrong_node_is_refused(dialer: Link, reason: str) -> None:
+def test_a_hello_of_the_wrong_node_is_refused(dialer: AuthenticatedLink, reason: str) -> None:
     with pytest.raises(BadMessage, match=reason):
         receive(link("b"), dialer.take_reply())
 

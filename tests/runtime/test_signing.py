@@ -23,7 +23,7 @@ from quorate.kernel import (
     messages_of,
 )
 from quorate.runtime import Address, Authenticator, Cluster, Limits, Transport, run
-from quorate.runtime.handshake import Link
+from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.keys import Keys, as_x25519, public_of
 from quorate.runtime.message_codec import Envelope
 from quorate.runtime.signing import BAD_SIGNATURE, BAD_TAG, carries_proofs
@@ -180,12 +180,12 @@ def pairwise(me: NodeId) -> Cluster:
     return Cluster("test", keys=Keys(secret(me), PUBLIC))
 
 
-def link(me: NodeId, dial: NodeId | None = None, keys: Cluster | None = None) -> Link:
+def link(me: NodeId, dial: NodeId | None = None, keys: Cluster | None = None) -> AuthenticatedLink:
     peers = frozenset(NAMES) - {me}
-    return Link(me, keys or pairwise(me), peers, dial=dial, frame_bytes_max=10_000)
+    return AuthenticatedLink(me, keys or pairwise(me), peers, dial=dial, frame_bytes_max=10_000)
 
 
-def shake(dialer: Link, listener: Link) -> None:
+def shake(dialer: AuthenticatedLink, listener: AuthenticatedLink) -> None:
     for _ in range(2):
         list(listener.receive(dialer.take_reply()))
         list(dialer.receive(listener.take_reply()))
@@ -256,16 +256,16 @@ def test_only_messages_with_invalid_proofs_are_dropped() -> None:
 GUEST = PUBLIC["a"].hex()
 
 
-def guest(name: NodeId = GUEST) -> Link:
-    return Link(
+def guest(name: NodeId = GUEST) -> AuthenticatedLink:
+    return AuthenticatedLink(
         name, Cluster("test", keys=Keys(secret("a"), PUBLIC)), frozenset({"b"}),
         dial="b", frame_bytes_max=10_000,
     )  # fmt: skip
 
 
-def host(guest_bytes_max: int = 100) -> Link:
+def host(guest_bytes_max: int = 100) -> AuthenticatedLink:
     only_c = Keys(secret("b"), {"c": PUBLIC["c"]})
-    return Link(
+    return AuthenticatedLink(
         "b", Cluster("test", keys=only_c), frozenset({"c"}),
         frame_bytes_max=10_000, guest_bytes_max=guest_bytes_max,
     )  # fmt: skip

@@ -14,7 +14,7 @@ import pytest
 from quorate.errors import BadMessage
 from quorate.kernel import NodeId
 from quorate.runtime import Address, Cluster, Keys, Limits, Transport, run
-from quorate.runtime.handshake import Link
+from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.message_codec import Envelope
 from runtime.fixtures import CLUSTER, Glance, Put, Stored, free_addresses
 from runtime.test_signing import PUBLIC, secret
@@ -103,7 +103,9 @@ async def until_hung_up(reader: asyncio.StreamReader, writer: asyncio.StreamWrit
     return answer
 
 
-async def shake(link: Link, address: Address) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
+async def shake(
+    link: AuthenticatedLink, address: Address
+) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
     """Dial, and prove what `link` can prove."""
     reader, writer = await asyncio.open_connection(*address)
     writer.write(link.take_reply())
@@ -113,9 +115,9 @@ async def shake(link: Link, address: Address) -> tuple[asyncio.StreamReader, asy
     return reader, writer
 
 
-def rogue(peer: NodeId, cluster: Cluster = CLUSTER) -> Link:
+def rogue(peer: NodeId, cluster: Cluster = CLUSTER) -> AuthenticatedLink:
     """A node that claims to be `peer` and dials b."""
-    return Link(peer, cluster, frozenset({"b"}), dial="b", frame_bytes_max=1 << 20)
+    return AuthenticatedLink(peer, cluster, frozenset({"b"}), dial="b", frame_bytes_max=1 << 20)
 
 
 @pytest.mark.parametrize(
@@ -182,7 +184,7 @@ GLANCE = b"\x91\x93\xa1c\xa1b\x81\xa4type\xa6Glance"
     ids=["repeated", "garbage", "oversized"],
 )
 def test_a_peer_that_sends_a_bad_frame_is_disconnected_and_may_return(
-    bad: Callable[[Link, bytes], bytes], reason: str
+    bad: Callable[[AuthenticatedLink, bytes], bytes], reason: str
 ) -> None:
     async def main(a: Transport, b: Transport, inbox: Inbox, peers: dict[NodeId, Address]) -> None:
         for life in range(2):

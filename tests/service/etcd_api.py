@@ -11,15 +11,15 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient
-from quorate.service.api.tokens import hash_token
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.config import Auth, Members, Replica
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.etcd import schema
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
-from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd.api import EtcdApi
-from quorate.service.server.etcd.calls import Caller
+from quorate.service.server.etcd.calls import CallCredentials
 from quorate.service.server.replica import Server
 from quorate.testing import World, run_seed
 from service.simulated import ENDPOINTS, NAMES
@@ -70,7 +70,12 @@ class Etcd:
     """A caller of the API of one replica."""
 
     def __init__(
-        self, world: World, servers: dict[str, Server], node: str, api: EtcdApi, caller: Caller
+        self,
+        world: World,
+        servers: dict[str, Server],
+        node: str,
+        api: EtcdApi,
+        caller: CallCredentials,
     ) -> None:
         self.world = world
         self.servers = servers
@@ -83,7 +88,7 @@ class Etcd:
         return self.servers[self.node].backend.status().leader
 
     def as_caller(self, **fields: Any) -> Etcd:
-        return Etcd(self.world, self.servers, self.node, self.api, Caller(**fields))
+        return Etcd(self.world, self.servers, self.node, self.api, CallCredentials(**fields))
 
     def native(self) -> AsyncClient:
         credentials = Credentials(token=self.caller.token, insecure=True)
@@ -114,7 +119,7 @@ class Etcd:
 
 
 @contextlib.contextmanager
-def refused(refusal: Refusal) -> Iterator[None]:
+def refused(refusal: EtcdError) -> Iterator[None]:
     with pytest.raises(GrpcError) as raised:
         yield
     assert (raised.value.status, raised.value.message) == refusal.value
@@ -142,7 +147,9 @@ def run(body: Body, *, leads: bool = False, has_users: bool = False, seed: int =
     async def within(world: World, name: str) -> None:
         server = servers[name]
         api = EtcdApi(server.handler, server.backend, None)
-        await body(Etcd(world, servers, name, api, Caller(ROOT_TOKEN if has_users else "")))
+        await body(
+            Etcd(world, servers, name, api, CallCredentials(ROOT_TOKEN if has_users else ""))
+        )
         await api.stop()
 
     async def scenario(world: World) -> None:

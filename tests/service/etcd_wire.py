@@ -17,10 +17,10 @@ from h2.config import H2Configuration
 from h2.connection import H2Connection
 
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
+from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.connections import Connections
-from quorate.service.server.etcd.calls import Caller, Stream
+from quorate.service.server.etcd.calls import CallCredentials, Stream
 from quorate.service.server.etcd.listener import EtcdListener
 from quorate.testing import World, simulate
 
@@ -35,7 +35,7 @@ class ScriptedApi:
     version = "3.6.1"
 
     def __init__(self) -> None:
-        self.callers: list[Caller] = []
+        self.callers: list[CallCredentials] = []
         self.running = 0
         self.received = 0
         self.sent = 0
@@ -43,7 +43,7 @@ class ScriptedApi:
         self.reads = asyncio.Event()
         self.reads.set()
 
-    async def call(self, method: Method, request: Any, caller: Caller) -> Any:
+    async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         self.callers.append(caller)
         if method is Method.PUT:
             return schema.PutResponse(prev_kv=schema.KeyValue(key=request.key, value=request.value))
@@ -51,19 +51,19 @@ class ScriptedApi:
             kvs = [schema.KeyValue(key=b"%d" % n, version=n) for n in range(request.limit)]
             return schema.RangeResponse(kvs=kvs, count=len(kvs))
         if method is Method.COMPACT:
-            raise GrpcError(Status.OUT_OF_RANGE, "100% gelöscht")
+            raise GrpcError(StatusCode.OUT_OF_RANGE, "100% gelöscht")
         if method is Method.LOCK:
             await self._hang()
         return method.response()
 
-    async def stream(self, method: Method, stream: Stream, caller: Caller) -> None:
+    async def stream(self, method: Method, stream: Stream, caller: CallCredentials) -> None:
         self.callers.append(caller)
         while await self.reads.wait() and (request := await stream.receive()) is not None:
             self.received += 1
             if method is Method.WATCH:
                 await self._send_events(stream, request.create_request.start_revision)
             elif request.ID < 0:
-                raise GrpcError(Status.UNAVAILABLE, "no leader")
+                raise GrpcError(StatusCode.UNAVAILABLE, "no leader")
             else:
                 await stream.send(schema.LeaseKeepAliveResponse(ID=request.ID))
         if method is Method.WATCH:
@@ -132,7 +132,7 @@ class Reply:
 
     deframer: Deframer = field(default_factory=Deframer)
     messages: list[bytes] = field(default_factory=list)
-    status: Status | None = None
+    status: StatusCode | None = None
     text: str = ""
 
 
@@ -216,7 +216,7 @@ class GrpcClient:
                     self.h2.acknowledge_received_data(len(event.data), stream_id)
             case events.ResponseReceived() | events.TrailersReceived() if event.stream_ended:
                 headers: dict[Any, Any] = dict(event.headers)
-                self.replies[event.stream_id].status = Status(int(headers["grpc-status"]))
+                self.replies[event.stream_id].status = StatusCode(int(headers["grpc-status"]))
                 self.replies[event.stream_id].text = unquote(headers.get("grpc-message", ""))
             case events.PingAckReceived():
                 self.pongs += 1

@@ -13,7 +13,7 @@ from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos
 from quorate.service.api import messages
 from quorate.service.config import Config, Members, Replica
-from quorate.service.replication.paxos import PaxosBackend
+from quorate.service.replication.paxos.replicator import PaxosReplicator
 from quorate.service.store.log_entry import Entry, decode_entry
 
 
@@ -73,13 +73,13 @@ def config_of(*names: str, directory: Path = Path()) -> Config:
     return msgspec.structs.replace(config, directory=str(directory))
 
 
-def paxos_backend(config: Config, **state: Any) -> tuple[PaxosBackend, FakeNode]:
+def paxos_backend(config: Config, **state: Any) -> tuple[PaxosReplicator, FakeNode]:
     """A backend whose protocol stays in its initial state, except for these fields."""
-    node = FakeNode(msgspec.structs.replace(PaxosBackend.initial_state(config), **state))
-    return PaxosBackend(config, lambda _: cast("Any", node)), node
+    node = FakeNode(msgspec.structs.replace(PaxosReplicator.initial_state(config), **state))
+    return PaxosReplicator(config, lambda _: cast("Any", node)), node
 
 
-def paxos_leader(directory: Path, **state: Any) -> tuple[PaxosBackend, FakeNode]:
+def paxos_leader(directory: Path, **state: Any) -> tuple[PaxosReplicator, FakeNode]:
     """A backend that leads. The test plays the protocol, by calling `on_output`."""
     leads = multi_paxos.ReplicaState.LEADER
     return paxos_backend(config_of(directory=directory), state=leads, leader="n1", **state)

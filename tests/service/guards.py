@@ -19,7 +19,8 @@ from quorate.service.api import messages
 from quorate.service.client.recipes import lease, lock_queue
 from quorate.service.client.rpc import connection, dispatcher, session
 from quorate.service.client.rpc import watch as watching
-from quorate.service.replication import lease_clock, watchers
+from quorate.service.replication import watchers
+from quorate.service.replication.paxos import lease_clock
 from quorate.service.store import cursor, keyspace, sessions, state_machine, transaction
 from service.guard_search import Guard, main
 from service.patches import Patch, nothing, replaced_by, returns
@@ -86,7 +87,7 @@ def applies_again(execute_once: Any) -> Any:
 
 
 def may_happen_later(give_up: Any) -> Any:
-    def mutant(self: session.Call, *args: Any) -> None:
+    def mutant(self: session.PendingWrite, *args: Any) -> None:
         command = self.command
         give_up(self, *args)
         self.command = command
@@ -136,7 +137,7 @@ def key_by_key(delete: Any) -> Any:
 
 
 def commits_each_put(put: Any) -> Any:
-    def mutant(self: transaction.Transaction, command: messages.Put) -> Any:
+    def mutant(self: transaction.TxnExecution, command: messages.Put) -> Any:
         self._keyspace.commit()
         return put(self, command)
 
@@ -162,7 +163,7 @@ def drops_one_event(send_news: Any) -> Any:
 
 
 def delivers_fragments(take: Any) -> Any:
-    def mutant(self: watching.Watch, message: messages.Changes) -> None:
+    def mutant(self: watching.WatchBuffer, message: messages.Changes) -> None:
         if message.events and not message.is_snapshot:
             message = replace(message, revision=max(message.revision, message.events[-1][2]))
         take(self, message)
@@ -179,7 +180,7 @@ def begins_now(add: Any) -> Any:
 
 
 def stays_behind(take: Any) -> Any:
-    def mutant(self: watching.Watch, message: messages.Changes) -> None:
+    def mutant(self: watching.WatchBuffer, message: messages.Changes) -> None:
         position = self._position
         take(self, message)
         if not message.is_snapshot:
@@ -227,13 +228,13 @@ GUARDS = {
         (sessions.Sessions, "execute_once", applies_again), OUTAGES, seed=2
     ),
     "a write that was given up takes no effect afterwards": by_seed(
-        (session.Call, "give_up", may_happen_later), SILENT, seed=13
+        (session.PendingWrite, "give_up", may_happen_later), SILENT, seed=13
     ),
     "a client leaves a replica that is silent": by_seed(
         (dispatcher, "SILENCE_S", replaced_by(1e9)), LONG, seed=3
     ),
     "a client cut off from the leader is carried on by another replica": by_seed(
-        (connection.Connection, "request_relay", leads_nowhere),
+        (connection.ReplicaConnection, "request_relay", leads_nowhere),
         {"kinds": ("unreachable",), "parts": ("registers",), "faults_s": 15.0}, seed=6
     ),
     "a holder renews its lease": by_seed(
@@ -256,10 +257,10 @@ GUARDS = {
         (keyspace.Keyspace, "delete", key_by_key), LEASES | {"kinds": (), "faults_s": 1.0}
     ),
     "a transaction is one revision": by_seed(
-        (transaction.Transaction, "_put", commits_each_put), BANK
+        (transaction.TxnExecution, "_put", commits_each_put), BANK
     ),
     "a transaction writes only if its comparisons hold": by_seed(
-        (transaction.Transaction, "_holds", returns(True)), BANK
+        (transaction.TxnExecution, "_holds", returns(True)), BANK
     ),
     "a read of the past undoes the changes since": by_seed(
         (keyspace.Keyspace, "_undone", returns({})), BANK
@@ -277,7 +278,7 @@ GUARDS = {
         (watchers.Watchers, "_send_news", drops_one_event), BANK
     ),
     "a client holds back a revision until it is whole": by_seed(
-        (watching.Watch, "take", delivers_fragments), OUTAGES | {"parts": ("bank",)}
+        (watching.WatchBuffer, "take", delivers_fragments), OUTAGES | {"parts": ("bank",)}
     ),
     "a watch is told when its changes are gone": by_seed(
         (watchers.Watchers, "_is_compacted", returns(False)),
@@ -291,7 +292,7 @@ GUARDS = {
         (watchers.Watchers, "add", begins_now), RESTARTS
     ),
     "a client names the latest revision that it was told": by_seed(
-        (watching.Watch, "take", stays_behind), RESTARTS
+        (watching.WatchBuffer, "take", stays_behind), RESTARTS
     ),
 }  # fmt: skip
 

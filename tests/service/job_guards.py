@@ -8,10 +8,10 @@ from __future__ import annotations
 import socket
 from typing import Any
 
-from quorate.service.client.recipes.jobs import worker
-from quorate.service.client.recipes.jobs.roster import Registration, Roster
-from quorate.service.client.recipes.jobs.state import Definition, JobState, Run
-from quorate.service.client.recipes.jobs.worker import Turn, Worker
+from quorate.service.client.jobs import worker
+from quorate.service.client.jobs.state import Definition, JobState, Run
+from quorate.service.client.jobs.versions import JobVersions, Registration
+from quorate.service.client.jobs.worker import Turn, Worker
 from service.guard_search import Guard, main
 from service.patches import Patch, nothing, replaced_by, returns
 from service.seeded_jobs import scenario
@@ -35,7 +35,7 @@ def forgets_the_old_schedule(redefine: Any) -> Any:
 
 
 def never_goes_back(is_newest: Any) -> Any:
-    def mutant(self: Roster, mine: Registration) -> bool:
+    def mutant(self: JobVersions, mine: Registration) -> bool:
         is_older = self._state is not None and mine.generation < self._state.generation
         return not is_older and is_newest(self, mine)
 
@@ -69,10 +69,10 @@ GUARDS = {
         (JobState, "redefine", forgets_the_old_schedule), "outcome", seed=5
     ),
     "an old worker that restarts beside its peers takes nothing back": by_seed(
-        (Roster, "_generation_of_peers", returns(0)), "outcome", seed=16
+        (JobVersions, "_generation_of_peers", returns(0)), "outcome", seed=16
     ),
     "the old version carries on after a rollback": by_seed(
-        (Roster, "_is_newest", never_goes_back), "outcome", seed=26
+        (JobVersions, "_is_newest", never_goes_back), "outcome", seed=26
     ),
     "a time that is skipped gets a record": by_seed(
         (JobState, "_skip", nothing), "outcome", seed=5

@@ -39,7 +39,7 @@ from quorate._util import tls
 from quorate.runtime.disk import used_mark
 from quorate.service.addresses import address
 from quorate.service.admin.certificates import CA_FILE, Authority
-from quorate.service.admin.provisioning import with_certificate
+from quorate.service.admin.cluster_init import with_certificate
 from quorate.service.api.messages import PAGE_BYTES
 from quorate.service.connection_string import ConnectionString
 from quorate.service.etcd_url import EtcdUrl

@@ -19,17 +19,17 @@ from quorate.protocols.pbft.pending import Pending
 from quorate.protocols.pbft.reading import Reading
 from quorate.protocols.pbft.replica import Replica
 from quorate.runtime.transport import Transport
-from quorate.service.api import messages, roster
-from quorate.service.api.pbft import credentials
-from quorate.service.client.rpc import hearsay
-from quorate.service.client.rpc.connection import Connection
-from quorate.service.client.rpc.pbft.tally import Tally
+from quorate.service.api import messages
+from quorate.service.api.pbft import credentials, signed_config
+from quorate.service.client.rpc.connection import ReplicaConnection
+from quorate.service.client.rpc.pbft import untrusted_status
+from quorate.service.client.rpc.pbft.watch_quorum import WatchQuorum
 from quorate.service.client.rpc.pbft.watches import QuorumWatches
 from quorate.service.replication.pbft.checkpoints import Checkpoints
 from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.fetcher import Fetcher
-from quorate.service.replication.pbft.pieces import PieceServer
 from quorate.service.replication.pbft.reads import FastReads
+from quorate.service.replication.pbft.state_chunks import PieceServer
 from quorate.service.replication.pbft.ticker import Ticker
 from service.guard_search import Guard, main
 from service.patches import Patch, patched, replaced_by, returns
@@ -54,7 +54,7 @@ def believes_n1(self: pbft.Client, same: dict[str, Any]) -> bool:
     return "n1" in same
 
 
-def believes_refusal(self: QuorumWatches, replica: str, refusal: messages.Refused) -> None:
+def believes_refusal(self: QuorumWatches, replica: str, refusal: messages.ErrorResponse) -> None:
     self.on_answer(refusal)
 
 
@@ -111,14 +111,16 @@ GUARDS = {
     ),
     # Watches.
     "a change needs f + 1 reports": by_seed(
-        (Tally, "is_agreed", replaced_by(lambda _, count: count > 0)), "invents_events", **REGISTERS
+        (WatchQuorum, "is_agreed", replaced_by(lambda _, count: count > 0)),
+        "invents_events",
+        **REGISTERS,
     ),
     "one replica cannot move a watch ahead": by_seed(
-        (Tally, "agreed_revision", replaced_by(lambda _, claims: max(claims))),
+        (WatchQuorum, "agreed_revision", replaced_by(lambda _, claims: max(claims))),
         "claims_false_progress", seed=2, **REGISTERS
     ),
     "one replica cannot hold a watch back": by_seed(
-        (Tally, "agreed_revision", replaced_by(lambda _, claims: min(claims))),
+        (WatchQuorum, "agreed_revision", replaced_by(lambda _, claims: min(claims))),
         "delays_events", **REGISTERS
     ),
     "only an ordered answer ends a watch": by_seed(
@@ -151,17 +153,19 @@ GUARDS = {
     "a ticket is bound to the client's key": by_seed(
         (credentials, "is_signed", returns(True)), "steals tickets", **REGISTERS
     ),
-    "only the operator signs a roster": by_test((roster, "is_genuine", returns(True))),
+    "only the operator signs a roster": by_test((signed_config, "is_genuine", returns(True))),
     "an earlier roster is ignored": by_test((credentials.Keyring, "is_later", returns(True))),
-    "a login is for one replica": by_test((roster, "_scope", returns(()))),
+    "a login is for one replica": by_test((signed_config, "_scope", returns(()))),
     "a client answers only the replica that it has dialled": by_test(
-        (Connection, "_check_address", returns(None))
+        (ReplicaConnection, "_check_address", returns(None))
     ),
     "strangers give their places to users": by_test((Transport, "_evict_for", returns(False))),
     "strangers get few requests ordered": by_test(
         (Transport, "_may_hear_stranger", returns(True))
     ),
-    "reports are sanitized": by_test((hearsay, "sanitized", replaced_by(lambda report, _: report))),
+    "reports are sanitized": by_test(
+        (untrusted_status, "sanitized", replaced_by(lambda report, _: report))
+    ),
 }  # fmt: skip
 
 

@@ -13,8 +13,8 @@ from msgspec.structs import replace
 from quorate.properties.log import Decided
 from quorate.protocols import multi_paxos
 from quorate.service.api import messages
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code
-from quorate.service.api.tokens import hash_token
 from quorate.service.api.users import Role, User
 from quorate.service.config import Auth
 from quorate.service.server.auth import Principal
@@ -72,7 +72,7 @@ class SecuredReplica:
     async def write(self, principal: Principal, *commands: messages.Command) -> Any:
         """The result of the last command, or the code of the refusal."""
         answer = await self.ask(principal, self.batch(*commands))
-        return answer.code if isinstance(answer, messages.Refused) else answer.results[-1]
+        return answer.code if isinstance(answer, messages.ErrorResponse) else answer.results[-1]
 
     async def start(self) -> SecuredReplica:
         """Use root's token for the first time, which puts it into the store."""

@@ -22,13 +22,13 @@ from unittest import mock
 
 from quorate.kernel import NodeId, Output
 from quorate.protocols.pbft.messages import ReadAccepted
-from quorate.service.admin.examination import examine
+from quorate.service.admin.doctor.collect import examine
 from quorate.service.api import messages
+from quorate.service.api.auth_tokens import new_token
 from quorate.service.api.pbft import credentials
-from quorate.service.api.tokens import new_token
-from quorate.service.client.rpc.pbft.link import QuorumLink
+from quorate.service.client.rpc.pbft.quorum_connection import QuorumConnection
 from quorate.service.config import Clocks
-from quorate.service.replication.pbft import pieces
+from quorate.service.replication.pbft import state_chunks
 from quorate.testing import FaultKind, World, run_seed
 from service.liars import adversaries, forgery, operations, reads, state, watches
 from service.liars import time as time_liars
@@ -209,10 +209,10 @@ def _small_scale() -> Iterator[None]:
     """Checkpoints are frequent, a transfer takes several answers, and all else is small."""
     with (
         mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
-        mock.patch.object(pieces, "ANSWER_BYTES", 1_000),
+        mock.patch.object(state_chunks, "ANSWER_BYTES", 1_000),
         mock.patch.object(messages, "PAGE_MAX", 4),
         mock.patch.object(operations, "REPLAY_AFTER_S", 0.5),
-        mock.patch.object(pieces, "BUDGET_BYTES_MIN", 100_000),
+        mock.patch.object(state_chunks, "BUDGET_BYTES_MIN", 100_000),
     ):
         yield
 
@@ -220,9 +220,9 @@ def _small_scale() -> Iterator[None]:
 @contextlib.contextmanager
 def _counting(world: World, plan: Plan) -> Iterator[None]:
     """Count the reads that clients accept without ordering, and the run if the liar lies in it."""
-    on_output = QuorumLink._on_output
+    on_output = QuorumConnection._on_output
 
-    def count_reads(self: QuorumLink, role: NodeId, output: Output) -> None:
+    def count_reads(self: QuorumConnection, role: NodeId, output: Output) -> None:
         world.counts["fast reads"] += type(output) is ReadAccepted
         on_output(self, role, output)
 
@@ -230,7 +230,7 @@ def _counting(world: World, plan: Plan) -> Iterator[None]:
         world.counts[LIED + plan.liar] = 1
 
     with (
-        mock.patch.object(QuorumLink, "_on_output", count_reads),
+        mock.patch.object(QuorumConnection, "_on_output", count_reads),
         mock.patch.object(forgery, "note_lie", note_lie),
     ):
         yield

@@ -13,7 +13,8 @@ from unittest import mock
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import compaction, corruption
+from quorate.service.replication import compaction
+from quorate.service.replication.paxos import corruption
 from quorate.service.store import history, keyspace
 from quorate.testing import DATA_LOSS_FAULTS, Fault, World, simulate, start_service
 from service.workload.setting import Violated

@@ -13,11 +13,11 @@ from msgspec.structs import replace
 from quorate import AsyncClient
 from quorate.errors import UsageError
 from quorate.runtime.keys import KEY_BYTES, public_of
-from quorate.service.api.roster import new_private_key, signed_by
-from quorate.service.api.tokens import hash_token
+from quorate.service.api.auth_tokens import hash_token
+from quorate.service.api.pbft.signed_config import new_private_key, signed_by
 from quorate.service.config import Auth, Members, Replica
 from quorate.service.connection_string import ConnectionString, Credentials
-from quorate.service.replication.pbft.backend import PbftBackend
+from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from quorate.testing import SimulationError, World, run_seed
 
@@ -75,10 +75,10 @@ class SimulatedCluster:
         replicas = self.members.replicas | {name: replica}
         self.members = signed_by(self._operator_key, replace(self.members, replicas=replicas))
 
-    def backend(self, name: str) -> PbftBackend:
+    def backend(self, name: str) -> PbftReplicator:
         """The backend of a replica."""
         backend = self.servers[name].backend
-        assert isinstance(backend, PbftBackend)
+        assert isinstance(backend, PbftReplicator)
         return backend
 
     async def _serve(self, name: str) -> None:

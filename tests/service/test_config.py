@@ -14,7 +14,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Unavailable
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.rpc.leader import Connector, LeaderSearch
-from quorate.service.client.rpc.pbft.link import PbftConnector
+from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Config, Protocol, Replica, load_config, save_config
 from quorate.service.location import locate, resolve, split_endpoints

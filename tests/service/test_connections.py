@@ -15,7 +15,7 @@ from quorate.service.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc import leader as search
 from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.connection import Connection, connect
+from quorate.service.client.rpc.connection import ReplicaConnection, connect
 from quorate.service.server import replica as server
 from quorate.testing import World, run_seed, simulate, start_service
 from service.simulated import ENDPOINTS, NAMES, beside_replicas, start_replicas
@@ -29,7 +29,7 @@ def test_a_client_searches_less_often_the_longer_there_is_no_leader() -> None:
             with pytest.raises(Unavailable):
                 await client.get("key")
 
-    async def refused(*_: Any) -> Connection:
+    async def refused(*_: Any) -> ReplicaConnection:
         attempts.append(asyncio.get_running_loop().time())
         raise ConnectionRefusedError
 
@@ -92,7 +92,7 @@ def test_a_client_that_cannot_reach_the_leader_goes_through_another_replica(
         other = next(name for name in NAMES if name != leader)
         assert (await status(f"{other}:7001")).leader == leader
 
-    async def refuse(leader: str, received: Any, where: Any, *how: Any) -> Connection:
+    async def refuse(leader: str, received: Any, where: Any, *how: Any) -> ReplicaConnection:
         if where[0] == leader:
             raise ConnectionRefusedError
         return await connect(received, where, *how)
@@ -137,7 +137,7 @@ def test_a_client_that_is_relayed_to_the_leader_is_not_idle(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(server, "raise_file_limit", lambda: 36)
-    relayed = mock.AsyncMock(side_effect=Connection.request_relay)
+    relayed = mock.AsyncMock(side_effect=ReplicaConnection.request_relay)
 
     async def write(world: World) -> None:
         async with AsyncClient(ENDPOINTS, timeout=4) as client:
@@ -150,7 +150,7 @@ def test_a_client_that_is_relayed_to_the_leader_is_not_idle(
                 writer.close()
             assert relayed.await_count == began
 
-    with mock.patch.object(Connection, "request_relay", lambda *args: relayed(*args)):
+    with mock.patch.object(ReplicaConnection, "request_relay", lambda *args: relayed(*args)):
         beside_replicas(write, seeds=1)
 
 

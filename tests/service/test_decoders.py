@@ -29,22 +29,23 @@ from quorate.errors import BadMessage, StorageError, UsageError
 from quorate.protocols import multi_paxos
 from quorate.protocols.pbft.messages import Read, group_of
 from quorate.runtime import wal_segment
-from quorate.runtime.handshake import Cluster, Link
+from quorate.runtime.handshake import AuthenticatedLink, Cluster
 from quorate.runtime.message_codec import MessageCodec
 from quorate.runtime.send_queue import ARRAY_OF_1, Reassembler
 from quorate.runtime.wal import Wal
 from quorate.service.admin import backup_file
 from quorate.service.admin.certificates import Authority
-from quorate.service.admin.provisioning import replicas_on, with_keys
+from quorate.service.admin.cluster_init import replicas_on, with_keys
+from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.admin.restore import write_data_directory
-from quorate.service.admin.salvage import salvage
-from quorate.service.api import messages, roster, values
-from quorate.service.api.pbft.feeds import Push
-from quorate.service.api.signatures import public_key
+from quorate.service.api import messages, values
+from quorate.service.api.pbft import signed_config
+from quorate.service.api.pbft.signatures import public_key
+from quorate.service.api.pbft.watch_messages import Push
 from quorate.service.api.users import Role, User
-from quorate.service.client.recipes.jobs.roster import Registration
-from quorate.service.client.recipes.jobs.state import Definition, JobState
-from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome, RunRecord
+from quorate.service.client.jobs.state import Definition, JobState
+from quorate.service.client.jobs.status import JobKind, RunOutcome, RunRecord
+from quorate.service.client.jobs.versions import Registration
 from quorate.service.client.recipes.lock_queue import Holder, holder_in
 from quorate.service.client.rpc import connection
 from quorate.service.client.rpc.pbft.watches import QuorumWatches
@@ -90,9 +91,9 @@ DECODERS: dict[str, Decoder] = {}
 NOT_FUZZED = {
     "service/replication/pbft/state_tree.py": "decodes only pieces that match a certified digest",
     "service/replication/pbft/archive.py": "decodes only records whose checksums hold",
-    "service/client/rpc/pbft/link.py": "it decodes only what f + 1 replicas have sent alike",
+    "service/client/rpc/pbft/quorum_connection.py": "decodes only what f + 1 replicas agree on",
     "service/store/users.py": "it decodes what it has just encoded",
-    "service/transactions/sources.py": "it passes the program's own URL on to a database driver",
+    "service/sql/two_phase/sources.py": "it passes the program's own URL on to a database driver",
 }
 
 
@@ -127,7 +128,7 @@ REQUESTS = [
 ANSWERS = [
     messages.Hello(leader="n1:7001", tls_cas=[b"ca"]),
     messages.Hello(relay=True),
-    messages.Refused.of_frame(InvalidArgument("why")),
+    messages.ErrorResponse.of_frame(InvalidArgument("why")),
     messages.Pong(1),
 ]
 
@@ -138,7 +139,7 @@ def request_up_to_the_store(data: bytes, directory: Path) -> None:
         replica = await SecuredReplica(directory).start()
         replica.handler._report = mock.Mock(return_value=messages.Done())
         transport = mock.Mock(get_extra_info=lambda _: None, get_write_buffer_size=lambda: 0)
-        link = native.Connection(replica.handler, native.Connections(9, 1 << 30, mock.Mock()))
+        link = native.NativeConnection(replica.handler, native.Connections(9, 1 << 30, mock.Mock()))
         link.connection_made(transport)
         link.data_received(messages.encode(messages.Hello(token="the token of root")))
         link.data_received(framed(data))
@@ -202,7 +203,7 @@ def etcd_request_as_json(data: bytes, _: Path) -> None:
 @fuzzed("service/client/rpc/connection.py", lambda _: [*map(pack, ANSWERS)])
 def answer(data: bytes, _: Path) -> None:
     async def main() -> None:
-        link = connection.Connection(lambda *_: None)
+        link = connection.ReplicaConnection(lambda *_: None)
         link.connection_made(mock.Mock())
         link.data_received(framed(data) + messages.encode(messages.Hello(relay=True)) + data)
 
@@ -247,18 +248,20 @@ def pbft_feed(data: bytes, _: Path) -> None:
 # Peers.
 
 
-def new_link(me: str, dial: str | None = None) -> Link:
-    return Link(me, Cluster("c", b"secret" * 4), None, dial=dial, frame_bytes_max=1 << 20)
+def new_link(me: str, dial: str | None = None) -> AuthenticatedLink:
+    return AuthenticatedLink(
+        me, Cluster("c", b"secret" * 4), None, dial=dial, frame_bytes_max=1 << 20
+    )
 
 
 def rosters(_: Path) -> list[bytes]:
     members = Members(cluster="c", protocol="pbft", replicas=replicas_on(["a", "b", "c", "d"]))
-    return [roster.encode_roster(with_keys(members).members)]
+    return [signed_config.encode_roster(with_keys(members).members)]
 
 
-@fuzzed("service/api/roster.py", rosters)
+@fuzzed("service/api/pbft/signed_config.py", rosters)
 def roster_of_another_operator(data: bytes, _: Path) -> None:
-    assert roster.decode_roster(data, public_key("01" * 32)) is None
+    assert signed_config.decode_roster(data, public_key("01" * 32)) is None
 
 
 def handshake_frames(_: Path) -> list[bytes]:
@@ -388,7 +391,7 @@ def log_file(data: bytes, directory: Path) -> None:
     Wal(directory / "data", cluster="c", initial=initial_state(config_of())).close()
 
 
-@fuzzed("service/admin/salvage.py", log_records, UsageError)
+@fuzzed("service/admin/force_new_cluster.py", log_records, UsageError)
 def salvaged_log(data: bytes, directory: Path) -> None:
     (directory / "000000000002.wal").write_bytes(segment(*bodies_in(data)) + bytes(1024))
     with contextlib.suppress(UsageError):  # even the sample lacks its snapshot

@@ -15,8 +15,8 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import error_for
 from quorate.service.api.messages import VALUE_BYTES_MAX
 from quorate.service.config import load_config
-from quorate.service.replication import paxos
-from quorate.service.replication.proposals import Proposals
+from quorate.service.replication.paxos import replicator
+from quorate.service.replication.paxos.proposals import Proposals
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate, start_service
 
@@ -55,7 +55,7 @@ def test_an_overload_may_pass(monkeypatch: pytest.MonkeyPatch) -> None:
     def without_room(*arguments: Any) -> Proposals:
         return Proposals(*arguments[:-1], queued_bytes_max=-1)
 
-    monkeypatch.setattr(paxos, "Proposals", without_room)
+    monkeypatch.setattr(replicator, "Proposals", without_room)
 
     async def scenario(world: World) -> None:
         async with AsyncClient(start_service(world, NAMES), timeout=1) as client:

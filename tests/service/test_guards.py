@@ -8,7 +8,7 @@ from quorate.testing import run_seed
 from service import guards, job_guards, pbft_guards
 from service.guard_search import search
 from service.patches import patched
-from service.transactions.harness import guards as commit_guards
+from service.sql.two_phase.harness import guards as commit_guards
 
 SEEDS = 30
 JOB_SEEDS = 150  # most guards of jobs need a rare coincidence

@@ -11,15 +11,15 @@ import pytest
 from quorate import OutcomeUnknown, Unavailable
 from quorate.service.admin.reconfigure import reconfigure
 from quorate.service.api.messages import (
+    ErrorResponse,
     MemberAction,
     Reconfigure,
-    Refused,
 )
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import Members
 from quorate.service.replication import compaction
-from quorate.service.replication.roll_call import RollCall
+from quorate.service.replication.paxos.health_check import HealthCheck
 from quorate.testing import World, simulate
 from quorate.testing.service import run_replica
 from service.members import ADDRESSES, add, change, until
@@ -35,7 +35,7 @@ def test_a_member_with_an_invalid_address_is_refused() -> None:
             leader = (await status(ENDPOINTS[0])).leader
             request = Reconfigure(MemberAction.ADD, "n4", "host 4:7101", "host:7001")
             answer = await send_request(f"{leader}:7001", request, 10)
-            assert isinstance(answer, Refused)
+            assert isinstance(answer, ErrorResponse)
             assert "is not an address" in answer.message
             return await client.put("key", "2")
 
@@ -168,14 +168,14 @@ async def test_a_change_that_is_held_up_after_the_roll_call_has_an_unknown_outco
     world: World,
 ) -> None:
     leader, removed, needed = await leader_and_followers(world)
-    take = RollCall.take
+    take = HealthCheck.take
 
-    async def take_and_cut(self: RollCall, is_enough: Any) -> set[str]:
+    async def take_and_cut(self: HealthCheck, is_enough: Any) -> set[str]:
         present = await take(self, is_enough)
         world.host(needed).isolate()
         return present
 
-    with mock.patch.object(RollCall, "take", take_and_cut), pytest.raises(OutcomeUnknown):
+    with mock.patch.object(HealthCheck, "take", take_and_cut), pytest.raises(OutcomeUnknown):
         await reconfigure(",".join(ENDPOINTS), Reconfigure(MemberAction.REMOVE, removed))
     world.host(needed).heal()
     async with asyncio.timeout(30):  # so a definite error would have been a lie

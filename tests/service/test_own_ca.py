@@ -9,7 +9,7 @@ import pytest
 from msgspec.structs import replace
 
 from quorate import AsyncClient, TlsError
-from quorate.service.admin.provisioning import init_cluster
+from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.config import Tls, load_config
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate

@@ -20,10 +20,10 @@ from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.node import HOST
 from quorate.service.api import messages
 from quorate.service.api.pbft.credentials import node_credentials
-from quorate.service.api.pbft.feeds import Subscribe
-from quorate.service.client.rpc.pbft.passport import Passport
-from quorate.service.client.rpc.pbft.probe import Probe
-from quorate.service.replication.pbft import feeds
+from quorate.service.api.pbft.watch_messages import Subscribe
+from quorate.service.client.rpc.pbft.client_auth import ClientAuth
+from quorate.service.client.rpc.pbft.inspector import Inspector
+from quorate.service.replication.pbft import watch_streams
 from quorate.service.server.replica import Server
 from quorate.testing import World
 from service.simulated_pbft import NAMES, SimulatedCluster, beside_cluster
@@ -102,9 +102,9 @@ def test_only_signatures_keep_a_half_valid_request_from_deposing_the_primary(sig
 
 def test_watches_that_begin_in_the_future_need_rights_and_are_few() -> None:
     async def kept(cluster: SimulatedCluster, token: str, start: bytes) -> int:
-        passport = Passport(cluster.members)
+        passport = ClientAuth(cluster.members)
         passport._credentials = cluster.connection(token).credentials
-        async with Probe(passport) as probe:
+        async with Inspector(passport) as probe:
             await probe.wait_for_links({"n1"}, 5)
             for number in range(4):
                 watch = messages.Watch(id=number, start=start, end=start + b"z", since=1 << 60)
@@ -119,7 +119,7 @@ def test_watches_that_begin_in_the_future_need_rights_and_are_few() -> None:
         assert await kept(cluster, token, b"other/") == 0
         assert await kept(cluster, token, b"app/") == 3
 
-    with mock.patch.object(feeds, "EARLY_WATCHES_MAX", 3):
+    with mock.patch.object(watch_streams, "EARLY_WATCHES_MAX", 3):
         in_cluster(work)
 
 

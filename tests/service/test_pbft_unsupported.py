@@ -11,11 +11,11 @@ import pytest
 
 from quorate import AsyncClient, Unsupported
 from quorate.cli.service.certs import issue_command
-from quorate.service.admin.provisioning import init_cluster
+from quorate.service.admin.cluster_init import init_cluster
+from quorate.service.admin.pbft_rekey import OperatorFiles
 from quorate.service.admin.reconfigure import reconfigure
-from quorate.service.admin.recovery import OperatorFiles
 from quorate.service.api.messages import MemberAction, Reconfigure
-from quorate.service.api.roster import is_genuine
+from quorate.service.api.pbft.signed_config import is_genuine
 from quorate.service.config import load_config
 from quorate.service.connection_string import ConnectionString
 

@@ -12,12 +12,12 @@ import pytest
 
 from quorate import AsyncClient, PermissionDenied, TlsError, Unauthenticated, Unavailable
 from quorate.service.api import messages
-from quorate.service.api.tokens import new_token, signing_key
+from quorate.service.api.auth_tokens import new_token, signing_key
 from quorate.service.client.rpc import connection
 from quorate.service.client.rpc.admin import status
-from quorate.service.client.rpc.pbft.passport import Passport
-from quorate.service.client.rpc.pbft.probe import Probe
-from quorate.service.replication.pbft import access, backend
+from quorate.service.client.rpc.pbft.client_auth import ClientAuth
+from quorate.service.client.rpc.pbft.inspector import Inspector
+from quorate.service.replication.pbft import access, replicator
 from quorate.testing import World, run_seed
 from service.liars import operations
 from service.pbft_guards import without
@@ -123,14 +123,14 @@ def test_replayed_requests_have_no_effect() -> None:
 async def is_login_replayable(cluster: SimulatedCluster, root: AsyncClient) -> bool:
     """Whether what root sends to n1's port for clients gets the status of n2."""
     sent: list[Any] = []
-    write = connection.Connection.write
+    write = connection.ReplicaConnection.write
 
-    def record(link: connection.Connection, message: Any) -> None:
+    def record(link: connection.ReplicaConnection, message: Any) -> None:
         sent.append(message)
         write(link, message)
 
     await asyncio.sleep(1)
-    with mock.patch.object(connection.Connection, "write", record):
+    with mock.patch.object(connection.ReplicaConnection, "write", record):
         await status("n1:7001", credentials=cluster.connection().credentials)
     seen = b"".join(map(messages.encode, sent))
     for secret in (cluster.root_token, signing_key(cluster.root_token)):
@@ -180,7 +180,7 @@ async def is_served_despite_strangers(cluster: SimulatedCluster, root: AsyncClie
     await root.close()
     async with contextlib.AsyncExitStack() as strangers:
         for _ in range(3):
-            probe = await strangers.enter_async_context(Probe(Passport(cluster.members)))
+            probe = await strangers.enter_async_context(Inspector(ClientAuth(cluster.members)))
             await probe.wait_for_links(set(cluster.servers), 5)
         try:
             async with AsyncClient(cluster.connection()) as user:
@@ -192,7 +192,7 @@ async def is_served_despite_strangers(cluster: SimulatedCluster, root: AsyncClie
 
 @pytest.mark.nightly
 def test_strangers_give_their_places_to_users() -> None:
-    with mock.patch.object(backend, "CLIENTS_MAX", 3):
+    with mock.patch.object(replicator, "CLIENTS_MAX", 3):
         assert in_cluster(is_served_despite_strangers)
         with without("strangers give their places to users"):
             assert not in_cluster(is_served_despite_strangers)
@@ -200,7 +200,7 @@ def test_strangers_give_their_places_to_users() -> None:
 
 async def ordered_for_a_stranger(cluster: SimulatedCluster, root: AsyncClient) -> int:
     """How many requests a stranger gets ordered in a second, if it tries 60."""
-    async with Probe(Passport(cluster.members)) as probe:
+    async with Inspector(ClientAuth(cluster.members)) as probe:
         await probe.wait_for_links(set(cluster.servers), 5)
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(1):

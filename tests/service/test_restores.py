@@ -9,7 +9,7 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.admin.examination import examine
+from quorate.service.admin.doctor.collect import examine
 from quorate.service.api.messages import (
     MemberAction,
 )

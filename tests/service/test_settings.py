@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from meta.source import ROOT
 from quorate.errors import UsageError
 from quorate.service import environment
-from quorate.service.admin.provisioning import init_cluster
+from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.client.rpc.admin import status
 from quorate.service.config import Config, Limits, Timing, load_config, save_config
 from quorate.service.server.main import serve

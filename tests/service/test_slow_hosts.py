@@ -12,7 +12,7 @@ import pytest
 
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
-from quorate.service.replication import answer_queue, compaction
+from quorate.service.replication import compaction, read_responder
 from quorate.service.store import cursor
 from quorate.testing import World, run_seed, simulate
 from quorate.testing.loop import Loop
@@ -152,7 +152,7 @@ def test_a_lock_is_held_while_its_client_reads_much_over_a_narrow_link() -> None
                 await asyncio.gather(*(client.get(f"{number}") for number in range(24)))
 
     with (
-        mock.patch.object(answer_queue, "FRAME_BYTES", 400_000),
-        mock.patch.object(answer_queue, "UNSENT_BYTES_MAX", 400_000),
+        mock.patch.object(read_responder, "FRAME_BYTES", 400_000),
+        mock.patch.object(read_responder, "UNSENT_BYTES_MAX", 400_000),
     ):
         beside_replicas(work, seeds=1)

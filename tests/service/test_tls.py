@@ -22,7 +22,7 @@ from quorate.cli import run
 from quorate.errors import UsageError
 from quorate.service.addresses import address
 from quorate.service.admin.certificates import Authority
-from quorate.service.admin.provisioning import init_cluster
+from quorate.service.admin.cluster_init import init_cluster
 from quorate.service.api import messages
 from quorate.service.client.rpc.admin import collect_reports, send_request
 from quorate.service.config import Tls, load_config, save_config

@@ -21,7 +21,7 @@ from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.sync_client import Client
 from quorate.service.config import Members, load_members
-from quorate.service.replication.pbft.backend import PbftBackend
+from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from quorate.workbench.adversary import STRATEGIES
 from quorate.workbench.history import KeyValue, Operation, Recorder, check_history, report
@@ -117,7 +117,7 @@ def test_a_write_that_was_given_up_is_not_done_when_the_replicas_return(tmp_path
 def lies(server: Server) -> None:
     """Make a server report black instead of green."""
     backend = server.backend
-    assert isinstance(backend, PbftBackend)
+    assert isinstance(backend, PbftReplicator)
     honest = backend.executor.execute
     backend.executor.execute = lambda operation: honest(operation).replace(b"green", b"black")  # type: ignore[method-assign]
 

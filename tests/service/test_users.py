@@ -16,8 +16,8 @@ from msgspec.structs import replace
 import quorate
 from meta.source import ROOT
 from quorate import AsyncClient, PermissionDenied, Unauthenticated
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import RevokeToken
-from quorate.service.api.tokens import hash_token
 from quorate.service.config import Auth, Members, Replica
 from quorate.service.server.main import serve
 from quorate.testing import World, simulate

@@ -12,7 +12,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.testing import World
 from quorate.testing.event_queue import EventQueue
-from quorate.testing.machine import Machine
+from quorate.testing.host_os import Machine
 from quorate.testing.network import Network
 from quorate.testing.sockets import Socket
 from testing.programs import PORT, ask, echo, run

@@ -22,7 +22,7 @@ from quorate._util.tls import channel_binding
 from quorate.errors import BadMessage, UsageError
 from quorate.kernel import NodeId
 from quorate.runtime.event_loop import listen
-from quorate.runtime.handshake import Link
+from quorate.runtime.handshake import AuthenticatedLink
 from quorate.runtime.send_queue import Reassembler
 
 TCP_NOTSENT_LOWAT = 25  # on Linux; conda-forge's Python has no name for it
@@ -75,7 +75,9 @@ class Limits(msgspec.Struct, frozen=True, kw_only=True):
 class Callbacks(NamedTuple):
     """What connections ask of the transport above them, and what they tell it."""
 
-    new_link: Callable[[NodeId | None], Link]  # to the node that is dialled; None: to a caller
+    new_link: Callable[
+        [NodeId | None], AuthenticatedLink
+    ]  # to the node that is dialled; None: to a caller
     admit: Callable[[NodeId], bool]  # whether to use a connection that is now authenticated
     on_writable: Callable[[NodeId], None]
     on_frame: Callable[[NodeId, memoryview], None]  # may raise BadMessage
@@ -93,10 +95,10 @@ class ConnectionPool:
     ) -> None:
         self.limits = limits
         self.callbacks = callbacks
-        self.established: dict[NodeId, Connection] = {}
+        self.established: dict[NodeId, PeerConnection] = {}
         self._me = me
         self._address = address
-        self._all: dict[Connection, None] = {}  # oldest first
+        self._all: dict[PeerConnection, None] = {}  # oldest first
         self._dialling: dict[NodeId, asyncio.Task[None]] = {}
         self._server: asyncio.Server | None = None
 
@@ -106,11 +108,13 @@ class ConnectionPool:
             return
         host, port = self._address
         try:
-            self._server = await listen(lambda: self._secured(Connection(self), None), host, port)
+            self._server = await listen(
+                lambda: self._secured(PeerConnection(self), None), host, port
+            )
         except OSError as error:
             raise UsageError(f"cannot listen on {host}:{port}: {error.strerror}") from error
 
-    def _secured(self, connection: Connection, dialled: str | None) -> asyncio.Protocol:
+    def _secured(self, connection: PeerConnection, dialled: str | None) -> asyncio.Protocol:
         return self.callbacks.secure(connection, dialled, self.callbacks.reject)
 
     @property
@@ -135,7 +139,7 @@ class ConnectionPool:
                 await asyncio.sleep(random.uniform(*self.limits.dial_back_s))
                 if peer in self.established:
                     continue
-            connection = Connection(self, dial=peer)
+            connection = PeerConnection(self, dial=peer)
             proven_at = loop.time() + longest_s
             try:
                 await connect_tcp(
@@ -176,7 +180,7 @@ class ConnectionPool:
         if self._server is not None:
             await self._server.wait_closed()
 
-    def add(self, connection: Connection) -> None:
+    def add(self, connection: PeerConnection) -> None:
         """Add a new connection.
 
         If too many are not yet authenticated, close the oldest one of the host that has most of
@@ -191,7 +195,7 @@ class ConnectionPool:
             del self._all[oldest]  # `remove` is called only later
             oldest.abort()
 
-    def establish(self, connection: Connection) -> None:
+    def establish(self, connection: PeerConnection) -> None:
         """Use a connection that is now authenticated, instead of any older one to that peer."""
         peer = connection.peer
         if not self.callbacks.admit(peer):
@@ -201,7 +205,7 @@ class ConnectionPool:
         self.established[peer] = connection
         self.callbacks.on_writable(peer)
 
-    def remove(self, connection: Connection) -> None:
+    def remove(self, connection: PeerConnection) -> None:
         """Remove a connection that has ended."""
         self._all.pop(connection, None)
         if self.established.get(connection.peer) is connection:
@@ -209,7 +213,7 @@ class ConnectionPool:
             self.callbacks.on_closed(connection.peer)
 
 
-class Connection(asyncio.Protocol):
+class PeerConnection(asyncio.Protocol):
     """One connection, which moves bytes between a socket and a Link."""
 
     def __init__(self, pool: ConnectionPool, dial: NodeId | None = None) -> None:

@@ -92,7 +92,7 @@ class _Stage(enum.Enum):
     OPEN = "open"
 
 
-class Link:
+class AuthenticatedLink:
     """One end of a connection. The end that dials gives the name of the other one as `dial`.
 
     The end that listens learns the name of its `peer` in the handshake. It accepts `peers` (None:

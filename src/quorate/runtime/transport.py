@@ -11,7 +11,7 @@ from quorate._util.net import Address
 from quorate.errors import UsageError
 from quorate.kernel import Message, NodeId
 from quorate.runtime.connections import Callbacks, ConnectionPool, Limits, Securer, no_tls
-from quorate.runtime.handshake import MAC_BYTES, Cluster, Link
+from quorate.runtime.handshake import MAC_BYTES, AuthenticatedLink, Cluster
 from quorate.runtime.keys import key_in
 from quorate.runtime.message_codec import Envelope, MessageCodec
 from quorate.runtime.send_queue import HEAD_BYTES, SendQueue
@@ -217,11 +217,11 @@ class Transport:
             self._logged.add(reason)
             _log.warning("%s: dropped %s (logged only once)", self.me, reason)
 
-    def _new_link(self, dial: NodeId | None) -> Link:
+    def _new_link(self, dial: NodeId | None) -> AuthenticatedLink:
         # While no peer is connected, all of them may have been replaced. Then any node that knows
         # the secret may connect.
         alone = self.limits.guests and not self.peers & self._pool.established.keys()
-        return Link(
+        return AuthenticatedLink(
             self.me,
             self.cluster,
             None if alone and self.cluster.keys is None else self.peers,

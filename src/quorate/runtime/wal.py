@@ -317,7 +317,9 @@ class Wal:
     def _write_segment(self, number: int, image: bytes) -> _Segment:
         """Write a segment under a temporary name, with `image` as its first record, if any."""
         salt = secrets.token_bytes(16)
-        header = wal_segment.Header(wal_segment.FORMAT, self._cluster, self._node, number, salt)
+        header = wal_segment.SegmentHeader(
+            wal_segment.FORMAT, self._cluster, self._node, number, salt
+        )
         data = bytearray(wal_segment.pack_header(header))
         if image:
             data += _record(salt, len(data), image)
@@ -432,7 +434,7 @@ class Wal:
             raise StorageError(f"offset {segment.end}: the log was longer, up to {marked[1]}")
         return torn
 
-    def _check_owner(self, header: wal_segment.Header) -> None:
+    def _check_owner(self, header: wal_segment.SegmentHeader) -> None:
         if (header.node, header.cluster) != (self._node, self._cluster):
             raise UsageError(
                 f"{self._directory} belongs to node {header.node!r} of cluster "

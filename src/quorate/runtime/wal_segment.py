@@ -53,7 +53,7 @@ _MARK = 0xA5  # not zero: if a write is incomplete, there are still zeros here
 BODY_AT = _FIELDS.size + _DIGEST_BYTES
 
 
-class Header(msgspec.Struct, frozen=True):
+class SegmentHeader(msgspec.Struct, frozen=True):
     """The owner of a segment. `salt` is random for each segment."""
 
     format: int
@@ -63,13 +63,13 @@ class Header(msgspec.Struct, frozen=True):
     salt: bytes
 
 
-def pack_header(header: Header) -> bytes:
+def pack_header(header: SegmentHeader) -> bytes:
     """The first bytes of a segment."""
     text = msgspec.msgpack.encode(header)
     return _PREFIX.pack(MAGIC, len(text), _digest(b"", 0, text)) + text
 
 
-def read_header(data: Data) -> tuple[Header, int]:
+def read_header(data: Data) -> tuple[SegmentHeader, int]:
     """The header of a segment, and the offset of its first record.
 
     Raises StorageError if it is damaged, UsageError if a newer version wrote it.
@@ -82,7 +82,7 @@ def read_header(data: Data) -> tuple[Header, int]:
     if len(text) < length or _digest(b"", 0, text) != digest:
         raise StorageError("offset 0: the header is damaged")
     try:
-        header = msgspec.msgpack.decode(text, type=Header)
+        header = msgspec.msgpack.decode(text, type=SegmentHeader)
     except DECODE_ERRORS as error:
         raise UsageError(
             f"another version of Quorate wrote this: start it again ({error})"

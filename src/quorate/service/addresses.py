@@ -7,7 +7,7 @@ import os
 import re
 
 from quorate.errors import UsageError
-from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
+from quorate.service.api.auth_tokens import PREFIX as TOKEN_PREFIX
 
 DEFAULT_PORT = 7001
 HOST = re.compile(

@@ -59,7 +59,7 @@ from quorate._util.redaction import Redacted
 from quorate.errors import UsageError
 from quorate.service import environment
 from quorate.service.addresses import Address, address, client_address
-from quorate.service.api.tokens import HASH_PATTERN
+from quorate.service.api.auth_tokens import HASH_PATTERN
 
 PEER_PORT_OFFSET = 100
 """The usual distance from a replica's port for clients to its port for the other replicas."""

@@ -17,8 +17,8 @@ from msgspec.structs import replace
 from quorate._util.files import explain_os_errors, read_file
 from quorate.errors import UsageError
 from quorate.service.addresses import is_path, redact
+from quorate.service.api.auth_tokens import PREFIX as TOKEN_PREFIX
 from quorate.service.api.errors import Unsupported
-from quorate.service.api.tokens import PREFIX as TOKEN_PREFIX
 from quorate.service.config import (
     CLUSTER_FILE,
     CONNECTION_FILE,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from collections.abc import Callable
 
-from quorate.testing.machine import Machine
+from quorate.testing.host_os import Machine
 
 BOOT_S = 1_700_000_000.0
 

@@ -6,7 +6,7 @@ import random
 import shutil
 
 from quorate.testing.file_system import SYNC_S, FileSystem
-from quorate.testing.machine import Machine
+from quorate.testing.host_os import Machine
 
 
 class Disk:

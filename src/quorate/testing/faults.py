@@ -11,7 +11,7 @@ from typing import NamedTuple
 from quorate.errors import UsageError
 from quorate.testing.event_queue import EventQueue
 from quorate.testing.host import Host
-from quorate.testing.machine import FILES_MAX
+from quorate.testing.host_os import FILES_MAX
 from quorate.testing.network import Link
 
 LASTS_S = (0.05, 0.5, 3.0, 10.0)

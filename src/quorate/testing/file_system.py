@@ -19,7 +19,7 @@ from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Any
 
-from quorate.testing.machine import Machine, error_of
+from quorate.testing.host_os import Machine, error_of
 
 SECTOR_BYTES = 512
 SYNC_S = (0.0002, 0.002)

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from quorate.testing.event_queue import EventQueue
-from quorate.testing.machine import Machine
+from quorate.testing.host_os import Machine
 from quorate.testing.tcp import Stream, Wire
 
 DELAY_S = (0.0001, 0.001)

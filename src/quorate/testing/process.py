@@ -12,8 +12,8 @@ from typing import Any, TypeVar
 
 from quorate.testing.clocks import Clocks
 from quorate.testing.file_system import FileSystem
+from quorate.testing.host_os import Machine, error_of
 from quorate.testing.loop import Loop
-from quorate.testing.machine import Machine, error_of
 from quorate.testing.network import Network
 from quorate.testing.sockets import Socket
 from quorate.testing.thread_pools import Pools

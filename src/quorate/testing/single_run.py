@@ -25,7 +25,7 @@ from quorate.testing.faults import Fault
 from quorate.testing.module_state import restored
 from quorate.testing.native_resources import NativeResources
 from quorate.testing.programs import Program
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.watchdog import watched
 from quorate.testing.world import World
 

@@ -9,7 +9,7 @@ import socket
 from collections import deque
 from typing import Any, Self
 
-from quorate.testing.machine import Machine, error_of
+from quorate.testing.host_os import Machine, error_of
 from quorate.testing.network import Network
 from quorate.testing.tcp import GIVE_UP_S, End, Segment, Stream, Wire
 

@@ -14,7 +14,7 @@ import zlib
 from collections import deque
 
 from quorate.testing.event_queue import EventQueue
-from quorate.testing.machine import Machine
+from quorate.testing.host_os import Machine
 
 BUFFER_BYTES = 128 << 10
 GIVE_UP_S = 924.6  # Linux, with tcp_retries2 = 15

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from quorate.testing.machine import Machine
+from quorate.testing.host_os import Machine
 
 
 def settle(future: Any, result: Any, error: BaseException | None) -> None:

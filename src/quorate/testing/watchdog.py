@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from types import FrameType
 
 from quorate.testing.event_queue import EventQueue
-from quorate.testing.simulation import SCENARIO
+from quorate.testing.run_state import SCENARIO
 
 __tracebackhide__ = True  # pytest shows the user's code only
 BLOCKED_S = 10.0  # the most processor time that a program may use without yielding

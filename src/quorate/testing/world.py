@@ -10,7 +10,7 @@ from quorate.testing.event_queue import Event
 from quorate.testing.faults import DEFAULT_FAULTS, LASTS_S, Fault, FaultKind
 from quorate.testing.host import Host
 from quorate.testing.network import Link, names_of
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 
 
 class World:

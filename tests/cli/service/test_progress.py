@@ -13,7 +13,7 @@ from quorate import Client
 from quorate._util import progress
 from quorate.cli import run as quorate
 from quorate.cli.service import status
-from quorate.service.api.messages import Report, Role, SnapshotTransfer
+from quorate.service.api.messages import ReplicaRole, Report, SnapshotTransfer
 from quorate.service.client.rpc.admin import ReplicaStatus
 from quorate.service.store import cursor
 
@@ -68,7 +68,7 @@ def test_a_terminal_gets_a_bar(
 def test_status_says_how_far_a_replica_has_caught_up(capsys: pytest.CaptureFixture[str]) -> None:
     transfer = SnapshotTransfer("n1", 21_000_000, 50_000_000)
     report = Report(
-        "n3", "orders", Role.FOLLOWER, "n1", "", 0, 0, 0, 0, 0, {}, catching_up=transfer
+        "n3", "orders", ReplicaRole.FOLLOWER, "n1", "", 0, 0, 0, 0, 0, {}, catching_up=transfer
     )
     answer = ReplicaStatus("127.0.0.1:7003", report=report)
     with mock.patch.object(status, "survey_cluster", return_value=[answer]):

@@ -13,9 +13,9 @@ from quorate import Client
 from quorate.cli import BAD_ARGUMENTS
 from quorate.cli.service.failures import UNAVAILABLE
 from servers.server import Database, Server
-from service.transactions.harness.site import Servers, Site
-from service.transactions.harness.steps import Step
-from service.transactions.harness.teller import Settings
+from service.sql.two_phase.harness.site import Servers, Site
+from service.sql.two_phase.harness.steps import Step
+from service.sql.two_phase.harness.teller import Settings
 from waiting import wait_until
 
 pytestmark = pytest.mark.slow

@@ -20,8 +20,8 @@ from quorate.service.admin.backup import back_up
 from quorate.service.admin.backup_file import BackupWriter, read_backup
 from quorate.service.admin.restore import write_data_directory
 from quorate.service.api.messages import Grant, MemberAction, Put, RaiseTokens
+from quorate.service.client.core import ClientCore
 from quorate.service.client.rpc.admin import status
-from quorate.service.client.store import Store
 from quorate.service.config import Members, Replica
 from quorate.service.store import cursor
 from quorate.testing import World, simulate
@@ -144,7 +144,7 @@ async def test_a_restored_replica_passes_its_keys_on_but_has_no_locks(world: Wor
 @simulate(seeds=1)
 async def test_a_restored_key_ends_after_the_time_that_its_lease_had_left(world: World) -> None:
     start(world, "old")
-    async with Store("old", 10) as store:
+    async with ClientCore("old", 10) as store:
         lease = (await store.write(Grant(20_000))).lease
         await store.write(Put(b"session", b"", lease))
     await asyncio.sleep(10)
@@ -184,7 +184,7 @@ def test_tokens_rise_in_whichever_order_restored_stores_are_put_to_use(
 @simulate(seeds=1)
 async def test_tokens_that_are_ahead_of_the_clock_rise_after_a_restore(world: World) -> None:
     start(world, "live")
-    async with Store("live", 10) as store:
+    async with ClientCore("live", 10) as store:
         await store.write(RaiseTokens(1 << 52))
     await back_up("live", backup_path(world), 10)
     for _ in range(3):

@@ -47,7 +47,7 @@ def test_a_full_disk_leaves_no_half_created_cluster(
         save_config(members, path)
 
     with monkeypatch.context() as full:
-        full.setattr("quorate.service.admin.provisioning.save_config", dump_one)
+        full.setattr("quorate.service.admin.cluster_init.save_config", dump_one)
         with pytest.raises(UsageError, match="No space left"):
             prepare(tmp_path, 3, 0, None, signed=False)
     assert len(prepare(tmp_path, 3, 0, None, signed=False)) == 3

@@ -16,6 +16,7 @@ from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import read_backup
 from quorate.service.admin.pbft_backup import copy_store
 from quorate.service.admin.restore import restore_pbft
+from quorate.service.api.auth_tokens import hash_token, new_token
 from quorate.service.api.messages import (
     AddToken,
     AdoptRootToken,
@@ -25,11 +26,10 @@ from quorate.service.api.messages import (
     SetUser,
 )
 from quorate.service.api.store_ids import fencing_token
-from quorate.service.api.tokens import hash_token, new_token
 from quorate.service.api.users import Role, User
-from quorate.service.client.rpc.pbft.link import PbftConnector
+from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 from quorate.service.config import load_config
-from quorate.service.replication.pbft import pieces, state_tree
+from quorate.service.replication.pbft import state_chunks, state_tree
 from quorate.service.server.auth import Principal
 from quorate.service.server.folder_daemon import kill_server
 from quorate.service.server.replica import Server
@@ -59,7 +59,7 @@ def backed_up_values(liar: str) -> set[bytes]:
         assert len(items) == 20
         return {item[0] for item in items}
 
-    with mock.patch.object(pieces, "ANSWER_BYTES", 50):
+    with mock.patch.object(state_chunks, "ANSWER_BYTES", 50):
         [finished] = simulate(scenario, seeds=1)
     assert finished.result is not None
     return finished.result

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from quorate.errors import UsageError
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.supervisor import Supervisor
-from quorate.service.api.messages import Report, Role
+from quorate.service.api.messages import ReplicaRole, Report
 
 IDLE = "import sys; sys.stdin.read()"
 
@@ -164,7 +164,9 @@ sys.stdin.read()
 
 def test_the_leader_of_another_cluster_at_the_same_ports_does_not_count(tmp_path: Path) -> None:
     supervisor = supervisor_of(tmp_path, IDLE)
-    ours = Report("n1", supervisor.configs[0].cluster, Role.LEADER, "", "", 1, 1, 1, 1, 0, {})
+    ours = Report(
+        "n1", supervisor.configs[0].cluster, ReplicaRole.LEADER, "", "", 1, 1, 1, 1, 0, {}
+    )
     answers = [[replace(ours, node="stranger", cluster="another")], [ours]]
     supervisor.spawn()
     with mock.patch("quorate.service.admin.supervisor.collect_reports", side_effect=answers):

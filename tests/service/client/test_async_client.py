@@ -13,9 +13,9 @@ from quorate import Item, RangeResult
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.api.messages import (
-    Answer,
     Get,
     Range,
+    ReadResponse,
 )
 from service.client.scripted import ScriptedClient
 
@@ -39,7 +39,7 @@ def test_a_long_range_is_read_page_by_page_up_to_the_limit() -> None:
             ):
                 query = await replica.asked.get()
                 assert query.reads == [expected]
-                replica.answer(Answer(query.id, 0, 1, [page]))
+                replica.answer(ReadResponse(query.id, 0, 1, [page]))
             assert [each.key for each in await found] == [b"b", b"c", b"d"]
 
     asyncio.run(body())
@@ -52,7 +52,7 @@ def test_no_limit_may_be_written_as_none() -> None:
             replica = await client.next_replica()
             query = await replica.asked.get()
             assert query.reads == [Range(b"a", b"z", 0)]
-            replica.answer(Answer(query.id, 0, 1, [as_received(RangeResult(()))]))
+            replica.answer(ReadResponse(query.id, 0, 1, [as_received(RangeResult(()))]))
             assert await found == []
 
     asyncio.run(asyncio.wait_for(body(), 20))
@@ -127,7 +127,7 @@ def test_a_call_that_no_replica_accepts_is_not_sent_and_does_not_affect_others(
             replica = await client.next_replica()
             query = await replica.asked.get()
             assert query.reads == [Get(b"a")]
-            replica.answer(Answer(query.id, 0, 1, [None]))
+            replica.answer(ReadResponse(query.id, 0, 1, [None]))
             await calls
             assert replica.asked.empty()
 

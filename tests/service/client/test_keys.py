@@ -13,8 +13,8 @@ import pytest
 import quorate
 from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, branch
 from quorate.service.api import messages
-from quorate.service.client.store import Store
-from quorate.service.store import budget, keyspace
+from quorate.service.client.core import ClientCore
+from quorate.service.store import keyspace, work_limit
 from quorate.testing import World, simulate, start_service
 
 
@@ -52,7 +52,7 @@ async def test_a_range_of_several_pages_is_one_snapshot(
 ) -> None:
     start_service(world)
     names = [f"k{number}" for number in range(7)]
-    read_page = Store.page
+    read_page = ClientCore.page
     rounds = 0
 
     async def page_and_rewrite(*args: Any) -> RangeResult:
@@ -68,7 +68,7 @@ async def test_a_range_of_several_pages_is_one_snapshot(
         await client.txn(then=[Key(name).put("0") for name in names])
         with (
             mock.patch.object(keyspace, "PAGE_MAX", 2),
-            mock.patch.object(Store, "page", page_and_rewrite),
+            mock.patch.object(ClientCore, "page", page_and_rewrite),
         ):
             items = await client.range(reverse=reverse)
         assert keys_of(items) == sorted(names, reverse=reverse)
@@ -133,7 +133,7 @@ async def test_commands_that_exceed_the_budget_of_an_entry_are_only_delayed(worl
     start_service(world)
     async with AsyncClient() as client:
         await client.txn(then=[Key(f"{a}/{b}").put("") for a in range(9) for b in range(5)])
-        with mock.patch.object(budget, "ENTRY_WORK", 5):
+        with mock.patch.object(work_limit, "ENTRY_WORK", 5):
             deletes = [client.delete_range(prefix=f"{a}/") for a in range(9)]
             assert await asyncio.gather(*deletes) == [5] * 9
 

@@ -8,7 +8,7 @@ from unittest import mock
 import pytest
 
 from quorate import Client, UsageError
-from quorate.service.client.loop_thread import Call
+from quorate.service.client.loop_thread import LoopFuture
 from waiting import wait_until
 
 
@@ -17,7 +17,7 @@ def test_an_interrupted_wait_loses_no_change(endpoints: str) -> None:
         snapshot = next(changes)
         revision = client.put("colour", "green")
         with (
-            mock.patch.object(Call, "result", side_effect=KeyboardInterrupt),
+            mock.patch.object(LoopFuture, "result", side_effect=KeyboardInterrupt),
             pytest.raises(KeyboardInterrupt),
         ):
             next(changes)

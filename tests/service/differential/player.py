@@ -10,7 +10,7 @@ from typing import Any
 from google.protobuf.message import Message
 
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
 from service.differential.sequences import (
     LONG_TTLS_S,
@@ -105,7 +105,7 @@ class Player:
         await self._client.send(stream_id, method.request(**fields), end=True)
         reply = await self._client.result(stream_id)
         del self._client.replies[stream_id]
-        if reply.status is not Status.OK:
+        if reply.status is not StatusCode.OK:
             raise GrpcError(reply.status, reply.text)
         (message,) = reply.messages
         response = method.response.FromString(message)

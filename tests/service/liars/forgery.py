@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any, TypeVar
 
 from quorate.kernel import NodeId
-from quorate.service.replication.pbft.backend import PbftBackend
+from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 
 T = TypeVar("T")
@@ -49,7 +49,7 @@ def rewrites(server: Server, rewrite: Callable[[NodeId, Any], Any]) -> None:
     transport.send = send_forged  # type: ignore[method-assign]
 
 
-def backend_of(server: Server) -> PbftBackend:
+def backend_of(server: Server) -> PbftReplicator:
     """The backend of a replica of PBFT."""
-    assert isinstance(server.backend, PbftBackend)
+    assert isinstance(server.backend, PbftReplicator)
     return server.backend

@@ -13,10 +13,11 @@ from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Checkpoint, Reply, Request
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.message_codec import Envelope
-from quorate.service.api import messages, roster
-from quorate.service.api.signatures import public_key
-from quorate.service.client.rpc.pbft.passport import Passport
-from quorate.service.client.rpc.pbft.probe import Probe
+from quorate.service.api import messages
+from quorate.service.api.pbft import signed_config
+from quorate.service.api.pbft.signatures import public_key
+from quorate.service.client.rpc.pbft.client_auth import ClientAuth
+from quorate.service.client.rpc.pbft.inspector import Inspector
 from quorate.service.server.replica import Server
 from service.liars import forgery
 from service.liars.forgery import instead, rewrites
@@ -61,11 +62,11 @@ def steals_tickets(server: Server) -> None:
     attempts: dict[str, asyncio.Task[None]] = {}
 
     async def impersonate(ticket: str) -> None:
-        passport = Passport(server.config.public())
+        passport = ClientAuth(server.config.public())
         passport.name = lambda private_key: f"{public_of(private_key).hex()}.{ticket}"  # type: ignore[method-assign]
         commands: list[messages.Command] = [messages.OpenSession(), messages.Put(STOLEN, b"")]
         write = messages.Write(secrets.randbits(60) + 1, 1, 1, 0, commands)
-        async with Probe(passport) as probe:
+        async with Inspector(passport) as probe:
             forgery.note_lie()
             await probe.ask([write], lambda answered: len(answered) > 1, 5.0)
 
@@ -82,14 +83,14 @@ def forges_roster(server: Server) -> None:
     config = server.config
     mine = config.replicas[config.node].key
     replicas = {node: replace(each, key=mine) for node, each in config.replicas.items()}
-    forged = roster.signed_by(config.secret, replace(config.public(), replicas=replicas))
+    forged = signed_config.signed_by(config.secret, replace(config.public(), replicas=replicas))
     assert forged.operator == public_key(config.secret)
-    _shows(server, roster.encode_roster(replace(forged, operator=config.operator)))
+    _shows(server, signed_config.encode_roster(replace(forged, operator=config.operator)))
 
 
 def keeps_first_roster(server: Server) -> None:
     """Never learn of new keys, and go on showing the first ones."""
-    _shows(server, roster.encode_roster(server.config))
+    _shows(server, signed_config.encode_roster(server.config))
 
 
 def _shows(server: Server, announcement: bytes) -> None:
@@ -130,7 +131,7 @@ def reports_nonsense(server: Server) -> None:
         others = {node: dict.fromkeys(its, "bad") for node, its in report.checkpoints.items()}
         return replace(
             report,
-            role=messages.Role.PRIMARY,
+            role=messages.ReplicaRole.PRIMARY,
             leader=report.node,
             ballot="999",
             applied=1 << 60,
@@ -141,7 +142,7 @@ def reports_nonsense(server: Server) -> None:
             clock=math.nan,
             certificate_expires=math.inf,
             warning=escape,
-            events=[messages.Event(math.inf, messages.EventKind.DISK, escape)] * 500,
+            events=[messages.OperatorEvent(math.inf, messages.EventKind.DISK, escape)] * 500,
             checkpoints=others | {report.node: report.checkpoints[report.node]},
         )
 

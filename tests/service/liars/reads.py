@@ -29,7 +29,7 @@ def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
     backend = backend_of(server)
     honest = backend.reads.reply
 
-    def forged(query: messages.Query, answer: messages.Answer) -> messages.Answer:
+    def forged(query: messages.Query, answer: messages.ReadResponse) -> messages.ReadResponse:
         results = [
             forge(read.key, result) if type(read) is messages.Get else result
             for read, result in zip(query.reads, answer.results, strict=True)
@@ -41,7 +41,7 @@ def _forges_items(server: Server, forge: Callable[[bytes, Any], Any]) -> None:
         if true.result is None:
             return true
         queries = msgspec.msgpack.decode(read.op, type=list[messages.Query])
-        answers = msgspec.msgpack.decode(true.result, type=list[messages.Answer])
+        answers = msgspec.msgpack.decode(true.result, type=list[messages.ReadResponse])
         return replace(true, result=messages.encode_body(list(map(forged, queries, answers))))
 
     backend.reads.reply = reply  # type: ignore[method-assign]

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 from quorate.kernel import NodeId
 from quorate.protocols.pbft.messages import Checkpoint, Fetch, Reply, State, Status
 from quorate.service.api import messages
-from quorate.service.api.pbft.pieces import FetchPieces, Pieces
+from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.replication.pbft import fetcher, merkle, state_tree
-from quorate.service.replication.pbft.merkle import Branch, Record
+from quorate.service.replication.pbft.merkle import InnerNode, Leaf
 from quorate.service.replication.pbft.state_tree import Table
 from quorate.service.server.replica import Server
 from service.liars import forgery
@@ -45,8 +45,8 @@ def _changes_pieces(server: Server, change: Callable[[bytes], bytes]) -> None:
     _forges(server, (Pieces,), forge)
 
 
-def _forged_item(record: Record) -> Record:
-    return Record.of(Table.ITEMS, record.key, (FORGED, *record.value[1:]))
+def _forged_item(record: Leaf) -> Leaf:
+    return Leaf.of(Table.ITEMS, record.key, (FORGED, *record.value[1:]))
 
 
 def corrupts_pieces(server: Server) -> None:
@@ -68,8 +68,8 @@ def sends_endless_pieces(server: Server) -> None:
     """Answers each request with branches whose children are new, and with more than was asked."""
 
     def forge(answer: Pieces, send: Send) -> None:
-        children = [Record.of(Table.ITEMS, b"%d" % n, answer.id) for n in range(16)]
-        send(replace(answer, pieces=(Branch.of(children).piece(),) * (len(answer.pieces) or 1)))
+        children = [Leaf.of(Table.ITEMS, b"%d" % n, answer.id) for n in range(16)]
+        send(replace(answer, pieces=(InnerNode.of(children).piece(),) * (len(answer.pieces) or 1)))
         send(replace(answer, pieces=answer.pieces * 2))
 
     _forges(server, (Pieces,), forge)
@@ -80,9 +80,9 @@ def sends_stale_pieces(server: Server) -> None:
     checkpoints = backend_of(server).checkpoints
     make_durable = checkpoints.make_durable
     read = checkpoints.server.read
-    taken: list[Branch] = []
+    taken: list[InnerNode] = []
 
-    async def remember(tree: Branch) -> tuple[int, int]:
+    async def remember(tree: InnerNode) -> tuple[int, int]:
         taken[:] = taken or [tree]
         return await make_durable(tree)
 
@@ -105,7 +105,7 @@ def trickles_pieces(server: Server) -> None:
     _forges(server, (Pieces,), forge)
 
 
-def _forged_tree(tree: Branch) -> Branch:
+def _forged_tree(tree: InnerNode) -> InnerNode:
     items = merkle.records(tree.children[Table.ITEMS])
     return state_tree.updated(tree, {Table.ITEMS: {it.key: _forged_item(it) for it in items}})
 
@@ -115,7 +115,7 @@ def claims_a_false_state(server: Server) -> None:
     backend = backend_of(server)
     archive = backend.checkpoints._archive
     find = archive.find
-    forged: dict[bytes, Branch] = {}
+    forged: dict[bytes, InnerNode] = {}
 
     def forge(message: Checkpoint | State, send: Send) -> None:
         seq = message.seq if isinstance(message, Checkpoint) else message.snapshot.seq

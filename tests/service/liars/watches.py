@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from quorate.kernel import NodeId
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.api.messages import Changes, Progress, Refused, RequestKind
-from quorate.service.replication.pbft.feeds import Feed
+from quorate.service.api.messages import Changes, ErrorResponse, Progress, RequestKind
+from quorate.service.replication.pbft.watch_streams import Feed
 from quorate.service.server.replica import Server
 from service.liars.forgery import Send, backend_of, pass_through
 
@@ -111,7 +111,7 @@ def refuses_falsely(server: Server) -> None:
 
     def forge(frame: Any, send: Send) -> None:
         if type(frame) is Changes:
-            send(Refused(RequestKind.WATCH, frame.id, Code.PERMISSION_DENIED, "a lie"))
+            send(ErrorResponse(RequestKind.WATCH, frame.id, Code.PERMISSION_DENIED, "a lie"))
 
     _forges(server, forge)
 

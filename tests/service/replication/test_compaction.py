@@ -15,8 +15,8 @@ from quorate.kernel import Ballot, Message
 from quorate.protocols.multi_paxos import Truncate, Vote
 from quorate.service.replication import compaction
 from quorate.service.replication.compaction import Compactor
-from quorate.service.replication.event_log import EventLog
-from quorate.service.replication.quota import DiskQuota
+from quorate.service.replication.disk_space import DiskQuota
+from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.snapshots import (
     FetchRecord,
     SnapshotStore,
@@ -27,7 +27,9 @@ from service.replication.stores import saved, store_at
 
 
 def compactor_of(store: StateMachine, snapshots: SnapshotStore, node: Any) -> Compactor:
-    return Compactor("n1", node, store, snapshots, DiskQuota(node, store, snapshots), EventLog())
+    return Compactor(
+        "n1", node, store, snapshots, DiskQuota(node, store, snapshots), OperatorEvents()
+    )
 
 
 async def apply(compactor: Compactor, value_bytes: int) -> None:

@@ -25,9 +25,9 @@ from quorate.service.api import messages
 from quorate.service.api.messages import RequestKind
 from quorate.service.api.pbft.credentials import Answers, replica_group
 from quorate.service.client.async_client import AsyncClient, store_of
-from quorate.service.client.rpc.pbft.link import PbftConnector
+from quorate.service.client.rpc.pbft.quorum_connection import PbftConnector
 from quorate.service.config import Members, load_config, load_members
-from quorate.service.replication.pbft.backend import PbftBackend
+from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.workbench.sim.replayer import load_recording
 from quorate.workbench.traces.merge import merge
 from service.cluster import Replicas, replicas
@@ -35,10 +35,10 @@ from service.fakes import fake_node
 from service.results import applied
 
 
-def backend_in(directory: Path) -> PbftBackend:
+def backend_in(directory: Path) -> PbftReplicator:
     """A backend that executes what the test gives it."""
     config = load_config(prepare(directory, 4, 7001, "pbft", signed=False)[0])
-    return PbftBackend(config, lambda _: fake_node())
+    return PbftReplicator(config, lambda _: fake_node())
 
 
 def patient(cluster: Replicas) -> AsyncClient:
@@ -116,7 +116,7 @@ def test_a_client_that_reconnects_learns_the_outcome_of_its_write(tmp_path: Path
 def test_an_idle_client_gives_up_its_connections(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.link.IDLE_S", 0.05)
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.quorum_connection.IDLE_S", 0.05)
 
     async def body() -> None:
         async with replicas(tmp_path) as cluster, patient(cluster) as client:
@@ -138,8 +138,8 @@ def test_a_request_costs_as_many_messages_as_in_the_paper(
         """No retransmissions and no view changes, however slow this machine is."""
         return msgspec.structs.replace(replica_group(members), resends=False, views_max=-1)
 
-    monkeypatch.setattr("quorate.service.replication.pbft.backend.replica_group", quiet)
-    monkeypatch.setattr("quorate.service.client.rpc.pbft.link.replica_group", quiet)
+    monkeypatch.setattr("quorate.service.replication.pbft.replicator.replica_group", quiet)
+    monkeypatch.setattr("quorate.service.client.rpc.pbft.quorum_connection.replica_group", quiet)
 
     async def body() -> None:
         async with replicas(tmp_path, nodes=nodes) as cluster, patient(cluster) as one:
@@ -164,14 +164,14 @@ def test_only_the_client_that_opened_a_session_can_write_in_it(tmp_path: Path) -
 
     def told(
         client: str, write: messages.Write
-    ) -> messages.Written | messages.Answer | messages.Refused:
+    ) -> messages.Written | messages.ReadResponse | messages.ErrorResponse:
         answer = backend.executor.execute(Operation(client, 1, messages.encode_body([write])))
         [message] = msgspec.msgpack.decode(answer, type=Answers)
         return message
 
     assert told("owner", opened) == messages.Written(7, 1, applied(0))
     for write in (opened, put):
-        refusal = messages.Refused(
+        refusal = messages.ErrorResponse(
             RequestKind.WRITE, write.first, Code.SESSION_EXPIRED, "there is no such session", "", 1
         )
         assert told("somebody", write) == refusal
@@ -192,7 +192,7 @@ def test_an_invalid_list_of_requests_is_refused(tmp_path: Path) -> None:
         [told] = msgspec.msgpack.decode(
             backend.executor.execute(Operation("c", 1, op)), type=Answers
         )
-        assert told == messages.Refused(
+        assert told == messages.ErrorResponse(
             RequestKind.FRAME, 0, Code.INVALID_ARGUMENT, "not a list of requests"
         )
 
@@ -231,24 +231,24 @@ def test_only_an_answer_that_is_too_long_is_refused(tmp_path: Path) -> None:
     told = backend.executor.execute(Operation("c", 1, messages.encode_body(asked)))
     first, second, third, fourth, *later = msgspec.msgpack.decode(told, type=Answers)
     assert first == messages.Written(7, 1, applied(0, 1, 2, 3))
-    assert second == messages.Refused(
+    assert second == messages.ErrorResponse(
         RequestKind.QUERY,
         5,
         Code.INVALID_ARGUMENT,
         "the answer is too long: ask for less, with a limit",
     )
-    assert type(third) is messages.Answer
-    assert fourth == messages.Refused(
+    assert type(third) is messages.ReadResponse
+    assert fourth == messages.ErrorResponse(
         RequestKind.WRITE, 5, Code.INVALID_ARGUMENT, "a key has 1 to 4096 bytes, not 0", "", 1
     )
     assert later == [
-        messages.Refused(
+        messages.ErrorResponse(
             RequestKind.QUERY,
             7,
             Code.OVERLOADED,
             "the answers to earlier requests have left no room",
         ),
-        messages.Refused(
+        messages.ErrorResponse(
             RequestKind.WRITE,
             5,
             Code.OVERLOADED,

@@ -20,7 +20,7 @@ from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft import credentials
 from quorate.service.client.rpc.admin import collect_reports
 from quorate.service.replication import compaction
-from quorate.service.replication.pbft import pieces, state_tree
+from quorate.service.replication.pbft import state_chunks, state_tree
 from quorate.service.replication.pbft.archive import KEPT_MAX, Archive
 from quorate.service.replication.snapshots import SnapshotWriter
 from quorate.testing import World, run_seed
@@ -41,7 +41,7 @@ def small_scale() -> Iterator[None]:
     """Checkpoints are frequent, and a transfer takes many answers."""
     with (
         mock.patch.multiple(credentials, CHECKPOINT_INTERVAL=INTERVAL, WINDOW=2 * INTERVAL),
-        mock.patch.object(pieces, "ANSWER_BYTES", 20_000),
+        mock.patch.object(state_chunks, "ANSWER_BYTES", 20_000),
     ):
         yield
 
@@ -159,7 +159,7 @@ def test_a_replica_with_an_empty_disk_catches_up_while_the_others_take_checkpoin
         await scene.caught_up("n4")
         assert scene.replica("n4").view == 0
 
-    with mock.patch.multiple(pieces, ANSWER_BYTES=4_000, BYTES_PER_S=50_000):
+    with mock.patch.multiple(state_chunks, ANSWER_BYTES=4_000, BYTES_PER_S=50_000):
         play(script)
 
 
@@ -282,7 +282,7 @@ def test_a_greedy_replica_gets_the_store_only_a_few_times(guarded: bool) -> None
         return scene.cluster.backend("n1").checkpoints.server.sent_bytes / 200_000
 
     with (
-        mock.patch.object(pieces, "BUDGET_BYTES_MIN", 0),
+        mock.patch.object(state_chunks, "BUDGET_BYTES_MIN", 0),
         nullcontext() if guarded else without("a replica gets the store only a few times"),
     ):
         copies = play(script, n4="fetches greedily")

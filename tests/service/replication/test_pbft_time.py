@@ -19,7 +19,7 @@ from quorate.runtime import run
 from quorate.service.api.messages import Command, OpenSession, Put, Write, encode_body
 from quorate.service.api.pbft.credentials import TIMEOUT_DELAYS
 from quorate.service.api.store_ids import EPOCH_MS, RANDOM_BITS
-from quorate.service.client.recipes.jobs.wall_clock import WallClock
+from quorate.service.client.jobs.wall_clock import WallClock
 from quorate.service.config import Clocks
 from quorate.service.store import sessions
 from quorate.testing import World, run_seed
@@ -174,7 +174,7 @@ def test_one_replica_cannot_set_the_clock_of_schedules(silent: tuple[str, ...]) 
         await clock.synchronize()
         assert clock.now() == time.time()
         if len(silent) <= 1:  # the others still correct this host
-            with mock.patch("quorate.service.client.recipes.jobs.wall_clock.time") as wrong:
+            with mock.patch("quorate.service.client.jobs.wall_clock.time") as wrong:
                 wrong.time = lambda: time.time() - HOUR_S
                 wrong.monotonic = time.monotonic
                 await clock.synchronize()

@@ -14,7 +14,7 @@ from quorate.service.api import messages
 from quorate.service.api.messages import Delete, OpenSession, Put
 from quorate.service.api.users import User
 from quorate.service.replication.pbft import merkle, state_tree
-from quorate.service.replication.pbft.merkle import Branch, Record
+from quorate.service.replication.pbft.merkle import InnerNode, Leaf
 from quorate.service.replication.pbft.state_tree import StateTree, Table
 from quorate.service.store import sessions
 from quorate.service.store.log_entry import Stamp
@@ -22,7 +22,7 @@ from quorate.service.store.state_machine import Header, StateMachine
 from service.store.machines import advance, encoded, store_of, write
 
 
-def tree_of(store: StateMachine) -> Branch:
+def tree_of(store: StateMachine) -> InnerNode:
     with store.snapshot() as snapshot:
         return state_tree.tree_of(*snapshot)
 
@@ -145,7 +145,7 @@ def test_a_tree_follows_sessions_and_results_that_are_dropped() -> None:
 
 
 def test_the_shape_of_a_tree_depends_on_its_keys_alone() -> None:
-    records = {b"%d" % n: Record.of(Table.ITEMS, b"%d" % n, n) for n in range(700)}
+    records = {b"%d" % n: Leaf.of(Table.ITEMS, b"%d" % n, n) for n in range(700)}
     full = merkle.updated(merkle.EMPTY, records)
     for count in (0, 1, merkle.BUCKET_RECORDS, merkle.BUCKET_RECORDS + 1, 500):
         kept = dict(list(records.items())[:count])

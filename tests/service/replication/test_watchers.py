@@ -18,8 +18,8 @@ from quorate import Change, Compacted
 from quorate.service.api import messages
 from quorate.service.api.messages import Delete, Put, Txn
 from quorate.service.client.rpc import watch as client_watch
-from quorate.service.client.rpc.watch import Watch, WatchSpec, WatchTable
-from quorate.service.replication import answer_queue, watchers
+from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec, WatchTable
+from quorate.service.replication import read_responder, watchers
 from quorate.service.replication.watchers import Watchers
 from service.profiling import CallCounter
 from service.store.machines import opened, write
@@ -39,7 +39,7 @@ def in_loop(test: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
 def no_time_limits() -> Iterator[None]:
     """The tests say when it is time to catch up, however slow the machine is."""
     with (
-        mock.patch.object(answer_queue, "TIME_SLICE_S", 600),
+        mock.patch.object(read_responder, "TIME_SLICE_S", 600),
         mock.patch.object(watchers, "PROGRESS_S", 600),
     ):
         yield
@@ -80,7 +80,9 @@ class Client:
         else:
             self._watchers.remove(self, message.id)
 
-    def watch(self, start: bytes = b"", end: bytes = b"", since: int = 0, **options: Any) -> Watch:
+    def watch(
+        self, start: bytes = b"", end: bytes = b"", since: int = 0, **options: Any
+    ) -> WatchBuffer:
         return self.table.begin(WatchSpec(start, end, since, **options))
 
     def send(self, message: Any) -> None:
@@ -322,7 +324,7 @@ async def test_a_crowd_of_new_watches_does_not_block_the_leader() -> None:
     leader = Leader()
     leader.apply(*puts(10))
     clients = [Client(leader) for _ in range(20)]
-    with mock.patch.object(answer_queue, "TIME_SLICE_S", 0):
+    with mock.patch.object(read_responder, "TIME_SLICE_S", 0):
         watches = [client.watch() for client in clients]
         heard = 0
         while heard < len(clients):

@@ -13,11 +13,11 @@ import pytest
 
 from quorate import Code, Role, User
 from quorate.service.api import messages as m
-from quorate.service.api.tokens import token_id
-from quorate.service.replication import event_log
-from quorate.service.server.auth import ANONYMOUS, Authenticator, Principal
+from quorate.service.api.auth_tokens import token_id
+from quorate.service.replication import operator_events
+from quorate.service.server.auth import ANONYMOUS, ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine
-from quorate.service.store.users import Users
+from quorate.service.store.users import UserTable
 from service.fakes import FakeClient, first_write
 from service.secured import ROOT, SecuredReplica
 from service.store.machines import reloaded
@@ -121,7 +121,7 @@ async def a_lagging_leader_does_not_refuse_a_new_token(
     for value in replica.log:  # what it has inherited
         successor.decide(value)
     assert (await successor.answer(client)).code is Code.NOT_LEADER  # so the client asks again
-    assert isinstance(await successor.ask(alice, INFO), m.Answer)
+    assert isinstance(await successor.ask(alice, INFO), m.ReadResponse)
 
 
 @check
@@ -185,11 +185,11 @@ def refuses_at_once(_: Any, principal: Principal, error: Exception, refuse: Any)
 
 
 MUTANTS = [
-    (Users, "is_current", lambda *_: True, a_write_ordered_after_a_loss_has_no_effect),
-    (Authenticator, "track", lambda *_: None, a_watch_sees_nothing_after_a_loss),
-    (Authenticator, "_still_has", lambda *_: False, rotating_a_token_spares_the_others),
+    (UserTable, "is_current", lambda *_: True, a_write_ordered_after_a_loss_has_no_effect),
+    (ClientAuthenticator, "track", lambda *_: None, a_watch_sees_nothing_after_a_loss),
+    (ClientAuthenticator, "_still_has", lambda *_: False, rotating_a_token_spares_the_others),
     (StateMachine, "is_foreign", lambda *_: False, a_lease_is_its_users),
-    (Authenticator, "confirm", refuses_at_once, a_lagging_leader_does_not_refuse_a_new_token),
+    (ClientAuthenticator, "confirm", refuses_at_once, a_lagging_leader_does_not_refuse_a_new_token),
 ]
 
 
@@ -216,14 +216,14 @@ def test_refused_logins_are_logged_at_a_bounded_rate_without_the_token(
 ) -> None:
     async def body() -> None:
         replica = await SecuredReplica(tmp_path).start()
-        with mock.patch.object(event_log, "INTERVAL_S", 1e9):
+        with mock.patch.object(operator_events, "INTERVAL_S", 1e9):
             await replica.ask(Principal.of(token="hunter2", address="10.0.0.9"), INFO)
             for _ in range(50):
                 await replica.ask(ANONYMOUS, m.Status())
 
     asyncio.run(body())
     lines = [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
-    assert len(lines) == event_log.BURST
+    assert len(lines) == operator_events.BURST
     line = lines[0]
     assert line.startswith("refused a login from 10.0.0.9: this cluster has no token with the id")
     assert "hunter2" not in line

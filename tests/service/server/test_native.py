@@ -10,12 +10,12 @@ from unittest import mock
 import pytest
 
 from quorate.service.api import messages
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.messages import MemberAction
-from quorate.service.api.tokens import hash_token
-from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.server import native
 from quorate.service.server.connections import Connections
-from quorate.service.server.native import Connection
+from quorate.service.server.native import NativeConnection
 
 
 def fake_handler() -> Any:
@@ -39,7 +39,7 @@ DEEP = b"\0\0\0\x0a\x97\xa1w\1\1\1\0\x90\x91\x90"  # a write, and more
 )
 def test_an_invalid_request_ends_the_connection_with_the_reason(frame: bytes) -> None:
     transport = mock.Mock()
-    connection = Connection(fake_handler(), Connections(10, 256 << 20, EventLog()))
+    connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
     connection.connection_made(transport)
     connection.data_received(frame)
     (answer,) = messages.FrameReader().feed(transport.write.call_args.args[0])
@@ -51,14 +51,14 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("quorate.service.server.connections.MEMORY_CHECK_BYTES", 1)
-    connections = Connections(10, 10_000, EventLog())
+    connections = Connections(10, 10_000, OperatorEvents())
     transports = []
     for sent, unread in ((100, 0), (5_000, 0), (100, 5_500)):
         transport = mock.Mock()
         transport.get_write_buffer_size.return_value = unread
         transport.get_extra_info.return_value = None
         transports.append(transport)
-        connection = Connection(fake_handler(), connections)
+        connection = NativeConnection(fake_handler(), connections)
         connection.connection_made(transport)
         connection.data_received(messages.encode(messages.Hello()))
         connection.data_received((1 << 20).to_bytes(4) + bytes(sent))  # a part of a request
@@ -68,7 +68,7 @@ def test_the_client_that_uses_most_memory_is_disconnected_when_memory_is_short(
 def test_no_answers_are_encoded_for_a_client_that_was_disconnected() -> None:
     """A thousand short writes in one entry of the log may each repeat a result of megabytes."""
     transport = mock.Mock()
-    connection = Connection(fake_handler(), Connections(10, 256 << 20, EventLog()))
+    connection = NativeConnection(fake_handler(), Connections(10, 256 << 20, OperatorEvents()))
     connection.connection_made(transport)
     connection.abort()
     connection.send(messages.Pong())
@@ -81,9 +81,11 @@ def test_a_client_that_reads_nothing_can_still_be_disconnected() -> None:
     async def main() -> None:
         handler = fake_handler()
         handler.cluster = "x" * (8 << 20)  # a greeting that no socket's buffer holds
-        connections = Connections(1, 256 << 20, EventLog())
+        connections = Connections(1, 256 << 20, OperatorEvents())
         loop = asyncio.get_running_loop()
-        server = await loop.create_server(lambda: Connection(handler, connections), "127.0.0.1", 0)
+        server = await loop.create_server(
+            lambda: NativeConnection(handler, connections), "127.0.0.1", 0
+        )
         async with server:
             with socket.create_connection(server.sockets[0].getsockname()):
                 while not connections:
@@ -110,7 +112,7 @@ class Port:
         transport.get_extra_info = {"peername": (host, 1), "socket": mock.Mock()}.get
         transport.get_write_buffer_size.return_value = 0
         transport.is_closing.return_value = False
-        connection = Connection(self.handler, self.connections)
+        connection = NativeConnection(self.handler, self.connections)
         connection.connection_made(transport)
         connection.data_received(messages.encode(messages.Hello(token=token)))
         connection.data_received(more)

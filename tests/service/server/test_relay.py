@@ -6,7 +6,7 @@ import asyncio
 from typing import Any
 from unittest import mock
 
-from quorate.service.admin.diagnosis import diagnose
+from quorate.service.admin.doctor.cluster import diagnose
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.messages import MemberAction, Reconfigure
 from quorate.service.client.rpc.admin import status, survey_cluster

@@ -14,9 +14,9 @@ from hypothesis import strategies as st
 
 from quorate import Code, Identity, PermissionDenied, Role, User
 from quorate.service.api import messages as m
-from quorate.service.api.tokens import token_id
+from quorate.service.api.auth_tokens import token_id
 from quorate.service.server.auth import ANONYMOUS, Principal
-from quorate.service.store import rights
+from quorate.service.store import permissions
 from service.secured import ROOT, SecuredReplica
 
 ROLES: dict[str, dict[str, Any]] = {
@@ -123,7 +123,7 @@ def test_the_cases_cover_every_kind_of_request() -> None:
 
 def test_a_request_without_a_rule_is_refused_even_to_administrators() -> None:
     with pytest.raises(PermissionDenied):
-        rights.Rights(Identity("root", admin=True)).check(m.Ping())
+        permissions.Permissions(Identity("root", admin=True)).check(m.Ping())
 
 
 def request_of(replica: SecuredReplica, case: Any) -> m.Request:
@@ -203,13 +203,13 @@ def test_a_bad_credential_may_send_nothing(tmp_path: Path) -> None:
 
 def removals() -> Iterator[Any]:
     """Each rule that refuses something, replaced by one that does not."""
-    for kind, rule in rights._RULES.items():
-        if rule is not rights.Rights._anybody:
-            patch = mock.patch.dict(rights._RULES, {kind: rights.Rights._anybody})
+    for kind, rule in permissions._RULES.items():
+        if rule is not permissions.Permissions._anybody:
+            patch = mock.patch.dict(permissions._RULES, {kind: permissions.Permissions._anybody})
             yield pytest.param(patch, kind, id=kind.__name__)
     for name in ("_require_read", "_require_write"):
-        yield pytest.param(mock.patch.object(rights.Rights, name), m.Delete, id=name)
-    patch = mock.patch.object(rights, "_without_reserved", lambda span: [span])
+        yield pytest.param(mock.patch.object(permissions.Permissions, name), m.Delete, id=name)
+    patch = mock.patch.object(permissions, "_without_reserved", lambda span: [span])
     yield pytest.param(patch, m.Put, id="reserved keys")
 
 
@@ -228,7 +228,7 @@ KEYS = st.lists(st.sampled_from([b"\0", b"a", b"b", b"\xff"]), max_size=3).map(b
 def test_a_permitted_range_has_only_permitted_keys(
     prefixes: list[bytes], start: bytes, end: bytes, key: bytes
 ) -> None:
-    keys = rights.KeySet(map(rights._span, prefixes))
+    keys = permissions.KeySet(map(permissions._span, prefixes))
     assert keys.covers(key) == key.startswith(tuple(prefixes))
     if keys.covers(start, end) and start <= key and (key < end or not end):
         assert keys.covers(key)

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate import Item, RequestFailed
 from quorate.service.api.messages import PAGE_BYTES, Command, OpenSession, Put, Range, Write
-from quorate.service.replication.snapshot_streams import snapshot_parts
+from quorate.service.replication.backup_streams import snapshot_parts
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
 from service.results import DONE

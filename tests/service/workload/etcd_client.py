@@ -11,8 +11,8 @@ from typing import Any
 
 from quorate import Change, Compacted, Item, OutcomeUnknown, Unavailable
 from quorate.service.api.items import Event
-from quorate.service.client.etcd import refusals
-from quorate.service.client.etcd.connection import Connection, NotSent, Stream
+from quorate.service.client.etcd import errors
+from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
 from quorate.service.etcd.schema import CompareTarget, EventType, Method
@@ -34,7 +34,7 @@ class EtcdClient:
         assert setting.etcd is not None
         self._setting = setting
         self._url = setting.etcd
-        self._connection: Connection | None = None
+        self._connection: GrpcConnection | None = None
 
     def close(self) -> None:
         """Leave the replica."""
@@ -99,12 +99,12 @@ class EtcdClient:
             try:
                 endpoint = random.choice(self._url.endpoints)
                 timeout_s = self._setting.timeout_s
-                self._connection = await Connection.open(self._url, endpoint, timeout_s)
+                self._connection = await GrpcConnection.open(self._url, endpoint, timeout_s)
             except OSError as error:
                 raise Unavailable(f"cannot connect: {error!r}") from error
 
     @contextlib.contextmanager
-    def _begin(self, method: Method, **fields: Any) -> Iterator[Stream]:
+    def _begin(self, method: Method, **fields: Any) -> Iterator[ResponseStream]:
         """Send a request. Errors of the block become those of Quorate's client."""
         assert self._connection is not None
         request = method.request(**fields)
@@ -114,7 +114,7 @@ class EtcdClient:
                 yield stream
         except (NotSent, GrpcError, TimeoutError) as error:
             self.close()
-            if isinstance(error, GrpcError) and (refusal := refusals.refusal(error)):
+            if isinstance(error, GrpcError) and (refusal := errors.refusal(error)):
                 raise refusal from error
             if method in (Method.RANGE, Method.WATCH) or _had_no_effect(error):
                 raise Unavailable(repr(error)) from error
@@ -124,7 +124,7 @@ class EtcdClient:
 
 def _had_no_effect(error: Exception) -> bool:
     if isinstance(error, GrpcError):
-        return refusals.had_no_effect(error)
+        return errors.had_no_effect(error)
     return isinstance(error, NotSent)
 
 

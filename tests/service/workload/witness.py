@@ -16,8 +16,8 @@ from quorate import AsyncClient, Key, RequestFailed
 from quorate.protocols.pbft.messages import Ordered
 from quorate.service.api.messages import EventKind
 from quorate.service.replication.pbft import state_tree
-from quorate.service.replication.pbft.backend import PbftBackend
-from quorate.service.replication.pbft.merkle import Branch
+from quorate.service.replication.pbft.merkle import InnerNode
+from quorate.service.replication.pbft.replicator import PbftReplicator
 from quorate.service.server.replica import Server
 from service.liars.forgery import backend_of
 from service.workload import leases
@@ -38,8 +38,8 @@ class Witness:
         self._now = now
         self._seen: dict[tuple[str, int], object] = {}
         self._leases: set[int] = set()
-        self._latest: dict[str, PbftBackend] = {}
-        self._all: list[PbftBackend] = []
+        self._latest: dict[str, PbftReplicator] = {}
+        self._all: list[PbftReplicator] = []
 
     def attach(self, server: Server) -> None:
         """Observe a correct replica, which has not started yet."""
@@ -55,7 +55,7 @@ class Witness:
                 self._note_leases(set(backend.machine.leases.ids()))
             finish_batch(batch, results)
 
-        def on_checkpoint(tree: Branch, *args: Any) -> Any:
+        def on_checkpoint(tree: InnerNode, *args: Any) -> Any:
             self._compare("checkpoint", backend.machine.slot, tree.digest)
             return take(tree, *args)
 
@@ -103,7 +103,7 @@ class Witness:
         return sum(it.kind is EventKind.SNAPSHOT and "installed" in it.text for it in events)
 
 
-def _digest_of(backend: PbftBackend) -> bytes:
+def _digest_of(backend: PbftReplicator) -> bytes:
     """The digest of a store, computed from its data."""
     with backend.machine.snapshot() as snapshot:
         return state_tree.tree_of(*snapshot).digest

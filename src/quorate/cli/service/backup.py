@@ -19,11 +19,11 @@ from quorate.cli.service.options import Endpoints, Timeout, require_store
 from quorate.errors import UsageError
 from quorate.service.admin.backup import back_up, save_store
 from quorate.service.admin.backup_file import BackupInfo, read_backup
-from quorate.service.admin.provisioning import replicas_on
+from quorate.service.admin.cluster_init import replicas_on
+from quorate.service.admin.force_new_cluster import salvage
 from quorate.service.admin.restore import restore, restore_pbft
-from quorate.service.admin.salvage import salvage
 from quorate.service.api.messages import RaiseTokens
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 from quorate.service.config import DEFAULT_FOLDER, Protocol
 from quorate.service.location import split_endpoints
 
@@ -132,7 +132,7 @@ def raise_tokens_command(
     """
 
     async def write() -> None:
-        async with Store(endpoints, timeout) as store:
+        async with ClientCore(endpoints, timeout) as store:
             await store.write(RaiseTokens(token))
 
     require_store(endpoints)

@@ -11,7 +11,7 @@ import typer
 from quorate._util import terminal
 from quorate._util.files import explain_os_errors, write_file
 from quorate.cli.service.init import DEFAULT_DIRECTORY
-from quorate.service.admin.provisioning import checked_name, hosts_of
+from quorate.service.admin.cluster_init import checked_name, hosts_of
 from quorate.service.api.errors import Unsupported
 from quorate.service.config import CLUSTER_FILE, load_config, load_members
 from quorate.service.connection_string import NO_CLIENT_CERTIFICATES, ConnectionString, Credentials

@@ -11,10 +11,10 @@ import typer
 from quorate._util import terminal
 from quorate.cli.service.databases import exit_on_database_error, read_url
 from quorate.cli.service.options import Endpoints, resolve_store
-from quorate.service import transactions
-from quorate.service.admin.diagnosis import Finding
-from quorate.service.admin.examination import examine, examine_jobs
+from quorate.service.admin.doctor.cluster import Finding
+from quorate.service.admin.doctor.collect import examine, examine_jobs
 from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.sql import two_phase
 
 Url = Annotated[
     str | None,
@@ -65,7 +65,7 @@ def doctor_command(
 
 def _check_database(url: str, json: bool) -> int:
     with exit_on_database_error([url]):
-        problems = transactions.check_database(url)
+        problems = two_phase.check_database(url)
     findings = [Finding(problem.reason, problem.remedy) for problem in problems]
     if json:
         terminal.print_json(findings)

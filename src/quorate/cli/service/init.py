@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from quorate._util import terminal
-from quorate.service.admin.provisioning import init_cluster, is_local
+from quorate.service.admin.cluster_init import init_cluster, is_local
 from quorate.service.config import (
     CLUSTER_FILE,
     CONNECTION_FILE,

@@ -12,7 +12,7 @@ from msgspec.structs import asdict
 from quorate._util import terminal
 from quorate.cli.service.connection import connect
 from quorate.cli.service.options import Endpoints, Timeout
-from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
+from quorate.service.client.jobs.status import JobKind, JobStatus, RunOutcome, RunRecord
 from quorate.service.config import DEFAULT_FOLDER
 
 Name = Annotated[str, typer.Argument(help="The name of the job.")]

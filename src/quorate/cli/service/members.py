@@ -19,7 +19,7 @@ from quorate.errors import UsageError
 from quorate.service.addresses import client_address, redact
 from quorate.service.admin.reconfigure import reconfigure, reports_by_node
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed
-from quorate.service.api.messages import MemberAction, Reconfigure, Report, Role
+from quorate.service.api.messages import MemberAction, Reconfigure, ReplicaRole, Report
 from quorate.service.config import DEFAULT_FOLDER, Config, Replica, load_config
 from quorate.service.connection_string import ConnectionString, Credentials
 from quorate.service.location import resolve
@@ -65,8 +65,8 @@ def add_command(
     endpoints: Endpoints = DEFAULT_FOLDER,
 ) -> int:
     """Add a node. It can be started before or after this, and votes once it has caught up."""
+    from quorate.service.admin.cluster_init import checked_name
     from quorate.service.admin.member_configs import authority_beside, create_config_file
-    from quorate.service.admin.provisioning import checked_name
 
     # These fail before anything is changed.
     template = None if like is None else load_config(like)
@@ -209,7 +209,7 @@ def _all_wait_for(node: str, reports: Mapping[str, Report]) -> bool:
     PBFT, a primary that has exited is replaced only when there is a request.
     """
     return all(
-        report.role in (Role.JOINING, Role.BACKUP)
+        report.role in (ReplicaRole.JOINING, ReplicaRole.BACKUP)
         and node in report.members
         and report.members.keys() <= {*reports, node}
         for report in reports.values()

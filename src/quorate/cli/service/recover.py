@@ -18,7 +18,7 @@ from quorate.cli.units import time_option
 from quorate.service.api.errors import RequestFailed
 
 if TYPE_CHECKING:
-    from quorate.service.admin.recovery import Recovery
+    from quorate.service.admin.pbft_rekey import Rekeying
 
 
 def recover_command(
@@ -33,13 +33,13 @@ def recover_command(
     the replica's host and restarted it, and until it has the same checkpoint as the others. Recover
     one replica at a time. The exit code is 1 if another replica has not learned the new keys.
     """
-    from quorate.service.admin import recovery  # it loads the protocol
+    from quorate.service.admin import pbft_rekey
 
-    files = recovery.OperatorFiles(directory)
+    files = pbft_rekey.OperatorFiles(directory)
     files.config_of(node)  # raises UsageError if there is none
-    asyncio.run(recovery.check_is_latest(files.roster, files.credentials))
+    asyncio.run(pbft_rekey.check_is_latest(files.roster, files.credentials))
     files.replace_keys(node)
-    steps = recovery.Recovery(node, files.roster, files.credentials)
+    steps = pbft_rekey.Rekeying(node, files.roster, files.credentials)
     try:
         checkpoint, unaware = asyncio.run(_recover(steps, node, directory, timeout))
     except RequestFailed as error:
@@ -53,7 +53,7 @@ def recover_command(
 
 
 async def _recover(
-    steps: Recovery, node: str, directory: Path, timeout_s: float
+    steps: Rekeying, node: str, directory: Path, timeout_s: float
 ) -> tuple[int, list[str]]:
     """Return the checkpoint that was checked, and the replicas that may lack the new keys."""
     unaware = sorted(await steps.announce())
@@ -78,10 +78,10 @@ def sign_command(directory: Directory = DEFAULT_DIRECTORY, json: terminal.Json =
     This also writes the settings into each replica's file. Copy each to its host, and restart all
     replicas.
     """
-    from quorate.service.admin import recovery
+    from quorate.service.admin import pbft_rekey
 
-    files = recovery.OperatorFiles(directory)
-    asyncio.run(recovery.check_is_latest(files.roster, files.credentials))
+    files = pbft_rekey.OperatorFiles(directory)
+    asyncio.run(pbft_rekey.check_is_latest(files.roster, files.credentials))
     files.sign()
     if json:
         terminal.print_json({"epoch": files.roster.epoch})

@@ -48,7 +48,7 @@ def status_command(endpoints: Endpoints = DEFAULT_FOLDER, json: terminal.Json = 
 
 def _show_etcd(url: EtcdUrl, json: bool) -> int:
     require_extra()
-    from quorate.service.client.etcd.survey import MemberStatus, survey  # needs the extra
+    from quorate.service.client.etcd.member_status import MemberStatus, survey  # needs the extra
 
     members: dict[str, MemberStatus | None] = {}
     rows = []

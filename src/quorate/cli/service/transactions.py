@@ -18,11 +18,11 @@ from quorate.cli.service.options import Endpoints, Timeout
 from quorate.errors import UsageError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.config import DEFAULT_FOLDER
-from quorate.service.transactions.coordinator import Coordinator
-from quorate.service.transactions.errors import Refused
-from quorate.service.transactions.ids import TransactionId
-from quorate.service.transactions.recovery import Outcome, PreparedBranch
-from quorate.service.transactions.status import InDoubtStatus, decode_statuses
+from quorate.service.sql.two_phase.coordinator import Coordinator
+from quorate.service.sql.two_phase.errors import Refused
+from quorate.service.sql.two_phase.ids import TransactionId
+from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch
+from quorate.service.sql.two_phase.status import InDoubtStatus, decode_statuses
 
 REFUSED = 1
 

@@ -17,7 +17,7 @@ from quorate.cli.units import time_option
 from quorate.errors import UsageError
 from quorate.service.api.errors import ServiceError
 from quorate.service.client.async_client import AsyncClient, runner_of
-from quorate.service.client.lifecycle import GRACE_S
+from quorate.service.client.jobs.shutdown import GRACE_S
 from quorate.service.client.sync_client import Client, async_client_of
 
 LOG_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"

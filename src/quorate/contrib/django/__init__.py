@@ -14,7 +14,7 @@ from quorate.contrib.django.conf import create_client, create_coordinator
 from quorate.service.client.sync_client import Client
 
 if TYPE_CHECKING:
-    from quorate.service.transactions.coordinator import Coordinator
+    from quorate.service.sql.two_phase.coordinator import Coordinator
 
 __all__ = ["client", "coordinator"]
 

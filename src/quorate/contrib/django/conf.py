@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 from quorate.service.client.sync_client import Client
 
 if TYPE_CHECKING:
-    from quorate.service.transactions.coordinator import Coordinator
+    from quorate.service.sql.two_phase.coordinator import Coordinator
 
 T = TypeVar("T")
 
@@ -28,7 +28,7 @@ def create_coordinator(client: Client) -> Coordinator:
     """Return the coordinator that the settings describe. Raises ImproperlyConfigured."""
     from django.db import connections
 
-    from quorate.service.transactions.coordinator import Coordinator
+    from quorate.service.sql.two_phase.coordinator import Coordinator
 
     @functools.wraps(functools.partial(Coordinator, client))
     def create(databases: list[str] | None = None, **options: Any) -> Coordinator:

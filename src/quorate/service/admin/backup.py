@@ -12,8 +12,8 @@ from quorate.service.addresses import client_address
 from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, Unavailable
+from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import Link
-from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S, LeaderSearch
 from quorate.service.location import (
     Where,
@@ -21,7 +21,7 @@ from quorate.service.location import (
     locate,
     resolve,
 )
-from quorate.service.replication.snapshot_streams import snapshot_parts
+from quorate.service.replication.backup_streams import snapshot_parts
 from quorate.service.server.folder_daemon import folder_config
 from quorate.service.store.state_machine import StateMachine
 
@@ -106,7 +106,7 @@ class _Inbox:
         if not self._answer.done():
             raise _Interrupted
         answer = self._answer.result()
-        if not isinstance(answer, messages.Refused):
+        if not isinstance(answer, messages.ErrorResponse):
             return answer
         if answer.code in (Code.NOT_LEADER, Code.OVERLOADED):
             raise _Interrupted

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 
 from quorate._util.files import explain_os_errors
 from quorate.errors import UsageError
-from quorate.service.admin.provisioning import is_local, replicas_on, with_http, with_keys
+from quorate.service.admin.cluster_init import is_local, replicas_on, with_http, with_keys
 from quorate.service.api.folder_layout import LOCK_FILE
-from quorate.service.api.messages import MemberAction, Reconfigure, Refused
+from quorate.service.api.messages import ErrorResponse, MemberAction, Reconfigure
 from quorate.service.client.rpc.admin import send_request, status
 from quorate.service.config import CLUSTER_FILE, Members, Replica
 from quorate.service.connection_string import ConnectionString
@@ -48,7 +48,7 @@ async def grow(folder: Path, hosts: Sequence[str], *, insecure: bool = False) ->
         await asyncio.sleep(0.05)
     for change in _changes(report.endpoints, replicas):
         answer = await send_request(str(folder), change, TIMEOUT_S)
-        if isinstance(answer, Refused):
+        if isinstance(answer, ErrorResponse):
             raise UsageError(f"{change.action} {change.node}: {answer.message}")
     members = Members(cluster=folder_config(folder).cluster, insecure=insecure, replicas=replicas)
     cluster = with_keys(members)

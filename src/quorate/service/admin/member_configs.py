@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from quorate._util.files import check_links, explain_os_errors, is_root
 from quorate.errors import StorageError, UsageError
 from quorate.runtime.disk import LOCK_FILE, Disk, open_directory
-from quorate.service.admin.provisioning import with_certificate, with_http
+from quorate.service.admin.cluster_init import with_certificate, with_http
 from quorate.service.config import (
     CLUSTER_FILE,
     Listen,

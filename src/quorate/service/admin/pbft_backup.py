@@ -17,14 +17,18 @@ from quorate.kernel import NodeId
 from quorate.service.admin.backup_file import BackupInfo, write_backup
 from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
-from quorate.service.client.rpc.identity import ClusterPin
+from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.leader import RETRY_S
-from quorate.service.client.rpc.pbft.link import PbftConnector, QuorumLink, check_usable
+from quorate.service.client.rpc.pbft.quorum_connection import (
+    PbftConnector,
+    QuorumConnection,
+    check_usable,
+)
 from quorate.service.config import Members
 from quorate.service.location import Location, resolve
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
-from quorate.service.replication.pbft.merkle import Branch
+from quorate.service.replication.pbft.merkle import InnerNode
 from quorate.service.store.state_machine import encode
 
 log = logging.getLogger(__name__)
@@ -55,7 +59,7 @@ async def back_up_pbft(
 
 async def copy_store(
     connector: PbftConnector, timeout_s: float, on_progress: OnProgress
-) -> tuple[str, Branch]:
+) -> tuple[str, InnerNode]:
     """Return the name of the cluster and its store, with every write acknowledged before.
 
     Raises:
@@ -75,21 +79,21 @@ async def copy_store(
     raise Unavailable(": ".join(filter(None, ("no answer in time", connector.problem))))
 
 
-async def _begin(connector: PbftConnector) -> tuple[QuorumLink, bytes]:
+async def _begin(connector: PbftConnector) -> tuple[QuorumConnection, bytes]:
     """Connect, and return the digest of the store that the replicas now keep for this client."""
     answers: asyncio.Queue[Any] = asyncio.Queue()
     link = await connector.connect(lambda _, answer: answers.put_nowait(answer))
     if link is None:
         raise Abandoned
-    assert isinstance(link, QuorumLink)
+    assert isinstance(link, QuorumConnection)
     link.write(messages.ReadSnapshot())
     answer = await answers.get()
-    if isinstance(answer, messages.Refused):
+    if isinstance(answer, messages.ErrorResponse):
         raise answer.error()
     return link, answer.body
 
 
-async def _fetch(link: QuorumLink, digest: bytes, on_progress: OnProgress) -> Branch:
+async def _fetch(link: QuorumConnection, digest: bytes, on_progress: OnProgress) -> InnerNode:
     heard_s = time.monotonic()
 
     def on_piece(progress: messages.SnapshotTransfer) -> None:

@@ -17,9 +17,9 @@ from quorate.service.api.errors import (
     Unavailable,
     Unsupported,
 )
-from quorate.service.api.messages import Done, MemberAction, Reconfigure, Refused, Report
+from quorate.service.api.messages import Done, ErrorResponse, MemberAction, Reconfigure, Report
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, send_request, survey_cluster
-from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
+from quorate.service.client.rpc.cluster_pin import ClusterPin, WrongCluster
 from quorate.service.connection_string import ConnectionString
 from quorate.service.location import Where, resolve
 
@@ -71,7 +71,7 @@ async def reconfigure(where: Where, request: Reconfigure) -> None:
     target = resolve(where)
     if target.credentials.operator:  # a faulty replica might claim to have done it
         raise Unsupported("the members of a Byzantine cluster are fixed: see `quorate recover`")
-    change = _Change(target, request)
+    change = _MemberChange(target, request)
     try:
         await change.make()
     except (UsageError, RequestFailed) as error:
@@ -80,7 +80,7 @@ async def reconfigure(where: Where, request: Reconfigure) -> None:
         raise
 
 
-class _Change:
+class _MemberChange:
     """The attempts to make one change.
 
     Attributes:
@@ -113,7 +113,7 @@ class _Change:
                 if reply is None:
                     self.is_in_doubt = True
                     continue
-                if not isinstance(reply, Refused):
+                if not isinstance(reply, ErrorResponse):
                     return
                 self._handle_refusal(reply, is_late=time.monotonic() > deadline)
             if time.monotonic() > deadline:
@@ -121,7 +121,7 @@ class _Change:
             await asyncio.sleep(0.1)
         raise Unavailable(f"there is no leader at {','.join(self._target.endpoints)}")
 
-    def _handle_refusal(self, refusal: Refused, is_late: bool) -> None:
+    def _handle_refusal(self, refusal: ErrorResponse, is_late: bool) -> None:
         """Raise the error for a refusal, unless the next leader should be asked."""
         if refusal.code is Code.OUTCOME_UNKNOWN:
             self.is_in_doubt = True
@@ -134,7 +134,7 @@ class _Change:
 
     async def _ask_until_replaced(
         self, route: ReplicaStatus, leader: Report
-    ) -> Report | Done | Refused | None:
+    ) -> Report | Done | ErrorResponse | None:
         """Return the leader's reply, or None if it hangs and another replica has taken over."""
         asking = asyncio.ensure_future(self._ask(route))
         while not (await asyncio.wait((asking,), timeout=POLL_INTERVAL_S))[0]:
@@ -144,7 +144,7 @@ class _Change:
                     return None
         return asking.result()
 
-    async def _ask(self, route: ReplicaStatus) -> Report | Done | Refused:
+    async def _ask(self, route: ReplicaStatus) -> Report | Done | ErrorResponse:
         try:
             return await send_request(
                 route.via or route.endpoint,
@@ -155,7 +155,7 @@ class _Change:
                 credentials=self._target.credentials,
             )
         except Unavailable as error:  # the request may have arrived nevertheless
-            return Refused.of(self._request, OutcomeUnknown(str(error)))
+            return ErrorResponse.of(self._request, OutcomeUnknown(str(error)))
 
 
 def _find_leader(answers: list[ReplicaStatus]) -> tuple[ReplicaStatus, Report] | None:

@@ -19,10 +19,10 @@ from quorate.protocols.reconfigurable_paxos import Member, Members, Replica, val
 from quorate.runtime.disk import Disk
 from quorate.runtime.wal import Wal
 from quorate.service.admin.backup_file import BackupInfo, read_backup
-from quorate.service.admin.provisioning import init_cluster, replicas_on
+from quorate.service.admin.cluster_init import init_cluster, replicas_on
+from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.folder_layout import LOCK_FILE
 from quorate.service.api.messages import RevokeToken
-from quorate.service.api.tokens import token_id
 from quorate.service.config import Config, load_config
 from quorate.service.connection_string import ConnectionString
 from quorate.service.replication.snapshots import SnapshotStore

@@ -17,10 +17,10 @@ import msgspec
 from quorate._util.redaction import Redacted
 from quorate.errors import BadMessage
 from quorate.service.api import users
+from quorate.service.api.auth_tokens import HASH_PATTERN
 from quorate.service.api.errors import Code, InvalidArgument, ServiceError, error_for
 from quorate.service.api.results import WriteResult
 from quorate.service.api.store_ids import RAISED_TOKEN_MAX
-from quorate.service.api.tokens import HASH_PATTERN
 
 VERSION = 3
 FRAME_BYTES_MAX = 4 << 20
@@ -647,7 +647,7 @@ class Reconfigure(msgspec.Struct, frozen=True, array_like=True, tag="m", gc=Fals
     client: str = ""
 
 
-class Voucher(Redacted, msgspec.Struct, frozen=True, array_like=True, gc=False):
+class ForwardedIdentity(Redacted, msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The credentials of a client for which a replica acts, and the proof that a replica says so:
     a MAC of both under the cluster's secret."""
 
@@ -691,7 +691,7 @@ class Hello(Redacted, msgspec.Struct, frozen=True, array_like=True, tag="h", gc=
     challenge: bytes = b""
     token_hash: str = ""
     proof: bytes = b""
-    voucher: Voucher | None = None
+    voucher: ForwardedIdentity | None = None
 
 
 class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
@@ -702,7 +702,7 @@ class Written(msgspec.Struct, frozen=True, array_like=True, tag="W", gc=False):
     results: list[Result]
 
 
-class Answer(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=False):
+class ReadResponse(msgspec.Struct, frozen=True, array_like=True, tag="A", gc=False):
     """Results of reads `first`, `first` + 1, … of a Query, at `revision` of a store. A read that
     failed has a Code as its result."""
 
@@ -724,7 +724,7 @@ class RequestKind(enum.IntEnum):
     RECONFIGURE = 5
 
 
-class Refused(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
+class ErrorResponse(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
     """Says that a request was refused, and nothing was done. The exception is OUTCOME_UNKNOWN: such
     a write may yet take effect, and must be sent again under the same numbers.
 
@@ -745,27 +745,27 @@ class Refused(msgspec.Struct, frozen=True, array_like=True, tag="R", gc=False):
     count: int = 0
 
     @staticmethod
-    def of(request: Request, error: ServiceError, leader: str = "") -> Refused:
+    def of(request: Request, error: ServiceError, leader: str = "") -> ErrorResponse:
         """The refusal of a request because of `error`."""
         code = error.code
         message = str(error)
         match request:
             case Write():
                 count = len(request.commands)
-                return Refused(RequestKind.WRITE, request.first, code, message, leader, count)
+                return ErrorResponse(RequestKind.WRITE, request.first, code, message, leader, count)
             case Query():
-                return Refused(RequestKind.QUERY, request.id, code, message, leader)
+                return ErrorResponse(RequestKind.QUERY, request.id, code, message, leader)
             case Watch() | Unwatch():
-                return Refused(RequestKind.WATCH, request.id, code, message, leader)
+                return ErrorResponse(RequestKind.WATCH, request.id, code, message, leader)
             case Reconfigure():
-                return Refused(RequestKind.RECONFIGURE, 0, code, message, leader)
+                return ErrorResponse(RequestKind.RECONFIGURE, 0, code, message, leader)
             case Status() | ReadSnapshot():
-                return Refused(RequestKind.FRAME, 0, code, message, leader)
+                return ErrorResponse(RequestKind.FRAME, 0, code, message, leader)
 
     @staticmethod
-    def of_frame(error: ServiceError) -> Refused:
+    def of_frame(error: ServiceError) -> ErrorResponse:
         """The refusal of bytes that are no request."""
-        return Refused(RequestKind.FRAME, 0, error.code, str(error))
+        return ErrorResponse(RequestKind.FRAME, 0, error.code, str(error))
 
     def error(self) -> ServiceError:
         """The exception that a caller gets for this refusal."""
@@ -825,7 +825,7 @@ class Done(msgspec.Struct, frozen=True, array_like=True, tag="M", gc=False):
     """The answer to Reconfigure: the change was decided."""
 
 
-class Role(enum.StrEnum):
+class ReplicaRole(enum.StrEnum):
     """What a replica is doing in its protocol. The last three are those of PBFT."""
 
     JOINING = "joining"
@@ -875,7 +875,7 @@ class EventKind(enum.StrEnum):
     """A client that was disconnected: it broke the protocol, or a limit was reached."""
 
 
-class Event(msgspec.Struct, frozen=True, gc=False):
+class OperatorEvent(msgspec.Struct, frozen=True, gc=False):
     """A line of a replica's log.
 
     Attributes:
@@ -951,7 +951,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
 
     node: str
     cluster: str
-    role: Role
+    role: ReplicaRole
     leader: str
     ballot: str
     decided: int
@@ -978,7 +978,7 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     reads: int = 0
     write_latency: Latency = Latency()
     read_latency: Latency = Latency()
-    events: list[Event] = []
+    events: list[OperatorEvent] = []
     catching_up: SnapshotTransfer | None = None
     checkpoints: dict[str, dict[int, str]] = {}
     epoch: int = 0
@@ -986,14 +986,23 @@ class Report(msgspec.Struct, frozen=True, array_like=True, tag="S", gc=False):
     @property
     def leads(self) -> bool:
         """Whether this replica leads, under any protocol's name for it."""
-        return self.role in (Role.LEADER, Role.PRIMARY)
+        return self.role in (ReplicaRole.LEADER, ReplicaRole.PRIMARY)
 
 
 Request = Write | Query | Watch | Unwatch | Status | Reconfigure | ReadSnapshot
 """What a client may ask of the service, over any wire protocol."""
 FromClient = Hello | Ping | Request
 FromServer = (
-    Hello | Written | Answer | Changes | Progress | Refused | Pong | Done | Report | SnapshotPart
+    Hello
+    | Written
+    | ReadResponse
+    | Changes
+    | Progress
+    | ErrorResponse
+    | Pong
+    | Done
+    | Report
+    | SnapshotPart
 )
 
 _encoder = msgspec.msgpack.Encoder()

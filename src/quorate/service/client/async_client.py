@@ -21,7 +21,10 @@ from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, seconds
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
-from quorate.service.client.lifecycle import GRACE_S, Lifecycle
+from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs.scheduler import Scheduler
+from quorate.service.client.jobs.shutdown import GRACE_S, Lifecycle
+from quorate.service.client.jobs.status import JobKind, JobStatus, RunRecord
 from quorate.service.client.operations import (
     Condition,
     HasLeaseId,
@@ -34,8 +37,6 @@ from quorate.service.client.operations import (
 )
 from quorate.service.client.paging import read_range
 from quorate.service.client.recipes.group import group_prefix, membership
-from quorate.service.client.recipes.jobs.status import JobKind, JobStatus, RunRecord
-from quorate.service.client.recipes.jobs.task_runner import TaskRunner
 from quorate.service.client.recipes.lock import AsyncLock
 from quorate.service.client.recipes.lock_queue import (
     LockSpec,
@@ -51,13 +52,12 @@ from quorate.service.client.recipes.transaction import (
     run_atomically,
     writable_key,
 )
-from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
-from quorate.service.client.store import Store
+from quorate.service.client.rpc.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 from quorate.service.config import Members
 from quorate.service.location import Where
 
 if TYPE_CHECKING:
-    from quorate.service.client.recipes.jobs.control import JobControl
+    from quorate.service.client.jobs.control import JobControl
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -109,9 +109,9 @@ class AsyncClient:
     """
 
     def __init__(self, endpoints: Where | Members = None, *, timeout: Duration = 5.0) -> None:
-        self._store = Store(endpoints, timeout)
+        self._store = ClientCore(endpoints, timeout)
         self._updater = Updater(self._store)
-        self._runner = TaskRunner(self._store)
+        self._runner = Scheduler(self._store)
 
     def __reduce__(self) -> tuple[Callable[[Any], Self], tuple[Any]]:
         construct = functools.partial(type(self), timeout=self._store.timeout)
@@ -782,7 +782,7 @@ class AsyncClient:
             resync=resync,
         )
 
-        def begin() -> Watch:
+        def begin() -> WatchBuffer:
             watch = store.begin_watch(spec)
             watch.deadline = asyncio.get_running_loop().time() + store.timeout
             return watch
@@ -1013,7 +1013,7 @@ class AsyncClient:
             True
         """
         # Imported here and below, so that programs without jobs start faster.
-        from quorate.service.client.recipes.jobs.state import Definition
+        from quorate.service.client.jobs.state import Definition
 
         if callable(name):
             raise TypeError('a singleton needs a name: @client.singleton("mailer")')
@@ -1071,7 +1071,7 @@ class AsyncClient:
             ... async def nightly(run):
             ...     print("the report for", run.scheduled)
         """
-        from quorate.service.client.recipes.jobs.state import Definition
+        from quorate.service.client.jobs.state import Definition
 
         if callable(expression):
             raise TypeError('a job needs a schedule: @client.cron("0 3 * * *")')
@@ -1137,7 +1137,7 @@ class AsyncClient:
             ... async def exchange_rates():
             ...     print("fetching")
         """
-        from quorate.service.client.recipes.jobs.state import Definition
+        from quorate.service.client.jobs.state import Definition
 
         if callable(interval):
             raise TypeError("a job needs a schedule: @client.every(60)")
@@ -1266,7 +1266,7 @@ class AsyncClient:
         await self._job_control(timeout).forget(name)
 
     def _job_control(self, timeout: Duration | None) -> JobControl:
-        from quorate.service.client.recipes.jobs.control import JobControl
+        from quorate.service.client.jobs.control import JobControl
 
         return JobControl(self._store, optional_seconds(timeout))
 
@@ -1341,11 +1341,11 @@ def _complete(result: WriteResult) -> WriteResult:
     return result
 
 
-def store_of(client: AsyncClient) -> Store:
+def store_of(client: AsyncClient) -> ClientCore:
     """The store of a client, for the other parts of Quorate that build on it."""
     return client._store
 
 
-def runner_of(client: AsyncClient) -> TaskRunner:
+def runner_of(client: AsyncClient) -> Scheduler:
     """The jobs of a client, for the blocking client."""
     return client._runner

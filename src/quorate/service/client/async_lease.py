@@ -13,9 +13,9 @@ from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
 from quorate.service.api.values import Duration
+from quorate.service.client.core import ClientCore
 from quorate.service.client.operations import milliseconds_to_live
 from quorate.service.client.recipes.lease import Renewal
-from quorate.service.client.store import Store
 
 
 class AsyncLease:
@@ -40,7 +40,7 @@ class AsyncLease:
         0
     """
 
-    def __init__(self, store: Store, ttl: Duration, id: int | None) -> None:
+    def __init__(self, store: ClientCore, ttl: Duration, id: int | None) -> None:
         self._store = store
         self._ttl_ms = milliseconds_to_live(ttl)
         self._id = index(id or 0)

@@ -10,10 +10,10 @@ import msgspec
 
 from quorate._util.redaction import Redacted
 from quorate.service.api import messages
-from quorate.service.api.tokens import hash_token, new_token, token_id
+from quorate.service.api.auth_tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, Role, Token, User
 from quorate.service.api.values import Duration, as_bytes, seconds
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 
 
 class NewToken(Redacted, msgspec.Struct, frozen=True):
@@ -40,7 +40,7 @@ class AsyncUsers:
     timeout, and fails like any other read or write.
     """
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: ClientCore) -> None:
         self._store = store
 
     async def whoami(self) -> Identity:

@@ -25,7 +25,7 @@ from quorate.service.client.async_client import AsyncClient
 T = TypeVar("T")
 
 
-class Call(Generic[T]):
+class LoopFuture(Generic[T]):
     """A coroutine that runs on the event loop of another thread."""
 
     _task: asyncio.Task[T]
@@ -88,7 +88,7 @@ class LoopThread:
 
     def __del__(self) -> None:
         if self._is_running_here() and not self._closed:
-            Call(self._loop, _shut_down(self._client))
+            LoopFuture(self._loop, _shut_down(self._client))
 
     @property
     def mutex(self) -> threading.RLock:
@@ -114,7 +114,7 @@ class LoopThread:
             raise
         return call.result()
 
-    def submit(self, work: Coroutine[Any, Any, T]) -> Call[T]:
+    def submit(self, work: Coroutine[Any, Any, T]) -> LoopFuture[T]:
         """Start a coroutine on the event loop."""
         try:
             if sys.is_finalizing():
@@ -128,7 +128,7 @@ class LoopThread:
                         "this code runs on the client's event loop, and cannot wait for it: "
                         "make the job a plain `def`, or use another client"
                     )
-                return Call(self._loop, work)
+                return LoopFuture(self._loop, work)
         except BaseException:
             work.close()  # otherwise Python would warn that it was never awaited
             raise
@@ -169,7 +169,7 @@ class LoopThread:
             if self._closed:
                 return
             self._closed = True
-            shutdown = Call(self._loop, _shut_down(self._client))
+            shutdown = LoopFuture(self._loop, _shut_down(self._client))
         if not self.is_current:
             shutdown.wait()
             self._join()

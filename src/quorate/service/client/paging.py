@@ -10,13 +10,13 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Code, Compacted, WrongStore, error_for
 from quorate.service.api.items import Items
 from quorate.service.api.values import Duration
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 
 ATTEMPTS = 3
 """How often a read of the present begins, if its snapshot is gone before its last page."""
 
 
-async def read_range(store: Store, query: messages.Range, timeout: Duration | None) -> Items:
+async def read_range(store: ClientCore, query: messages.Range, timeout: Duration | None) -> Items:
     """All items of a range, up to the query's limit. `timeout` applies to each page."""
     if query.revision is None:
         for _ in range(ATTEMPTS - 1):
@@ -25,7 +25,7 @@ async def read_range(store: Store, query: messages.Range, timeout: Duration | No
     return await _read_pages(store, query, timeout)
 
 
-async def _read_pages(store: Store, query: messages.Range, timeout: Duration | None) -> Items:
+async def _read_pages(store: ClientCore, query: messages.Range, timeout: Duration | None) -> Items:
     page = await store.page(query, timeout)
     items = Items(page.items, revision=page.revision, store_id=page.store_id)
     while page.more and len(items) != query.limit:

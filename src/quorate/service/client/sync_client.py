@@ -17,10 +17,10 @@ from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
-from quorate.service.client.lifecycle import GRACE_S
+from quorate.service.client.jobs.shutdown import GRACE_S
+from quorate.service.client.jobs.status import JobStatus, RunRecord
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.operations import Condition, HasLeaseId
-from quorate.service.client.recipes.jobs.status import JobStatus, RunRecord
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.sync_jobs import BackgroundJobs

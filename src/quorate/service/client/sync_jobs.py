@@ -12,14 +12,14 @@ from quorate._util.fork import current_pid
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
 from quorate.service.client.async_client import AsyncClient, runner_of, store_of
-from quorate.service.client.lifecycle import Lifecycle
-from quorate.service.client.loop_thread import Call, LoopThread
-from quorate.service.client.stop_signals import StopSignals
+from quorate.service.client.jobs.shutdown import Lifecycle
+from quorate.service.client.jobs.signals import StopSignals
+from quorate.service.client.loop_thread import LoopFuture, LoopThread
 
 
 class _Running(NamedTuple):
     lifecycle: Lifecycle
-    call: Call[None]
+    call: LoopFuture[None]
 
 
 class BackgroundJobs:

@@ -6,9 +6,9 @@ from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar
 
 from quorate.errors import UsageError
+from quorate.service.client.core import ClientCore
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.recipes.transaction import AsyncTransaction, run_atomically
-from quorate.service.client.store import Store
 
 T = TypeVar("T")
 
@@ -78,7 +78,7 @@ class Transaction:
         self._transaction.delete(key)
 
 
-def call_atomically(loop: LoopThread, store: Store, function: Callable[[Transaction], T]) -> T:
+def call_atomically(loop: LoopThread, store: ClientCore, function: Callable[[Transaction], T]) -> T:
     """Like `run_atomically`. The function runs in this thread, and only its requests in `loop`."""
 
     async def send(request: Coroutine[Any, Any, Any]) -> Any:

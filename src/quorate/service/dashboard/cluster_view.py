@@ -10,7 +10,7 @@ from quorate.service.addresses import is_path
 from quorate.service.api.messages import Latency, MemberRole, Report
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import ReplicaStatus, reports_in, survey_cluster
-from quorate.service.client.rpc.hearsay import reached_by_a_correct_one
+from quorate.service.client.rpc.pbft.untrusted_status import reached_by_a_correct_one
 from quorate.service.location import Where, resolve
 
 EVENTS_SHOWN = 100

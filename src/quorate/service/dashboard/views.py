@@ -14,9 +14,9 @@ from urllib.parse import quote, unquote_to_bytes
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient, store_of
-from quorate.service.client.recipes.jobs.control import JobControl
+from quorate.service.client.jobs.control import JobControl
 from quorate.service.client.recipes.lock_queue import QueueEntry
-from quorate.service.transactions.status import Status, read_statuses
+from quorate.service.sql.two_phase.status import Status, read_statuses
 
 RUNS_SHOWN = 20
 KEYS_PER_PAGE = 50

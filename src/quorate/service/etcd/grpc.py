@@ -8,7 +8,7 @@ from google.protobuf.message import Message
 _PREFIX = struct.Struct(">BI")  # whether the message is compressed, and its length
 
 
-class Status(enum.IntEnum):
+class StatusCode(enum.IntEnum):
     """The outcome of a call."""
 
     OK = 0
@@ -33,7 +33,7 @@ class Status(enum.IntEnum):
 class GrpcError(Exception):
     """A call has ended with a status other than ``OK``."""
 
-    def __init__(self, status: Status, message: str) -> None:
+    def __init__(self, status: StatusCode, message: str) -> None:
         super().__init__(status, message)
         self.status = status
         self.message = message
@@ -72,10 +72,10 @@ class Deframer:
         while len(buffer) >= _PREFIX.size:
             is_compressed, length = _PREFIX.unpack_from(buffer)
             if is_compressed:
-                raise GrpcError(Status.UNIMPLEMENTED, "grpc: compression is not supported")
+                raise GrpcError(StatusCode.UNIMPLEMENTED, "grpc: compression is not supported")
             if length > self._limit:
                 raise GrpcError(
-                    Status.RESOURCE_EXHAUSTED,
+                    StatusCode.RESOURCE_EXHAUSTED,
                     f"grpc: received message larger than max ({length} vs. {self._limit})",
                 )
             end = _PREFIX.size + length

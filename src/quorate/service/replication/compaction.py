@@ -16,8 +16,8 @@ from quorate.kernel import NodeId
 from quorate.protocols import multi_paxos
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind
-from quorate.service.replication.event_log import EventLog
-from quorate.service.replication.quota import DiskQuota
+from quorate.service.replication.disk_space import DiskQuota
+from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.snapshots import SnapshotStore, snapshot_bytes
 from quorate.service.store.state_machine import StateMachine
 
@@ -44,7 +44,7 @@ class Compactor:
         machine: StateMachine,
         snapshots: SnapshotStore,
         quota: DiskQuota,
-        events: EventLog,
+        events: OperatorEvents,
     ) -> None:
         self._me = me
         self._node = node

@@ -106,7 +106,7 @@ class SnapshotWriter:
         self._path = directory / name
         self._disk = disk
         self._salt = secrets.token_bytes(16)
-        header = wal_segment.Header(wal_segment.FORMAT, "", "", 0, self._salt)
+        header = wal_segment.SegmentHeader(wal_segment.FORMAT, "", "", 0, self._salt)
         self._buffer = bytearray(wal_segment.pack_header(header))
         self._end = 0
         self._fd = disk.create(self._path)

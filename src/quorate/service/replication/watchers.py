@@ -12,9 +12,9 @@ from sortedcontainers import SortedKeyList
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Compacted
-from quorate.service.replication.answer_queue import TimeSlice
-from quorate.service.replication.backend import Requester, not_leader
 from quorate.service.replication.range_index import IndexedRange, RangeIndex
+from quorate.service.replication.read_responder import TimeSlice
+from quorate.service.replication.replicator import Requester, not_leader
 from quorate.service.store.cursor import MOD_REVISION, VALUE
 from quorate.service.store.history import Change
 from quorate.service.store.state_machine import StateMachine
@@ -142,7 +142,7 @@ class Watchers:
         self._report_progress()
         for requester, watches in list(self._watches.items()):
             for watch in watches.values():
-                requester.send(messages.Refused.of(watch.request, not_leader(), leader))
+                requester.send(messages.ErrorResponse.of(watch.request, not_leader(), leader))
             self.forget(requester)
         if self._catch_up_timer is not None:
             self._catch_up_timer.cancel()
@@ -150,7 +150,7 @@ class Watchers:
 
     def _refuse(self, watch: _Watch, why: str) -> None:
         """End a watch whose next changes are gone."""
-        watch.requester.send(messages.Refused.of(watch.request, Compacted(why)))
+        watch.requester.send(messages.ErrorResponse.of(watch.request, Compacted(why)))
         self.remove(watch.requester, watch.request.id)
 
     def _may_send(self, requester: Requester) -> bool:

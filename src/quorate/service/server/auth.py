@@ -17,13 +17,13 @@ from typing import Any, NamedTuple, Protocol
 import msgspec
 
 from quorate.service.api import messages
+from quorate.service.api.auth_tokens import hash_token
 from quorate.service.api.errors import Code, ServiceError, Unauthenticated, error_for
-from quorate.service.api.signatures import require_cryptography
-from quorate.service.api.tokens import hash_token
+from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.users import ROOT_USER, Identity
 from quorate.service.config import Auth
-from quorate.service.replication.backend import Backend, Requester
-from quorate.service.store.rights import Rights
+from quorate.service.replication.replicator import Replicator, Requester
+from quorate.service.store.permissions import Permissions
 from quorate.service.store.users import REPLICA, Caller
 
 log = logging.getLogger(__name__)
@@ -50,14 +50,14 @@ class Principal(msgspec.Struct, frozen=True):
         """The principal with these credentials. It does not keep the token."""
         return Principal(token and hash_token(token), common_name, address)
 
-    def voucher(self, secret: str) -> messages.Voucher:
+    def voucher(self, secret: str) -> messages.ForwardedIdentity:
         """The voucher with which a replica, which has the cluster's secret, acts for it."""
         claim = messages.encode_body(("voucher", self.token_hash, self.common_name))
         proof = hmac.digest(secret.encode(), claim, "sha256")
-        return messages.Voucher(self.token_hash, self.common_name, proof)
+        return messages.ForwardedIdentity(self.token_hash, self.common_name, proof)
 
     @staticmethod
-    def vouched_for(voucher: messages.Voucher, secret: str, address: str) -> Principal:
+    def vouched_for(voucher: messages.ForwardedIdentity, secret: str, address: str) -> Principal:
         """The principal that a voucher names. If no replica has made it, one without rights."""
         principal = Principal(voucher.token_hash, voucher.common_name, address)
         if secret and hmac.compare_digest(principal.voucher(secret).proof, voucher.proof):
@@ -69,7 +69,7 @@ ANONYMOUS = Principal()
 """A client without credentials."""
 
 
-class Client(Requester, Protocol):
+class DisconnectableRequester(Requester, Protocol):
     """The way back to a client, which can be cut."""
 
     def close(self) -> None:
@@ -79,23 +79,23 @@ class Client(Requester, Protocol):
 class Access(NamedTuple):
     """What a user may do, and the caller under which its writes go into the log."""
 
-    rights: Rights
+    rights: Permissions
     caller: Caller
 
 
-class Authenticator:
+class ClientAuthenticator:
     """Finds the users of principals, and disconnects the clients whose rights change.
 
     Such a client connects again and repeats its watches, which are then checked like any request.
     """
 
-    def __init__(self, backend: Backend, auth: Auth) -> None:
+    def __init__(self, backend: Replicator, auth: Auth) -> None:
         require_cryptography()  # now, and not with the first token
         self._backend = backend
         self._machine = backend.machine
         self._root_hash = auth.root_token_hash
         self._cache: dict[str, Access] = {}  # by user
-        self._clients: dict[Client, tuple[Principal, Identity]] = {}
+        self._clients: dict[DisconnectableRequester, tuple[Principal, Identity]] = {}
         self._expiry_check: asyncio.TimerHandle | None = None
         backend.on_users_changed = self._on_users_changed
 
@@ -114,7 +114,7 @@ class Authenticator:
                 "string that has one"
             )
         if name not in self._cache:
-            self._cache[name] = Access(Rights(users.identity(name)), users.caller(name))
+            self._cache[name] = Access(Permissions(users.identity(name)), users.caller(name))
         return self._cache[name]
 
     def is_new_root(self, principal: Principal) -> bool:
@@ -139,7 +139,7 @@ class Authenticator:
         version = self._machine.users.version
 
         def on_answer(answer: Any) -> None:
-            if isinstance(answer, messages.Answer) and self._machine.users.version == version:
+            if isinstance(answer, messages.ReadResponse) and self._machine.users.version == version:
                 self.log_refusal(principal, error)
                 refuse(error)
             else:
@@ -171,13 +171,13 @@ class Authenticator:
 
     # Open connections.
 
-    def track(self, client: Client, principal: Principal, access: Access) -> None:
+    def track(self, client: DisconnectableRequester, principal: Principal, access: Access) -> None:
         """Disconnect a client once its principal no longer has this access."""
         if client not in self._clients:
             self._clients[client] = principal, access.rights.identity
             self._schedule_expiry_check()
 
-    def forget(self, client: Client) -> None:
+    def forget(self, client: DisconnectableRequester) -> None:
         """Note that a client has gone."""
         self._clients.pop(client, None)
 

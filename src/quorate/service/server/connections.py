@@ -14,7 +14,7 @@ from typing import Any, Protocol
 
 from quorate._util.tasks import TaskSet
 from quorate.service.api import messages
-from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.operator_events import OperatorEvents
 
 MEMORY_CHECK_BYTES = 16 << 20
 """How many bytes go to and from clients between two checks of the memory that they use."""
@@ -24,7 +24,7 @@ STRANGERS_MAX = 1024
 HANDSHAKE_S = 10.0
 
 
-class Connection(Protocol):
+class LimitedConnection(Protocol):
     """A connection, as far as the limits are concerned.
 
     Attributes:
@@ -63,15 +63,17 @@ class Connections:
         limit: The most sockets for clients. A relayed connection needs two.
     """
 
-    def __init__(self, limit: int, buffered_bytes_max: int, events: EventLog) -> None:
+    def __init__(self, limit: int, buffered_bytes_max: int, events: OperatorEvents) -> None:
         self.limit = limit
         self._buffered_bytes_max = buffered_bytes_max
         self._events = events
         self._clients_max = limit - min(limit // 16 + 1, STRANGERS_MAX)  # leaves room to log in
-        self._clients: dict[Connection, None] = {}  # the one that has been silent longest first
-        self._strangers: dict[Connection, None] = {}  # the oldest first
+        self._clients: dict[
+            LimitedConnection, None
+        ] = {}  # the one that has been silent longest first
+        self._strangers: dict[LimitedConnection, None] = {}  # the oldest first
         self._strangers_at: Counter[str] = Counter()  # by host
-        self._relayed: set[Connection] = set()
+        self._relayed: set[LimitedConnection] = set()
         self._relays = TaskSet()
         self._traffic_bytes = 0  # since the memory was last checked
 
@@ -83,40 +85,40 @@ class Connections:
         """How many connections have not logged in."""
         return len(self._strangers)
 
-    def add(self, connection: Connection) -> None:
+    def add(self, connection: LimitedConnection) -> None:
         """Add a new connection, as a stranger."""
         self._strangers[connection] = None
         self._strangers_at[connection.host] += 1
         self._enforce_limits()
 
-    def admit(self, connection: Connection) -> None:
+    def admit(self, connection: LimitedConnection) -> None:
         """Note that a stranger has logged in."""
         if connection in self._strangers:
             self._remove_stranger(connection)
             self._clients[connection] = None
             self._enforce_limits()
 
-    def remove(self, connection: Connection) -> None:
+    def remove(self, connection: LimitedConnection) -> None:
         """Remove a connection that has ended."""
         self._clients.pop(connection, None)
         self._relayed.discard(connection)
         if connection in self._strangers:
             self._remove_stranger(connection)
 
-    def _remove_stranger(self, connection: Connection) -> None:
+    def _remove_stranger(self, connection: LimitedConnection) -> None:
         del self._strangers[connection]
         self._strangers_at[connection.host] -= 1
         if not self._strangers_at[connection.host]:
             del self._strangers_at[connection.host]
 
-    def touch(self, connection: Connection) -> None:
+    def touch(self, connection: LimitedConnection) -> None:
         """Note that a client has sent something."""
         if connection in self._clients:
             del self._clients[connection]
             self._clients[connection] = None
 
     def start_relay(
-        self, connection: Connection, relay: Callable[[], Coroutine[Any, Any, None]]
+        self, connection: LimitedConnection, relay: Callable[[], Coroutine[Any, Any, None]]
     ) -> None:
         """Begin to relay a connection to the leader."""
         if connection in self._clients or connection in self._strangers:
@@ -139,7 +141,7 @@ class Connections:
             ((busiest, _),) = self._strangers_at.most_common(1)
             self._evict(next(each for each in self._strangers if each.host == busiest))
 
-    def _evict(self, connection: Connection) -> None:
+    def _evict(self, connection: LimitedConnection) -> None:
         self.remove(connection)  # `connection_lost` is called only later
         connection.abort()
 
@@ -152,7 +154,7 @@ class Connections:
             self._limit_memory(self._strangers, STRANGER_BYTES_MAX)
             self._limit_memory(self._clients, self._buffered_bytes_max)
 
-    def _limit_memory(self, group: Iterable[Connection], bytes_max: int) -> None:
+    def _limit_memory(self, group: Iterable[LimitedConnection], bytes_max: int) -> None:
         buffered = {connection: connection.buffered_bytes for connection in group}
         excess = sum(buffered.values()) - bytes_max
         while excess > 0:

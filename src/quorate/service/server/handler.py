@@ -21,8 +21,8 @@ from quorate.service.api.errors import (
     ServiceError,
     Unauthenticated,
 )
-from quorate.service.replication.backend import Backend, Requester, not_leader
-from quorate.service.server.auth import Authenticator, Client, Principal
+from quorate.service.replication.replicator import Replicator, Requester, not_leader
+from quorate.service.server.auth import ClientAuthenticator, DisconnectableRequester, Principal
 
 
 class Handler:
@@ -38,7 +38,7 @@ class Handler:
         has_users: Whether credentials matter.
     """
 
-    def __init__(self, backend: Backend, report: Callable[[bool], messages.Report]) -> None:
+    def __init__(self, backend: Replicator, report: Callable[[bool], messages.Report]) -> None:
         self.cluster = backend.config.cluster
         self.node = backend.config.node
         self._backend = backend
@@ -47,7 +47,7 @@ class Handler:
         self._is_byzantine = backend.config.protocol == "pbft"  # clients ask several replicas
         auth = backend.config.auth
         self.has_users = auth is not None
-        self._auth = None if auth is None else Authenticator(backend, auth)
+        self._auth = None if auth is None else ClientAuthenticator(backend, auth)
         self._tasks = TaskSet()
 
     @property
@@ -69,11 +69,11 @@ class Handler:
             return False
         return True
 
-    def vouched_for(self, voucher: messages.Voucher, address: str) -> Principal:
+    def vouched_for(self, voucher: messages.ForwardedIdentity, address: str) -> Principal:
         """The principal for which another replica acts, if it is a replica that says so."""
         return Principal.vouched_for(voucher, self._backend.config.secret, address)
 
-    def connected(self, principal: Principal, client: Client) -> None:
+    def connected(self, principal: Principal, client: DisconnectableRequester) -> None:
         """Note a client's credentials, so that it is disconnected when they end, even if it is
         idle. Invalid ones are refused with its requests."""
         if self._auth is not None:
@@ -84,7 +84,7 @@ class Handler:
         self,
         principal: Principal,
         request: messages.Request,
-        requester: Client,
+        requester: DisconnectableRequester,
         encoded: bytes | None = None,
     ) -> None:
         """Take a request. Its answer or refusal goes to `requester`, now or later.
@@ -135,7 +135,7 @@ class Handler:
         except ServiceError as error:
             self._refuse(request, requester, error)
 
-    def disconnected(self, requester: Client) -> None:
+    def disconnected(self, requester: DisconnectableRequester) -> None:
         """Drop the reads and watches of a client that has gone. Its writes go on."""
         self._backend.forget(requester)
         if self._auth is not None:
@@ -148,13 +148,17 @@ class Handler:
         await self._tasks.cancel()
 
     def _deny(
-        self, principal: Principal, request: messages.Request, client: Client, error: ServiceError
+        self,
+        principal: Principal,
+        request: messages.Request,
+        client: DisconnectableRequester,
+        error: ServiceError,
     ) -> None:
         """Refuse a request for lack of rights. Under Paxos, first confirm who the users are."""
         assert self._auth is not None
         if not isinstance(request, messages.Status) and not self._is_byzantine:
             # While that is confirmed, keep only the refusal: the request may be large.
-            refusal = messages.Refused.of(request, error)
+            refusal = messages.ErrorResponse.of(request, error)
             self._auth.confirm(principal, error, partial(self._send_refusal, refusal, client))
         elif isinstance(request, messages.Status) and self._auth.is_new_root(principal):
             client.send(self._report(True))  # a new cluster may not have a leader yet
@@ -162,7 +166,9 @@ class Handler:
             self._auth.log_refusal(principal, error)
             self._refuse(request, client, error)
 
-    def _send_refusal(self, refusal: messages.Refused, client: Client, error: ServiceError) -> None:
+    def _send_refusal(
+        self, refusal: messages.ErrorResponse, client: DisconnectableRequester, error: ServiceError
+    ) -> None:
         leader = self.leader_address()
         client.send(replace(refusal, code=error.code, message=str(error), leader=leader))
 
@@ -177,4 +183,4 @@ class Handler:
             requester.send(messages.Done())
 
     def _refuse(self, request: messages.Request, requester: Requester, error: ServiceError) -> None:
-        requester.send(messages.Refused.of(request, error, self.leader_address()))
+        requester.send(messages.ErrorResponse.of(request, error, self.leader_address()))

@@ -18,15 +18,15 @@ from quorate.errors import BadMessage
 from quorate.service.addresses import Address, client_address
 from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, InvalidArgument, ServiceError
-from quorate.service.api.roster import is_valid_login
-from quorate.service.replication.backend import clock_ms
+from quorate.service.api.pbft.signed_config import is_valid_login
+from quorate.service.replication.replicator import clock_ms
 from quorate.service.server.auth import ANONYMOUS, Principal
 from quorate.service.server.connections import HANDSHAKE_S, Connections, common_name
 from quorate.service.server.handler import Handler
 from quorate.service.server.relay import relay
 
 if TYPE_CHECKING:
-    from quorate.service.server.keys import ReplicaKeys
+    from quorate.service.server.pbft_keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
 STRANGER_FRAMES = 8
@@ -37,7 +37,7 @@ STRANGER_TURN_S = 0.002
 _decoder = msgspec.msgpack.Decoder(messages.FromClient)
 
 
-class Connection(asyncio.Protocol):
+class NativeConnection(asyncio.Protocol):
     """A connection to a client. It is the Requester for that client's requests.
 
     Attributes:
@@ -197,7 +197,7 @@ class Connection(asyncio.Protocol):
         return self._principal
 
     def _reject(self, error: ServiceError) -> None:
-        self.send(messages.Refused.of_frame(error))
+        self.send(messages.ErrorResponse.of_frame(error))
         self.close()
 
     # For the handler and the other connections.

@@ -26,15 +26,15 @@ from quorate.service.api import messages
 from quorate.service.api.folder_layout import SOCKET
 from quorate.service.config import Config
 from quorate.service.etcd import require_extra
-from quorate.service.replication.backend import Backend
-from quorate.service.replication.paxos import PaxosBackend
+from quorate.service.replication.paxos.replicator import PaxosReplicator
+from quorate.service.replication.replicator import Replicator
 from quorate.service.server.connections import Connections
 from quorate.service.server.handler import Handler
-from quorate.service.server.native import Connection
+from quorate.service.server.native import NativeConnection
 
 if TYPE_CHECKING:
     from quorate.service.server.etcd.listener import EtcdListener
-    from quorate.service.server.keys import ReplicaKeys
+    from quorate.service.server.pbft_keys import ReplicaKeys
     from quorate.service.server.tls import ReplicaTls
 
 log = logging.getLogger(__name__)
@@ -45,13 +45,13 @@ Clients may use the others."""
 FILES_MAX = 65_536
 
 
-def backend_class(config: Config) -> type[Backend]:
+def backend_class(config: Config) -> type[Replicator]:
     """The backend for a cluster's protocol."""
     if config.protocol == "pbft":
-        from quorate.service.replication.pbft.backend import PbftBackend  # it needs an extra
+        from quorate.service.replication.pbft.replicator import PbftReplicator  # it needs an extra
 
-        return PbftBackend
-    return PaxosBackend
+        return PbftReplicator
+    return PaxosReplicator
 
 
 def initial_state(config: Config) -> Actor:
@@ -87,7 +87,7 @@ class Server:
         spare_files = files - min(RESERVED_FILES, files // 2)
         guests = min(security.limits.guests, spare_files // 2)  # they need files, too
 
-        def make_node(backend: Backend) -> Node:
+        def make_node(backend: Replicator) -> Node:
             actor = backend.initial_state(config)
             return Node(
                 actor if wrap_actor is None else wrap_actor(actor),
@@ -115,9 +115,9 @@ class Server:
         self.node = self.backend.node
         self.keys: ReplicaKeys | None = None
         if config.protocol == "pbft":
-            from quorate.service.server import keys  # it loads the protocol
+            from quorate.service.server import pbft_keys
 
-            self.keys = keys.ReplicaKeys(config, self.node, self.backend.events, on_stop)
+            self.keys = pbft_keys.ReplicaKeys(config, self.node, self.backend.events, on_stop)
         self.handler = Handler(self.backend, self.report)
         self.connections = Connections(
             min(config.limits.connections, spare_files - guests),
@@ -171,7 +171,7 @@ class Server:
 
     async def _listen(self) -> asyncio.Server:
         def accept() -> asyncio.Protocol:
-            connection = Connection(self.handler, self.connections, self.keys)
+            connection = NativeConnection(self.handler, self.connections, self.keys)
             return connection if self.tls is None else connection.secured(self.tls)
 
         if self._port:

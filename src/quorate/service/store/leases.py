@@ -17,7 +17,9 @@ LEASED_KEY_BYTES = 100
 """The memory that binding a key to a lease takes."""
 
 
-class Lease(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True):
+class StoredLease(
+    msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unknown_fields=True
+):
     """A lease, whose keys are deleted when the store's time reaches `expires_ms`. Its `owner` is
     the user that granted it, if clients are authenticated. It `is_chosen` if its client has chosen
     the id."""
@@ -30,18 +32,18 @@ class Lease(msgspec.Struct, frozen=True, array_like=True, gc=False, forbid_unkno
     is_chosen: bool = False
 
 
-class _TrackedLeases(dict[int, Lease]):
+class _TrackedLeases(dict[int, StoredLease]):
     """Leases by id, which notes the ids that change. Other stores keep a plain dict."""
 
-    def __init__(self, leases: dict[int, Lease]) -> None:
+    def __init__(self, leases: dict[int, StoredLease]) -> None:
         super().__init__(leases)
         self.changed: set[int] = set()
 
-    def __setitem__(self, id: int, lease: Lease) -> None:
+    def __setitem__(self, id: int, lease: StoredLease) -> None:
         self.changed.add(id)
         super().__setitem__(id, lease)
 
-    def pop(self, id: int) -> Lease:  # type: ignore[override]
+    def pop(self, id: int) -> StoredLease:  # type: ignore[override]
         self.changed.add(id)
         return super().pop(id)
 
@@ -57,7 +59,7 @@ class Leases:
 
     def __init__(
         self,
-        leases: Iterable[Lease] = (),
+        leases: Iterable[StoredLease] = (),
         keys: Mapping[int, set[bytes]] | None = None,
         last_id: int = 0,
     ) -> None:
@@ -78,10 +80,10 @@ class Leases:
     def __len__(self) -> int:
         return len(self._leases)
 
-    def __getitem__(self, id: int) -> Lease:
+    def __getitem__(self, id: int) -> StoredLease:
         return self._leases[id]
 
-    def get(self, id: int) -> Lease | None:
+    def get(self, id: int) -> StoredLease | None:
         """The lease with this id, if it is live."""
         return self._leases.get(id)
 
@@ -126,7 +128,9 @@ class Leases:
             while id in self._leases:  # a client has chosen it
                 id += 1
             self.last_id = id
-        self._leases[id] = Lease(id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner, chosen_id != 0)
+        self._leases[id] = StoredLease(
+            id, ttl_ms, now_ms + ttl_ms, ends_with_keys, owner, chosen_id != 0
+        )
         self._by_expiry.add((now_ms + ttl_ms, id))
         self.memory_bytes += LEASE_BYTES
         return id
@@ -188,10 +192,10 @@ class Leases:
         self._leases = tracked = _TrackedLeases(self._leases)
         return tracked.changed
 
-    def release(self) -> tuple[dict[int, Lease], dict[int, set[bytes]]]:
+    def release(self) -> tuple[dict[int, StoredLease], dict[int, set[bytes]]]:
         """Hand over the leases and their keys to an object that replaces this one."""
         return dict(self._leases), self._keys
 
-    def snapshot(self) -> list[Lease]:
+    def snapshot(self) -> list[StoredLease]:
         """All leases as they are now. Their keys follow from the items."""
         return list(self._leases.values())

@@ -21,7 +21,6 @@ from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.api.users import Directory, Identity
 from quorate.service.api.values import prefix_end
 from quorate.service.store import cursor
-from quorate.service.store.budget import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, Budget
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
@@ -29,11 +28,12 @@ from quorate.service.store.cursor import (
 )
 from quorate.service.store.history import Change, History, change_size
 from quorate.service.store.keyspace import Keyspace
-from quorate.service.store.leases import Lease, Leases
+from quorate.service.store.leases import Leases, StoredLease
 from quorate.service.store.log_entry import Entry, EntryKind, Stamp
 from quorate.service.store.sessions import Details, Session, Sessions
-from quorate.service.store.transaction import Transaction
-from quorate.service.store.users import Caller, Users
+from quorate.service.store.transaction import TxnExecution
+from quorate.service.store.users import Caller, UserTable
+from quorate.service.store.work_limit import CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT, WorkLimit
 
 STORE_BYTES_MAX = 4 << 30
 """The quota of a new store."""
@@ -60,7 +60,7 @@ class Header(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     quota_bytes: int
     history_changes: int
     history_bytes: int
-    users: Users
+    users: UserTable
 
 
 class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
@@ -74,7 +74,7 @@ class SnapshotChunk(msgspec.Struct, array_like=True, forbid_unknown_fields=True)
     """
 
     items: cursor.Chunk = []
-    leases: list[Lease] = []
+    leases: list[StoredLease] = []
     undo: list[tuple[bytes, int, StoredItem | None]] = []
 
 
@@ -101,10 +101,10 @@ class StateMachine:
         self.keyspace = Keyspace()
         self.leases = Leases()
         self.sessions = Sessions()
-        self.users = Users()
+        self.users = UserTable()
         self.user = ""
         self._caller: Caller | None = None  # of the batch that is being applied
-        self._budget = Budget()  # of the entry that is being applied
+        self._budget = WorkLimit()  # of the entry that is being applied
 
     @property
     def revision(self) -> int:
@@ -140,7 +140,7 @@ class StateMachine:
         elif entry.kind is EntryKind.DROP_HISTORY:
             self.keyspace.history.compact(self.revision)
         self.expire_leases()
-        budget = Budget()
+        budget = WorkLimit()
         outcomes: list[list[Result] | RequestFailed] = []
         for batch, caller in zip_longest(entry.batches, entry.callers):
             try:
@@ -152,12 +152,12 @@ class StateMachine:
     def expire_leases(self, margin_ms: int = 0) -> None:
         """End leases whose time has been up for `margin_ms`. If they are many, the next ticks end
         the rest."""
-        budget = Budget()
+        budget = WorkLimit()
         until_ms = self.now_ms - margin_ms
         while (id := self.leases.next_expired(until_ms)) is not None and not budget.is_spent:
             self._end_lease(id, budget)
 
-    def _end_lease(self, id: int, budget: Budget) -> None:
+    def _end_lease(self, id: int, budget: WorkLimit) -> None:
         keys = self.leases.revoke(id)
         for key in keys:
             self.keyspace.delete(key)
@@ -180,7 +180,7 @@ class StateMachine:
         for prefix in messages.LEASED_PREFIXES:
             held = {item[LEASE] for _, item in self.keyspace.items(prefix, prefix_end(prefix))}
             for id in sorted(held):
-                self._end_lease(id, Budget())
+                self._end_lease(id, WorkLimit())
 
     def set_clock(self, now_ms: int) -> None:
         """Set the store's time. Leases keep the time that they have left."""
@@ -191,7 +191,7 @@ class StateMachine:
         self,
         batch: messages.Write,
         owner: str = "",
-        budget: Budget | None = None,
+        budget: WorkLimit | None = None,
         caller: Caller | None = None,
     ) -> list[Result]:
         """Apply a valid batch of commands, each at most once, and return their results.
@@ -209,7 +209,7 @@ class StateMachine:
             if not self.users.is_current(caller):  # the client sends it again, to a new check
                 raise Overloaded("the user's rights have changed meanwhile")
             owner = caller.user
-        self._budget = budget or Budget()
+        self._budget = budget or WorkLimit()
         return self.sessions.execute_once(batch, owner, self.now_ms, self._execute)
 
     def is_foreign(self, lease: int) -> bool:
@@ -295,7 +295,7 @@ class StateMachine:
         keyspace = self.keyspace
         has_options = put.lease or put.ttl_ms or put.sequential or put.store_id
         if has_options or keyspace.memory_bytes + self.leases.memory_bytes > self.quota_bytes:
-            return Transaction(self).run(put)
+            return TxnExecution(self).run(put)
         # The most frequent command cannot fail from here on, and so needs no plan.
         old = keyspace.put(put.key, put.value)
         if old is not None and old[LEASE]:
@@ -306,13 +306,13 @@ class StateMachine:
 
     def _delete(self, delete: messages.Delete) -> Result:
         if delete.end is None and not delete.previous:
-            return Transaction(self).run(delete)
+            return TxnExecution(self).run(delete)
         return self._transact(delete)
 
     def _transact(self, command: messages.Put | messages.Delete | messages.Txn) -> Result:
         if self._budget.is_spent:
             return Code.OVERLOADED
-        transaction = Transaction(self)
+        transaction = TxnExecution(self)
         result = transaction.run(command)
         self._budget.charge(transaction.work)
         return result
@@ -494,7 +494,7 @@ _EXECUTORS: dict[type, Callable[[StateMachine, Any], Result]] = {
 }
 
 
-def _lease_chunks(leases: list[Lease]) -> Iterator[SnapshotChunk]:
+def _lease_chunks(leases: list[StoredLease]) -> Iterator[SnapshotChunk]:
     for start in range(0, len(leases), cursor.CHUNK_ITEMS):
         yield SnapshotChunk(leases=leases[start : start + cursor.CHUNK_ITEMS])
 
@@ -521,7 +521,7 @@ class Restorer:
         self._header = header
         self._items: dict[bytes, StoredItem] = {}  # sorting once at the end is faster
         self._size_bytes = 0
-        self._leases: dict[int, Lease] = {}
+        self._leases: dict[int, StoredLease] = {}
         self._leased_keys: dict[int, set[bytes]] = {}
         self._undo: list[tuple[bytes, int, StoredItem | None]] = []
 
@@ -571,7 +571,7 @@ class Restorer:
         )
         # What is salvaged of a damaged snapshot may have keys without their leases. They stay.
         for id in self._leased_keys.keys() - self._leases.keys():
-            self._leases[id] = Lease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
+            self._leases[id] = StoredLease(id, 1, header.now_ms + messages.LEASE_MS_MAX, True)
         machine.leases = Leases(self._leases.values(), self._leased_keys, header.last_lease_id)
         machine.sessions = Sessions(header.sessions, header.details)
         machine.users = header.users.copy()

@@ -14,7 +14,6 @@ from quorate.service.api.errors import Code, ServiceError, error_for
 from quorate.service.api.items import Item
 from quorate.service.api.messages import KEYS_MAX, Compare, Delete, Put, Range, Relation, Txn
 from quorate.service.api.results import RangeResult, WriteResult
-from quorate.service.store.budget import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
 from quorate.service.store.cursor import (
     LEASE,
     VALUE,
@@ -22,6 +21,7 @@ from quorate.service.store.cursor import (
 )
 from quorate.service.store.keyspace import Keyspace
 from quorate.service.store.leases import Leases
+from quorate.service.store.work_limit import BYTES_PER_UNIT, CHANGES_PER_UNIT, RESULT_BYTES_PER_UNIT
 
 RESULT_ITEM_BYTES = 48
 """The most that an item takes in a result, without its key and value."""
@@ -69,7 +69,7 @@ class Machine(Protocol):
         """A page of a range."""
 
 
-class Transaction:
+class TxnExecution:
     """The execution of one command.
 
     Attributes:

@@ -12,8 +12,8 @@ from zlib import crc32
 import msgspec
 
 from quorate.service.api import messages
+from quorate.service.api.auth_tokens import token_id
 from quorate.service.api.errors import Code, Unauthenticated
-from quorate.service.api.tokens import token_id
 from quorate.service.api.users import ADMIN_ROLE, ROOT_USER, Directory, Identity, Role, Token, User
 
 
@@ -28,7 +28,7 @@ REPLICA = Caller("", 0)
 """The caller of a replica's own writes. No user has this name."""
 
 
-class Users(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
+class UserTable(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     """All users, roles and tokens.
 
     Attributes:
@@ -50,9 +50,9 @@ class Users(msgspec.Struct, array_like=True, forbid_unknown_fields=True):
     user_versions: dict[str, int] = {}
     digest: int = 0
 
-    def copy(self) -> Users:
+    def copy(self) -> UserTable:
         """A copy that later commands do not change."""
-        return msgspec.msgpack.decode(msgspec.msgpack.encode(self), type=Users)
+        return msgspec.msgpack.decode(msgspec.msgpack.encode(self), type=UserTable)
 
     # Reads.
 

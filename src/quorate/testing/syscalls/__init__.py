@@ -10,7 +10,7 @@ import warnings
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.clocks import clock_patches
 from quorate.testing.syscalls.dates import date_patches
 from quorate.testing.syscalls.entropy import entropy_patches

@@ -14,7 +14,7 @@ from datetime import UTC, date, datetime, tzinfo
 from types import MethodType
 from typing import Any
 
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import DATE_METHODS, Patch
 
 

@@ -12,7 +12,7 @@ from functools import partial
 from typing import Any
 
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import Patch, dispatch
 
 

@@ -16,9 +16,9 @@ from typing import Any, NamedTuple
 from quorate._util import files as safe_files
 from quorate.testing.file_objects import file_object, flags_of
 from quorate.testing.file_system import File
-from quorate.testing.machine import error_of
+from quorate.testing.host_os import error_of
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
 
 _PATHS = ("unlink", "remove", "rename", "replace", "mkdir")

@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.testing.loop import Future, Task
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
 
 _RealGathering: Any = asyncio.tasks._GatheringFuture  # type: ignore[attr-defined]

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator, Sequence
 from importlib.machinery import ModuleSpec
 from typing import Any
 
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import Patch
 
 ImportHook = Callable[[], contextlib.AbstractContextManager[None]]

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 
 
 class LogCapture:

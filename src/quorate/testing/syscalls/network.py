@@ -12,7 +12,7 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.sockets import Socket
 from quorate.testing.syscalls.patches import Patch, dispatch, stand_in
 

@@ -9,7 +9,7 @@ from datetime import date, datetime
 from types import BuiltinMethodType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any
 
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 
 Patch = tuple[Any, str, Any]
 """An object, the name of its attribute, and the new value."""

@@ -11,7 +11,7 @@ from typing import Any
 
 from quorate.testing.loop import CANNOT_SPAWN
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import Patch, dispatch, refusal
 
 _SPAWNERS = (

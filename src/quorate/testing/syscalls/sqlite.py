@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import Patch, dispatch
 
 _TIME_OR_CHANCE = re.compile(

@@ -10,7 +10,7 @@ from typing import Any
 
 from quorate.errors import UsageError
 from quorate.testing.process import Process
-from quorate.testing.simulation import Simulation
+from quorate.testing.run_state import Simulation
 from quorate.testing.syscalls.patches import CANNOT_WAIT, Patch, dispatch
 
 

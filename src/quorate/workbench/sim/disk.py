@@ -87,7 +87,9 @@ class _Log:
         self._boot = initial
         self._draw = draw
         self._salt = draw.randbytes(16)
-        header = wal_segment.Header(wal_segment.FORMAT, "simulated", initial.me, 1, self._salt)
+        header = wal_segment.SegmentHeader(
+            wal_segment.FORMAT, "simulated", initial.me, 1, self._salt
+        )
         self._data = bytearray(wal_segment.pack_header(header))
         self._starts: list[int] = []
         self._torn = b""

@@ -14,7 +14,7 @@ import pytest
 import quorate
 from quorate.service.api.messages import RaiseTokens
 from quorate.service.client.async_client import store_of
-from quorate.service.client.etcd.connection import Stream
+from quorate.service.client.etcd.connection import ResponseStream
 from quorate.service.client.etcd.watches import Follower
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd, Member
@@ -110,10 +110,10 @@ async def test_clients_agree_on_tokens_after_the_id_of_the_store_has_changed(etc
 
 @run
 async def test_a_renewal_from_an_earlier_term_does_not_count(etcd: Etcd) -> None:
-    receive = Stream.receive
+    receive = ResponseStream.receive
     renewals = []
 
-    async def from_a_deposed_leader(stream: Stream) -> Any:
+    async def from_a_deposed_leader(stream: ResponseStream) -> Any:
         response = await receive(stream)
         if stream.method is Method.LEASE_KEEP_ALIVE:
             renewals.append(response)
@@ -127,7 +127,7 @@ async def test_a_renewal_from_an_earlier_term_does_not_count(etcd: Etcd) -> None
         await lease.grant()
         await lease.revoke()
         with (
-            mock.patch.object(Stream, "receive", from_a_deposed_leader),
+            mock.patch.object(ResponseStream, "receive", from_a_deposed_leader),
             pytest.raises(quorate.LeaseExpired),
         ):
             await lease.keep_alive()

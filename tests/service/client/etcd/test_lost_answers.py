@@ -11,9 +11,9 @@ import pytest
 import quorate
 from quorate.service.api.errors import outcome_of
 from quorate.service.client.async_client import store_of
-from quorate.service.client.recipes.jobs.job_keys import JobKeys, decode_state
-from quorate.service.client.recipes.jobs.state import Definition, JobState
-from quorate.service.client.recipes.jobs.status import JobKind, RunOutcome
+from quorate.service.client.jobs.repository import JobRepository, decode_state
+from quorate.service.client.jobs.state import Definition, JobState
+from quorate.service.client.jobs.status import JobKind, RunOutcome
 from quorate.service.etcd.schema import Method
 from servers.etcd import Etcd
 from service.client.etcd.tools import connect, losing_answers, puts, run
@@ -118,8 +118,8 @@ async def test_jobs_run_once_although_no_write_of_their_state_is_answered(etcd: 
     assert len(lost) >= 7
 
 
-async def new_job(client: quorate.AsyncClient) -> JobKeys:
-    keys = JobKeys(store_of(client), "job")
+async def new_job(client: quorate.AsyncClient) -> JobRepository:
+    keys = JobRepository(store_of(client), "job")
     await keys.create(JobState("job", Definition(JobKind.SINGLETON), 1, 0.0, 0.0))
     return keys
 

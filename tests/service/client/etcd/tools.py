@@ -10,8 +10,8 @@ from typing import Any, ParamSpec
 from unittest import mock
 
 from quorate import AsyncClient
-from quorate.service.client.etcd.connection import Connection, Stream
-from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.client.etcd.connection import GrpcConnection, ResponseStream
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
 from waiting import HANG_S
 
@@ -44,21 +44,23 @@ def losing_answers(is_chosen: Callable[[Method, Any], bool], count: int = 1) -> 
     """Let etcd carry out the next `count` chosen calls, and break the connection in place of each
     answer. Yields the list of their requests."""
     lost: list[Any] = []
-    begin = Connection.begin
+    begin = GrpcConnection.begin
 
-    def faulty_begin(self: Connection, method: Method, request: Any, *args: Any, **kw: Any) -> Any:
+    def faulty_begin(
+        self: GrpcConnection, method: Method, request: Any, *args: Any, **kw: Any
+    ) -> Any:
         stream = begin(self, method, request, *args, **kw)
         if len(lost) < count and is_chosen(method, request):
             lost.append(request)
 
             async def receive() -> None:
                 with contextlib.suppress(GrpcError):
-                    await Stream.receive(stream)
+                    await ResponseStream.receive(stream)
                 self.abort("the test has cut the connection")
-                raise GrpcError(Status.UNAVAILABLE, "the test has cut the connection")
+                raise GrpcError(StatusCode.UNAVAILABLE, "the test has cut the connection")
 
             stream.receive = receive  # type: ignore[method-assign]
         return stream
 
-    with mock.patch.object(Connection, "begin", faulty_begin):
+    with mock.patch.object(GrpcConnection, "begin", faulty_begin):
         yield lost

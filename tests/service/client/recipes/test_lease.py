@@ -7,7 +7,7 @@ import time
 from unittest import mock
 
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 from quorate.testing import World, simulate
 from service.client.helpers import spy
 from service.simulated import ENDPOINTS, NAMES, start_replicas
@@ -20,7 +20,7 @@ async def test_holding_a_lock_of_a_closed_client_does_not_keep_the_processor_bus
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
         await client.lock("a").acquire()
-    with spy(Store, "write") as write:
+    with spy(ClientCore, "write") as write:
         await asyncio.sleep(10)
     assert 1 < write.call_count < 100
 

@@ -12,7 +12,7 @@ import pytest
 from quorate.errors import UsageError
 from quorate.service.api.errors import LockLost, ServiceError, Unavailable
 from quorate.service.client.async_client import AsyncClient
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 from quorate.testing import World, simulate, start_service
 from quorate.testing.host import Host
 from service.client.helpers import spy
@@ -62,7 +62,7 @@ async def test_giving_up_a_place_in_a_semaphore_does_not_wake_all_waiters(world:
             async with client.semaphore("export", 20):
                 await asyncio.sleep(0.2 + number % 20 / 10)
 
-        with spy(Store, "begin_watch") as begun:
+        with spy(ClientCore, "begin_watch") as begun:
             await asyncio.gather(*map(export, range(60)))
         assert begun.call_count < 200
 

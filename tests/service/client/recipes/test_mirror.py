@@ -21,7 +21,7 @@ from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.recipes import mirror
 from quorate.service.client.recipes.mirror import Decoder, open_mirror
 from quorate.service.client.recipes.transaction import AsyncTransaction
-from quorate.service.client.rpc.watch import LinkProgress, Watch, WatchSpec
+from quorate.service.client.rpc.watch import LinkProgress, WatchBuffer, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
 from service.client.helpers import spy
@@ -235,7 +235,7 @@ async def test_a_value_that_violates_a_field_constraint_is_not_used(world: World
 @simulate(seeds=1)
 async def test_a_mirror_is_not_current_before_it_is_complete(world: World) -> None:
     """A new leader may send a large store in many pieces, and answer reads in between."""
-    watch = Watch(1, WatchSpec(b"", b""))
+    watch = WatchBuffer(1, WatchSpec(b"", b""))
     store = mock.MagicMock(begin_watch=lambda *_: watch, catch_up=mock.AsyncMock(), timeout=5)
     watch.take(messages.Changes(1, 1, True, [(b"a", (b"1", 1, 1, 1), 1, None)]))
     numbers = await open_mirror(store, b"", dict[str, int], None)

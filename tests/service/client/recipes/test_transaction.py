@@ -12,10 +12,10 @@ from quorate import InvalidArgument, RequestFailed
 from quorate.errors import UsageError
 from quorate.properties.history.models import UNKNOWN, Model
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.messages import TRANSACTION_BYTES_MAX, Answer, Written
+from quorate.service.api.messages import TRANSACTION_BYTES_MAX, ReadResponse, Written
 from quorate.service.client.async_client import AsyncClient
+from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.transaction import AsyncTransaction
-from quorate.service.client.store import Store
 from quorate.testing import World, simulate
 from quorate.workbench.history import Recorder, check_history, report
 from service.client.helpers import spy
@@ -175,7 +175,7 @@ def test_tasks_of_one_transaction_read_the_same_value() -> None:
             queries.append(await replica.asked.get())
             for number, query in enumerate(queries, 1):
                 held = b"%d" % number, 1, number, number
-                replica.answer(Answer(query.id, 0, number, [held]))
+                replica.answer(ReadResponse(query.id, 0, number, [held]))
             write = await replica.asked.get()
             assert [(it.key, it.operand) for it in write.commands[1].compares] == [(b"key", 1)]
             replica.answer(Written(write.session, 1, [DONE, DONE]))
@@ -373,7 +373,7 @@ async def test_tasks_that_change_one_key_at_once_take_turns(world: World) -> Non
     """Otherwise, each change would invalidate all others: 1,000 took half a million writes."""
     start_replicas(world)
     async with AsyncClient(ENDPOINTS) as client:
-        with spy(Store, "write") as sent:
+        with spy(ClientCore, "write") as sent:
             added = (client.update("hits", lambda n: n + 1, 0) for _ in range(50))
             assert sorted(await asyncio.gather(*added)) == [*range(1, 51)]
         assert sent.call_count < 150

@@ -5,14 +5,14 @@ from __future__ import annotations
 import asyncio
 from unittest.mock import Mock
 
-from quorate.service.client.rpc.connection import Connection
+from quorate.service.client.rpc.connection import ReplicaConnection
 
 
 def test_a_cancelled_request_for_a_relay_ends_the_connection() -> None:
     transport = Mock(asyncio.Transport)
 
     async def cancel_the_request() -> None:
-        link = Connection(Mock())
+        link = ReplicaConnection(Mock())
         link.connection_made(transport)
         asking = asyncio.create_task(link.request_relay(60))
         await asyncio.sleep(0)

@@ -11,10 +11,10 @@ from quorate import Code, StoreFull
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, Unavailable
 from quorate.service.api.messages import (
-    Answer,
+    ErrorResponse,
     OpenSession,
     Put,
-    Refused,
+    ReadResponse,
     RequestKind,
     Written,
 )
@@ -175,7 +175,9 @@ def test_a_permanent_refusal_fails_only_the_refused_call() -> None:
                 count = len(write.commands)
                 if any(type(command) is Put for command in write.commands):
                     replica.answer(
-                        Refused(RequestKind.WRITE, first, Code.STORE_FULL, "no room", "", count)
+                        ErrorResponse(
+                            RequestKind.WRITE, first, Code.STORE_FULL, "no room", "", count
+                        )
                     )
                 else:
                     results = [deleted(number) for number in range(first, first + count)]
@@ -197,7 +199,7 @@ def test_a_call_continues_in_a_new_session_when_its_own_has_expired(
             replica = await client.next_replica()
             former = await replica.asked.get()
             monkeypatch.setattr(session, "FORGOTTEN_S", 0.0)
-            replica.answer(Refused(RequestKind.WRITE, 1, Code.OVERLOADED, count=2))
+            replica.answer(ErrorResponse(RequestKind.WRITE, 1, Code.OVERLOADED, count=2))
             async with asyncio.timeout(2):
                 write = await replica.asked.get()
             assert write.session != former.session
@@ -234,13 +236,13 @@ def test_refusals_for_a_lost_session_do_not_affect_the_next_one() -> None:
             assert replica is not None
             replica.answer(Written(writes[0].session, 1, applied(0, 1)))
             replica.answer(
-                Refused(RequestKind.WRITE, writes[1].first, Code.SESSION_EXPIRED, count=1)
+                ErrorResponse(RequestKind.WRITE, writes[1].first, Code.SESSION_EXPIRED, count=1)
             )
             assert replica.lost.is_set()
             calls += [asyncio.ensure_future(client.put(key, "")) for key in "de"]
             await asyncio.sleep(0)
             replica.answer(
-                Refused(RequestKind.WRITE, writes[2].first, Code.SESSION_EXPIRED, count=1)
+                ErrorResponse(RequestKind.WRITE, writes[2].first, Code.SESSION_EXPIRED, count=1)
             )
             serving = [tasks.create_task(serve(replica)), tasks.create_task(serve_next())]
             results = await asyncio.gather(*calls, return_exceptions=True)
@@ -263,7 +265,7 @@ def test_a_full_frame_of_reads_is_never_longer_than_a_replica_accepts() -> None:
             while calls:
                 query = await replica.asked.get()
                 assert len(messages.encode(query)) <= messages.FRAME_BYTES_MAX
-                replica.answer(Answer(query.id, 0, 1, [RangeResult(())] * len(query.reads)))
+                replica.answer(ReadResponse(query.id, 0, 1, [RangeResult(())] * len(query.reads)))
                 await asyncio.gather(*calls[: len(query.reads)])
                 del calls[: len(query.reads)]
 

@@ -14,8 +14,8 @@ from quorate.service.api.errors import Unavailable
 from quorate.service.api.messages import VERSION, Hello, encode
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
+from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import connect
-from quorate.service.client.rpc.identity import ClusterPin
 from quorate.service.client.rpc.leader import LeaderSearch
 from quorate.testing import World, simulate
 from quorate.testing.loop import Loop

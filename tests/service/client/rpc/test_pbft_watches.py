@@ -11,9 +11,9 @@ from quorate import AsyncClient, Compacted
 from quorate.protocols.pbft import group_of
 from quorate.service.api import messages
 from quorate.service.api.items import Change
-from quorate.service.api.pbft.feeds import PUSH_BYTES, Push, Subscribe
+from quorate.service.api.pbft.watch_messages import PUSH_BYTES, Push, Subscribe
 from quorate.service.client.async_client import store_of
-from quorate.service.client.rpc.pbft import link, watches
+from quorate.service.client.rpc.pbft import quorum_connection, watches
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.testing import World
 from service.liars.watches import LIARS
@@ -27,9 +27,9 @@ def on_cluster(work: Work, seed: int = 0, liar: str | None = None) -> None:
     beside_cluster(work, seed, {NAMES[seed % 4]: LIARS[liar]} if liar else {})
 
 
-def link_of(client: AsyncClient) -> link.QuorumLink:
+def link_of(client: AsyncClient) -> quorum_connection.QuorumConnection:
     current = store_of(client)._backend.keeper.link
-    assert isinstance(current, link.QuorumLink)
+    assert isinstance(current, quorum_connection.QuorumConnection)
     return current
 
 
@@ -131,7 +131,7 @@ def test_a_snapshot_is_of_one_revision_while_others_write() -> None:
 def test_a_watch_survives_lost_links_restarts_and_idle_time(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(link, "IDLE_S", 0.5)
+    monkeypatch.setattr(quorum_connection, "IDLE_S", 0.5)
 
     async def restart_all(world: World) -> None:
         for name in NAMES:

@@ -17,10 +17,10 @@ from quorate import Code, RequestFailed, StoreFull, WriteResult
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, Unavailable, outcome_of
 from quorate.service.api.messages import (
+    ErrorResponse,
     NoOp,
     OpenSession,
     Put,
-    Refused,
     RequestKind,
     Result,
     Write,
@@ -30,8 +30,8 @@ from quorate.service.client.rpc.session import (
     COMMANDS_PER_FRAME_MAX,
     FORGOTTEN_S,
     WINDOW_BYTES,
-    Call,
-    Session,
+    ClientSession,
+    PendingWrite,
 )
 from quorate.service.store.sessions import CLOSED_MS
 from quorate.service.store.state_machine import StateMachine
@@ -50,14 +50,16 @@ def on_a_loop(test: Callable[..., Coroutine[Any, Any, None]]) -> Callable[..., N
     return run
 
 
-def ask(session: Session, *commands: messages.Command, deadline: float = 5.0) -> list[Call]:
+def ask(
+    session: ClientSession, *commands: messages.Command, deadline: float = 5.0
+) -> list[PendingWrite]:
     loop = asyncio.get_running_loop()
-    calls = [Call(command, loop.create_future(), deadline) for command in commands]
+    calls = [PendingWrite(command, loop.create_future(), deadline) for command in commands]
     session.waiting.extend(calls)
     return calls
 
 
-def sent(session: Session, *commands: messages.Command) -> list[Call]:
+def sent(session: ClientSession, *commands: messages.Command) -> list[PendingWrite]:
     """Calls that were sent in one frame."""
     calls = ask(session, *commands)
     assert len(list(session.new_frames(0.0, 0))) == 1
@@ -70,13 +72,13 @@ def numbered(frames: Any) -> list[tuple[int, list[messages.Command]]]:
 
 def refused(
     first: int, count: int, code: Code = Code.DEADLINE_EXCEEDED, message: str = ""
-) -> Refused:
-    return Refused(RequestKind.WRITE, first, code, message, "", count)
+) -> ErrorResponse:
+    return ErrorResponse(RequestKind.WRITE, first, code, message, "", count)
 
 
 @on_a_loop
 async def test_the_first_frame_opens_the_session_and_later_numbers_follow_on() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     assert list(session.new_frames(0.0, 0)) == []
     ask(session, A, B)
     assert numbered(session.new_frames(0.0, 0)) == [(1, [OpenSession(), A, B])]
@@ -88,7 +90,7 @@ async def test_the_first_frame_opens_the_session_and_later_numbers_follow_on() -
 @on_a_loop
 async def test_a_frame_that_arrives_a_minute_late_is_refused(deadline: float) -> None:
     """By then its session may be closed and forgotten: its commands would be applied again."""
-    session = Session(0.0)
+    session = ClientSession(0.0)
     ask(session, A, deadline=deadline)
     (frame,) = session.new_frames(0.0, 1000)
     assert 1000 < frame.expires_ms < 1000 + CLOSED_MS
@@ -99,7 +101,7 @@ async def test_a_frame_that_arrives_a_minute_late_is_refused(deadline: float) ->
 @on_a_loop
 async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
     """Otherwise, a client that writes much data under a lock would lose it."""
-    session = Session(0.0)
+    session = ClientSession(0.0)
     loop = asyncio.get_running_loop()
     large = Put(b"a", bytes(500_000))
     results = [session.submit(large, loop.create_future(), 5.0) for _ in range(20)]
@@ -124,7 +126,7 @@ async def test_a_lease_renewal_does_not_wait_behind_much_data() -> None:
 @on_a_loop
 async def test_a_cancelled_write_is_not_sent_again() -> None:
     """Otherwise, it might take effect after the next one."""
-    session = Session(0.0)
+    session = ClientSession(0.0)
     first, second = sent(session, A, B)
     session.on_refused(refused(1, 3, "late"))
     second.future.cancel()
@@ -134,7 +136,7 @@ async def test_a_cancelled_write_is_not_sent_again() -> None:
 
 @on_a_loop
 async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     (call,) = sent(session, A)
     session.expire(9.0, "no answer")
     with pytest.raises(OutcomeUnknown) as unknown:
@@ -145,7 +147,7 @@ async def test_a_write_refused_after_it_was_given_up_did_not_happen() -> None:
 
 @on_a_loop
 async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     a, b, c = sent(session, A, B, C)
     session.on_written(Written(session.id, 3, applied(7)), 0.0)
     assert b.future.result() == changed(7)
@@ -158,7 +160,7 @@ async def test_calls_without_a_result_are_sent_again_under_the_same_numbers() ->
 
 @on_a_loop
 async def test_results_of_another_session_are_ignored() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     (a,) = sent(session, A)
     session.on_written(Written(session.id + 1, 1, applied(0, 1)), 0.0)
     assert not a.future.done()
@@ -166,7 +168,7 @@ async def test_results_of_another_session_are_ignored() -> None:
 
 @on_a_loop
 async def test_the_floor_is_the_oldest_number_without_a_result() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     sent(session, A, B)
     session.on_written(Written(session.id, 1, applied(0, 1)), 0.0)
     ask(session, C)
@@ -175,7 +177,7 @@ async def test_the_floor_is_the_oldest_number_without_a_result() -> None:
 
 @on_a_loop
 async def test_a_frame_expires_with_its_first_command_by_the_leaders_clock() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     ask(session, A, deadline=5.0)
     ask(session, B, deadline=3.0)
     assert [frame.expires_ms for frame in session.new_frames(1.0, 70_000)] == [72_000]
@@ -190,7 +192,7 @@ async def test_a_frame_expires_with_its_first_command_by_the_leaders_clock() -> 
 
 @on_a_loop
 async def test_a_call_that_was_never_sent_certainly_did_not_happen() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     a, b = ask(session, A, B)
     b.future.cancel()
     session.expire(6.0, "no answer")
@@ -202,7 +204,7 @@ async def test_a_call_that_was_never_sent_certainly_did_not_happen() -> None:
 @on_a_loop
 async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen() -> None:
     """Its program had blocked the event loop."""
-    session = Session(0.0)
+    session = ClientSession(0.0)
     (late,) = ask(session, A, deadline=1.0)
     ask(session, B)
     assert numbered(session.new_frames(2.0, 0)) == [(1, [OpenSession(), B])]
@@ -223,7 +225,7 @@ async def test_a_call_that_timed_out_before_it_was_sent_certainly_did_not_happen
 async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_reported(
     result: Result, outcome: WriteResult | None
 ) -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     a, _ = sent(session, A, B)
     a.deadline = 1.0
     session.expire(2.0, "no answer")
@@ -238,7 +240,7 @@ async def test_a_call_that_is_given_up_is_replaced_by_a_no_op_and_its_outcome_re
 
 @on_a_loop
 async def test_a_cancelled_call_is_given_up_too() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     a, _ = sent(session, A, B)
     a.future.cancel()
     session.expire(0.0, "cancelled")
@@ -247,7 +249,7 @@ async def test_a_cancelled_call_is_given_up_too() -> None:
 
 @on_a_loop
 async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     a, b = sent(session, A, B)
     list(
         session.repeated_frames(0.0, 0, range(3, 4))
@@ -262,7 +264,7 @@ async def test_a_call_that_was_refused_each_time_certainly_did_not_happen() -> N
 
 @on_a_loop
 async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     a, b = sent(session, A, B)
     session.on_rejected(refused(3, 1, Code.STORE_FULL, "the disk is full"))
     with pytest.raises(StoreFull, match="the disk is full"):
@@ -274,10 +276,10 @@ async def test_a_call_that_no_leader_will_accept_fails_and_its_number_is_void() 
 @on_a_loop
 async def test_resending_one_call_does_not_scan_all_others() -> None:
     """Otherwise, a program with thousands of writes would be blocked when a disk is full."""
-    session = Session(0.0)
+    session = ClientSession(0.0)
     looks = 0
 
-    class Looked(dict[int, Call]):
+    class Looked(dict[int, PendingWrite]):
         def __iter__(self) -> Iterator[int]:
             nonlocal looks
             for number in super().__iter__():
@@ -296,7 +298,7 @@ async def test_resending_one_call_does_not_scan_all_others() -> None:
 
 @on_a_loop
 async def test_a_full_store_is_reported_as_full() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     (a,) = sent(session, A)
     session.on_written(Written(session.id, 2, [Code.STORE_FULL]), 0.0)
     with pytest.raises(StoreFull, match="full: delete something"):
@@ -305,7 +307,7 @@ async def test_a_full_store_is_reported_as_full() -> None:
 
 @on_a_loop
 async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_again() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     (a,) = sent(session, A)
     (b,) = sent(session, B)
     old = session.id
@@ -323,7 +325,7 @@ async def test_after_a_lost_session_only_calls_that_did_not_happen_are_sent_agai
 
 @on_a_loop
 async def test_a_session_that_the_store_may_have_forgotten_is_not_used_again() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     sent(session, A)
     session.on_written(Written(session.id, 1, applied(0, 1)), 1.0)
     old = session.id
@@ -338,7 +340,7 @@ async def test_a_session_that_the_store_may_have_forgotten_is_not_used_again() -
 
 @on_a_loop
 async def test_closing_a_client_ends_every_call_and_every_wait_for_an_outcome() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     given_up, under_way = sent(session, A, B)
     (waiting,) = ask(session, C)
     given_up.deadline = -1.0
@@ -357,7 +359,7 @@ async def test_closing_a_client_ends_every_call_and_every_wait_for_an_outcome() 
 @on_a_loop
 async def test_closing_a_client_still_releases_its_locks() -> None:
     """A task that AnyIO cancels cannot wait for the release before it closes the client."""
-    session = Session(0.0)
+    session = ClientSession(0.0)
     link = mock.Mock()
     link.lost.is_set.return_value = False
     put, _ = ask(session, A, messages.Revoke(7))
@@ -372,7 +374,7 @@ async def test_closing_a_client_still_releases_its_locks() -> None:
 
 @on_a_loop
 async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     link = mock.Mock()
     link.lost.is_set.return_value = False
     ask(session, *[Put(b"a", bytes(500_000))] * 6, messages.Revoke(7))
@@ -386,7 +388,7 @@ async def test_closing_a_client_releases_its_locks_whatever_is_still_pending() -
 
 @on_a_loop
 async def test_frames_are_never_longer_than_a_replica_accepts() -> None:
-    session = Session(0.0)
+    session = ClientSession(0.0)
     long = messages.compare_and_set(
         b"k", bytes(messages.VALUE_BYTES_MAX), bytes(messages.VALUE_BYTES_MAX)
     )
@@ -408,9 +410,9 @@ class Meeting:
     left on an earlier link arrive at any time, and their answers are lost."""
 
     def __init__(self) -> None:
-        self.session = Session(0.0)
+        self.session = ClientSession(0.0)
         self.store = StateMachine()
-        self.calls: list[Call] = []
+        self.calls: list[PendingWrite] = []
         self.link: list[Write] = []
         self.earlier: list[Write] = []
 
@@ -458,7 +460,7 @@ class Meeting:
         if self.earlier:
             self.apply(self.earlier.pop())
 
-    async def judge(self, number: int, call: Call) -> None:
+    async def judge(self, number: int, call: PendingWrite) -> None:
         """Check that the call ended with the store's result."""
         item: Any = self.store.read(messages.Get(b"%d" % number))
         assert item is None or item[3] == 1

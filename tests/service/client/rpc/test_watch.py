@@ -12,13 +12,13 @@ from quorate.service.api import messages
 from quorate.service.api.errors import Unavailable
 from quorate.service.api.items import Change
 from quorate.service.api.messages import (
-    Refused,
+    ErrorResponse,
     RequestKind,
 )
 from quorate.service.client.async_client import AsyncClient
 from quorate.service.client.rpc.admin import status
 from quorate.service.client.rpc.dispatcher import Dispatcher
-from quorate.service.client.rpc.watch import AsyncChangeStream, Watch, WatchSpec
+from quorate.service.client.rpc.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 from quorate.service.store import history
 from quorate.testing import World, simulate
 from service.client.helpers import spy
@@ -136,7 +136,7 @@ async def test_a_quiet_watch_in_a_busy_store_outlives_its_leader(world: World) -
 
 def test_the_store_id_of_a_stream_is_that_of_the_latest_change_read() -> None:
     """With the id of a later store, a program would miss its snapshot after a restart."""
-    watch = Watch(1, WatchSpec(b"", b"", since=0))
+    watch = WatchBuffer(1, WatchSpec(b"", b"", since=0))
 
     async def follow() -> None:
         changes = AsyncChangeStream(lambda: watch, lambda _: None)
@@ -161,7 +161,7 @@ def test_a_permanently_refused_watch_says_why() -> None:
             replica = await client.next_replica()
             watch = await replica.asked.get()
             replica.answer(
-                Refused(RequestKind.WATCH, watch.id, Code.UNSUPPORTED, "pbft has no watches")
+                ErrorResponse(RequestKind.WATCH, watch.id, Code.UNSUPPORTED, "pbft has no watches")
             )
             with pytest.raises(Unsupported, match="pbft has no watches"):
                 await asyncio.wait_for(change, 10)

@@ -10,7 +10,7 @@ import pytest
 
 from quorate.runtime.event_loop import listen
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import Status
+from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.server import native
 from quorate.service.server.connections import HANDSHAKE_S
@@ -67,7 +67,7 @@ def test_a_connection_that_never_begins_is_closed_and_an_idle_one_is_not() -> No
         await asyncio.gather(reader.read(), return_exceptions=True)
         assert time.monotonic() - began == pytest.approx(HANDSHAKE_S, abs=1)
         await asyncio.sleep(600)
-        assert (await idle.call(Method.PUT, PUT)).status is Status.OK
+        assert (await idle.call(Method.PUT, PUT)).status is StatusCode.OK
 
     on_simulated_host(test)
 
@@ -80,7 +80,7 @@ def test_a_client_that_has_vanished_is_noticed(protocol: str) -> None:
     async def serve() -> None:
         accept = {
             "etcd": front.listener.accept,
-            "native": lambda: native.Connection(handler, front.connections),
+            "native": lambda: native.NativeConnection(handler, front.connections),
         }
         await listen(accept[protocol], *ADDRESS)
         await asyncio.Event().wait()
@@ -112,7 +112,7 @@ def test_connections_without_a_login_displace_only_each_other() -> None:
             strangers.append(await GrpcClient.connect())
             await strangers[-1].call(Method.PUT, PUT, [("token", "wrong")])
         assert len(front.connections) == 8
-        assert (await client.call(Method.PUT, PUT)).status is Status.OK
+        assert (await client.call(Method.PUT, PUT)).status is StatusCode.OK
 
     on_simulated_host(test, connections=8)
 
@@ -141,6 +141,6 @@ def test_the_client_that_hoards_memory_is_disconnected(
         await asyncio.sleep(1)
         assert "too much memory" in front.warnings()
         assert len(front.connections) == 1
-        assert (await client.call(Method.PUT, PUT)).status is Status.OK
+        assert (await client.call(Method.PUT, PUT)).status is StatusCode.OK
 
     on_simulated_host(test, buffered_bytes=200_000)

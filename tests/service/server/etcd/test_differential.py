@@ -14,7 +14,7 @@ import uvloop
 
 from quorate.service.api.items import Change, Event
 from quorate.service.server.etcd import commands, watch
-from quorate.service.store.transaction import Transaction
+from quorate.service.store.transaction import TxnExecution
 from service.differential.comparison import Mismatch, comparison
 
 pytestmark = pytest.mark.slow
@@ -43,7 +43,7 @@ def without_previous_items(change: Change) -> Iterator[Event]:
 
 BUGS: dict[str, tuple[Any, str, Any, str]] = {
     "events": (watch, "_with_items_before", without_previous_items, "etcd: .*prev_kv"),
-    "answers": (Transaction, "_holds", lambda *_: True, r"txn\(compare"),
+    "answers": (TxnExecution, "_holds", lambda *_: True, r"txn\(compare"),
     "errors": (commands, "_WriteSet", lambda _: None, "etcd: .*duplicate key"),
 }
 """An attribute, its faulty replacement, and a part of the report."""

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import Status
+from quorate.service.etcd.grpc import StatusCode
 from quorate.service.server.etcd import json_messages
 from quorate.service.server.etcd.json_messages import OBJECT_BYTES_MAX, Splitter
 from service.etcd_wire import ADDRESS, Front, on_simulated_host, post, read_chunk, read_response
@@ -78,17 +78,17 @@ def test_a_watch_outlives_its_request_and_ends_with_its_connection() -> None:
 
 
 REFUSED = {
-    "unknown method": (post("/v3/maintenance/hash", b"{}"), 501, Status.UNIMPLEMENTED),
-    "unknown path": (get("/v2/keys"), 404, Status.NOT_FOUND),
-    "get": (get("/v3/kv/put"), 405, Status.UNIMPLEMENTED),
-    "web page": (post("/v3/kv/put", b"{}", "Origin: null\r\n"), 403, Status.PERMISSION_DENIED),
+    "unknown method": (post("/v3/maintenance/hash", b"{}"), 501, StatusCode.UNIMPLEMENTED),
+    "unknown path": (get("/v2/keys"), 404, StatusCode.NOT_FOUND),
+    "get": (get("/v3/kv/put"), 405, StatusCode.UNIMPLEMENTED),
+    "web page": (post("/v3/kv/put", b"{}", "Origin: null\r\n"), 403, StatusCode.PERMISSION_DENIED),
     "big": (
         post("/v3/kv/put", b'{"value":"%s"}' % (b"A" * (OBJECT_BYTES_MAX + 8192))),
         429,
-        Status.RESOURCE_EXHAUSTED,
+        StatusCode.RESOURCE_EXHAUSTED,
     ),
 } | {
-    name: (post("/v3/kv/txn", body), 400, Status.INVALID_ARGUMENT)
+    name: (post("/v3/kv/txn", body), 400, StatusCode.INVALID_ARGUMENT)
     for name, body in {
         "not json": b"{x}",
         "no object": b"[]",

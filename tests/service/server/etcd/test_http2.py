@@ -14,10 +14,10 @@ from h2.errors import ErrorCodes
 from h2.settings import SettingCodes
 
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import Status, frame
+from quorate.service.etcd.grpc import StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd import http2
-from quorate.service.server.etcd.calls import Caller
+from quorate.service.server.etcd.calls import CallCredentials
 from quorate.service.server.etcd.dispatch import REQUEST_BYTES_MAX, REQUEST_S
 from service.etcd_wire import EVENT_BYTES, Front, GrpcClient, on_simulated_host
 
@@ -40,10 +40,10 @@ def test_calls_carry_their_metadata_and_messages_larger_than_any_window() -> Non
         for _ in range(3):  # more than the window of the connection
             metadata = [("token", "secret"), ("hasleader", "true")]
             reply = await client.call(Method.PUT, schema.PutRequest(value=value), metadata)
-            assert reply.status is Status.OK
+            assert reply.status is StatusCode.OK
             assert schema.PutResponse.FromString(*reply.messages).prev_kv.value == value
-        assert front.api.callers == [Caller("secret", "", True, mock.ANY)] * 3
-        assert front.listener.finished == {(Method.PUT, Status.OK): 3}
+        assert front.api.callers == [CallCredentials("secret", "", True, mock.ANY)] * 3
+        assert front.listener.finished == {(Method.PUT, StatusCode.OK): 3}
 
     on_simulated_host(test)
 
@@ -52,12 +52,12 @@ def test_errors_have_a_status_and_a_text() -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         reply = await client.call(Method.COMPACT, schema.CompactionRequest())
-        assert (reply.status, reply.text) == (Status.OUT_OF_RANGE, "100% gelöscht")
+        assert (reply.status, reply.text) == (StatusCode.OUT_OF_RANGE, "100% gelöscht")
         reply = await client.call("/etcdserverpb.Maintenance/Hash", PUT)
-        assert reply.status is Status.UNIMPLEMENTED
+        assert reply.status is StatusCode.UNIMPLEMENTED
         with mock.patch.object(front.api, "call", side_effect=KeyError("private")):
             reply = await client.call(Method.PUT, PUT)
-        assert reply.status is Status.INTERNAL
+        assert reply.status is StatusCode.INTERNAL
         assert "private" not in reply.text
 
     with mock.patch("quorate.service.server.etcd.dispatch.log") as log:
@@ -83,7 +83,7 @@ def test_a_call_is_cancelled_by_its_deadline_by_a_reset_and_by_the_end_of_its_co
         client = await GrpcClient.connect()
         began = time.monotonic()
         reply = await client.call(Method.LOCK, LOCK, [("grpc-timeout", "2500m")])
-        assert reply.status is Status.DEADLINE_EXCEEDED
+        assert reply.status is StatusCode.DEADLINE_EXCEEDED
         assert time.monotonic() - began == pytest.approx(2.5, abs=0.2)
         streams = [client.open(Method.LOCK) for _ in range(2)]
         for stream_id in streams:
@@ -108,7 +108,7 @@ def test_stopping_fails_open_calls_and_sends_goaway() -> None:
         front.connections.close()
         await front.listener.stop()
         await client.read_for(1)
-        assert client.replies[stream_id].status is Status.UNAVAILABLE
+        assert client.replies[stream_id].status is StatusCode.UNAVAILABLE
         assert client.goaway == ErrorCodes.NO_ERROR
 
     on_simulated_host(test)
@@ -121,7 +121,7 @@ def test_a_stream_that_is_not_read_waits_without_holding_up_others() -> None:
         await client.send(stream_id, watch(50))
         await client.read_for(60)
         assert front.api.sent == 65_535 // EVENT_BYTES
-        assert (await client.call(Method.PUT, PUT)).status is Status.OK
+        assert (await client.call(Method.PUT, PUT)).status is StatusCode.OK
         client.starved.clear()
         client.h2.increment_flow_control_window(65_535, stream_id)
         await client.read_for(60)
@@ -174,22 +174,24 @@ def nested(levels: int) -> bytes:
 @pytest.mark.parametrize(
     ("data", "status"),
     [
-        pytest.param(b"\1\0\0\0\0", Status.UNIMPLEMENTED, id="compressed"),
+        pytest.param(b"\1\0\0\0\0", StatusCode.UNIMPLEMENTED, id="compressed"),
         pytest.param(
-            b"\0" + (REQUEST_BYTES_MAX + 1).to_bytes(4), Status.RESOURCE_EXHAUSTED, id="big"
+            b"\0" + (REQUEST_BYTES_MAX + 1).to_bytes(4), StatusCode.RESOURCE_EXHAUSTED, id="big"
         ),
-        pytest.param(b"\0\0\0\0\2\xff\xff", Status.INTERNAL, id="not protobuf"),
-        pytest.param(b"\0\0\0\0\2\x08", Status.INTERNAL, id="cut off"),
-        pytest.param(bytes(10), Status.INVALID_ARGUMENT, id="two requests"),
-        pytest.param(nested(200), Status.INTERNAL, id="deep"),
+        pytest.param(b"\0\0\0\0\2\xff\xff", StatusCode.INTERNAL, id="not protobuf"),
+        pytest.param(b"\0\0\0\0\2\x08", StatusCode.INTERNAL, id="cut off"),
+        pytest.param(bytes(10), StatusCode.INVALID_ARGUMENT, id="two requests"),
+        pytest.param(nested(200), StatusCode.INTERNAL, id="deep"),
     ],
 )
-def test_a_bad_request_fails_alone_and_never_reaches_the_api(data: bytes, status: Status) -> None:
+def test_a_bad_request_fails_alone_and_never_reaches_the_api(
+    data: bytes, status: StatusCode
+) -> None:
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         assert (await client.call(Method.TXN, data)).status is status
         assert front.api.callers == []
-        assert (await client.call(Method.TXN, nested(10))).status is Status.OK
+        assert (await client.call(Method.TXN, nested(10))).status is StatusCode.OK
 
     on_simulated_host(test)
 
@@ -198,9 +200,9 @@ def test_a_bad_message_ends_its_stream_and_a_request_that_never_comes_ends_its_c
     async def test(front: Front) -> None:
         client = await GrpcClient.connect()
         reply = await client.call(Method.WATCH, b"\0\0\0\0\2\xff\xff")
-        assert (reply.status, front.api.received) == (Status.INTERNAL, 0)
+        assert (reply.status, front.api.received) == (StatusCode.INTERNAL, 0)
         reply = await client.result(client.open(Method.PUT))
-        assert reply.status is Status.DEADLINE_EXCEEDED
+        assert reply.status is StatusCode.DEADLINE_EXCEEDED
 
     on_simulated_host(test)
 
@@ -253,7 +255,7 @@ def test_an_attack_ends_its_connection_and_no_other(attack: str) -> None:
         assert int.from_bytes(goaway[4:8]) == code
         assert "was disconnected" in front.warnings()
         assert front.api.callers == []
-        assert (await bystander.call(Method.PUT, PUT)).status is Status.OK
+        assert (await bystander.call(Method.PUT, PUT)).status is StatusCode.OK
 
     on_simulated_host(test)
 
@@ -268,7 +270,7 @@ def test_a_busy_client_is_not_taken_for_a_flood(monkeypatch: pytest.MonkeyPatch)
             client.h2.ping(bytes(8))  # as Go's client does, to measure the link
             await client.call(method, method.request())
         reply = await client.call(Method.PUT, schema.PutRequest(value=bytes(2_000_000)))
-        assert (reply.status, front.warnings()) == (Status.OK, "")
+        assert (reply.status, front.warnings()) == (StatusCode.OK, "")
 
     on_simulated_host(test)
 
@@ -287,7 +289,7 @@ def test_open_streams_are_not_counted_again_for_each_call(monkeypatch: pytest.Mo
         for _ in range(50):
             client.open(Method.WATCH)
         for _ in range(100):
-            assert (await client.call(Method.PUT, schema.PutRequest())).status is Status.OK
+            assert (await client.call(Method.PUT, schema.PutRequest())).status is StatusCode.OK
 
     monkeypatch.setattr(H2Connection, "_open_streams", count_and_note)
     on_simulated_host(test)

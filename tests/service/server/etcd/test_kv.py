@@ -10,8 +10,8 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import GrpcError, Status
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import CompareTarget, Method, SortOrder, SortTarget
 from quorate.service.server.etcd import commands, ranges, sessions
 from quorate.service.store import keyspace
@@ -43,13 +43,13 @@ def test_both_kinds_of_clients_see_the_same_revisions(leads: bool) -> None:
             assert await client.get("a") == (b"a", b"2", 2, 3, 2, 0)
         past = await etcd.call(Method.RANGE, key=b"a", revision=2)
         assert (past.header.revision, past.kvs[0].value) == (3, b"1")
-        with refused(Refusal.FUTURE):
+        with refused(EtcdError.FUTURE):
             await etcd.keys(revision=4)
         await etcd.call(Method.COMPACT, revision=3)
         assert await etcd.keys(revision=3) == [b"a"]
-        with refused(Refusal.COMPACTED):
+        with refused(EtcdError.COMPACTED):
             await etcd.keys(revision=2)
-        with refused(Refusal.COMPACTED):
+        with refused(EtcdError.COMPACTED):
             await etcd.call(Method.COMPACT, revision=3)
 
     run(body, leads=leads)
@@ -92,7 +92,7 @@ async def test_a_large_answer_is_whole_or_an_error(etcd: Etcd) -> None:
     keys = [b"a", b"b", b"c", b"d"]
     for key in keys:
         await etcd.put(key, bytes(100))
-    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 1000), refused(Refusal.ANSWER_TOO_LARGE):
+    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 1000), refused(EtcdError.ANSWER_TOO_LARGE):
         await etcd.keys()
     with mock.patch.object(messages, "PAGE_BYTES", 150):
         steps = [range_op(**EVERYTHING), put_op(b"d", prev_kv=True), range_op(**EVERYTHING)]
@@ -100,7 +100,7 @@ async def test_a_large_answer_is_whole_or_an_error(etcd: Etcd) -> None:
         assert [len(kv.value) for kv in before.response_range.kvs] == [100] * 4
         assert len(put.response_put.prev_kv.value) == 100
         assert [len(kv.value) for kv in after.response_range.kvs] == [100, 100, 100, 0]
-        with refused(Refusal.INCOMPLETE):
+        with refused(EtcdError.INCOMPLETE):
             await etcd.call(Method.TXN, success=[put_op(b"c"), steps[0], put_op(b"d")])
         await etcd.put(b"c", bytes(100))
         deleted = await etcd.call(Method.DELETE_RANGE, **EVERYTHING, prev_kv=True)
@@ -123,13 +123,13 @@ async def test_large_reads_share_a_limit_that_small_ones_do_not_feel(etcd: Etcd)
         assert small == [b"a"]
         assert 0 < large.count(keys) < 10
         errors = {it.message for it in large if isinstance(it, GrpcError)}
-        assert errors == {Refusal.TOO_MANY_REQUESTS.text}
+        assert errors == {EtcdError.TOO_MANY_REQUESTS.text}
         assert await etcd.keys() == keys
 
 
 @simulated()
 async def test_a_write_whose_answer_is_too_large_says_that_it_has_happened(etcd: Etcd) -> None:
-    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 10), refused(Refusal.INCOMPLETE):
+    with mock.patch.object(ranges, "ANSWER_BYTES_MAX", 10), refused(EtcdError.INCOMPLETE):
         await etcd.call(Method.TXN, success=[put_op(b"a"), range_op(**EVERYTHING)])
     assert await etcd.keys() == [b"a"]
 
@@ -156,26 +156,26 @@ async def test_faulty_requests_get_the_errors_of_etcd_and_change_nothing(etcd: E
     for _ in range(messages.TRANSACTION_DEPTH_MAX):
         deep = txn_op(success=[deep])
     for refusal, steps in [
-        (Refusal.EMPTY_KEY, [put_op(b"")]),
-        (Refusal.VALUE_PROVIDED, [put_op(b"a", b"x", ignore_value=True)]),
-        (Refusal.LEASE_PROVIDED, [put_op(b"a", lease=1, ignore_lease=True)]),
-        (Refusal.KEY_NOT_FOUND, [put_op(b"b"), put_op(b"a", ignore_lease=True)]),
-        (Refusal.KEY_NOT_FOUND, [schema.RequestOp()]),
-        (Refusal.LEASE_NOT_FOUND, [put_op(b"b"), put_op(b"a", lease=1)]),
-        (Refusal.INVALID_SORT, [range_op(key=b"a", sort_order=9)]),
-        (Refusal.INVALID_COMPARISON, [txn_op(compare=[schema.Compare(key=b"a", target=9)])]),
-        (Refusal.DUPLICATE_KEY, [put_op(b"a"), txn_op(failure=[put_op(b"a")])]),
-        (Refusal.DUPLICATE_KEY, [put_op(b"b"), delete_op(key=b"a", range_end=b"c")]),
-        (Refusal.TOO_MANY_OPERATIONS, [range_op(key=b"a")] * 129),
-        (Refusal.TOO_LARGE, [put_op(b"a", bytes(messages.VALUE_BYTES_MAX + 1))]),
-        (Refusal.TOO_DEEP, [deep]),
+        (EtcdError.EMPTY_KEY, [put_op(b"")]),
+        (EtcdError.VALUE_PROVIDED, [put_op(b"a", b"x", ignore_value=True)]),
+        (EtcdError.LEASE_PROVIDED, [put_op(b"a", lease=1, ignore_lease=True)]),
+        (EtcdError.KEY_NOT_FOUND, [put_op(b"b"), put_op(b"a", ignore_lease=True)]),
+        (EtcdError.KEY_NOT_FOUND, [schema.RequestOp()]),
+        (EtcdError.LEASE_NOT_FOUND, [put_op(b"b"), put_op(b"a", lease=1)]),
+        (EtcdError.INVALID_SORT, [range_op(key=b"a", sort_order=9)]),
+        (EtcdError.INVALID_COMPARISON, [txn_op(compare=[schema.Compare(key=b"a", target=9)])]),
+        (EtcdError.DUPLICATE_KEY, [put_op(b"a"), txn_op(failure=[put_op(b"a")])]),
+        (EtcdError.DUPLICATE_KEY, [put_op(b"b"), delete_op(key=b"a", range_end=b"c")]),
+        (EtcdError.TOO_MANY_OPERATIONS, [range_op(key=b"a")] * 129),
+        (EtcdError.TOO_LARGE, [put_op(b"a", bytes(messages.VALUE_BYTES_MAX + 1))]),
+        (EtcdError.TOO_DEEP, [deep]),
     ]:
         with refused(refusal):
             await etcd.call(Method.TXN, success=steps)
     assert await etcd.keys() == []
     with pytest.raises(GrpcError) as raised:
         await etcd.call(Method.USER_GET)
-    assert raised.value.status is Status.UNIMPLEMENTED
+    assert raised.value.status is StatusCode.UNIMPLEMENTED
 
 
 async def attack_a_lock(etcd: Etcd) -> None:
@@ -189,17 +189,17 @@ async def attack_a_lock(etcd: Etcd) -> None:
             delete_op(key=b"quorate/", range_end=b"quorate0"),
             delete_op(key=b"a", range_end=b"quorate/m"),
         ):
-            with refused(Refusal.RESERVED_KEY):
+            with refused(EtcdError.RESERVED_KEY):
                 await etcd.call(Method.TXN, success=[txn_op(success=[step])])
-        with refused(Refusal.RESERVED_KEY):
+        with refused(EtcdError.RESERVED_KEY):
             await etcd.call(Method.UNLOCK, key=held.key)
-        with refused(Refusal.RESERVED_LEASE):
+        with refused(EtcdError.RESERVED_LEASE):
             await etcd.call(Method.LEASE_REVOKE, ID=held.lease)
-        with refused(Refusal.RESERVED_LEASE):
+        with refused(EtcdError.RESERVED_LEASE):
             await etcd.put(b"b", lease=held.lease)
         async with etcd.stream(Method.LEASE_KEEP_ALIVE) as stream:
             stream.requests.put_nowait(schema.LeaseKeepAliveRequest(ID=held.lease))
-            with refused(Refusal.RESERVED_LEASE):
+            with refused(EtcdError.RESERVED_LEASE):
                 await asyncio.wait_for(stream.served, 5)
         assert (await etcd.call(Method.DELETE_RANGE, **EVERYTHING)).deleted == 2
         assert await etcd.keys() == [held.key]

@@ -8,8 +8,8 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.etcd import schema
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
-from quorate.service.etcd.refusals import Refusal
 from quorate.service.etcd.schema import Method
 from service.etcd_api import Etcd, refused, simulated
 
@@ -17,9 +17,9 @@ from service.etcd_api import Etcd, refused, simulated
 @simulated()
 async def test_a_lease_lasts_while_it_is_renewed(etcd: Etcd) -> None:
     assert await etcd.grant(0, ID=-7) == -7
-    with refused(Refusal.LEASE_EXISTS):
+    with refused(EtcdError.LEASE_EXISTS):
         await etcd.grant(ID=-7)
-    with refused(Refusal.TTL_TOO_LARGE):
+    with refused(EtcdError.TTL_TOO_LARGE):
         await etcd.grant(1 << 40)
     await etcd.put(b"a", lease=-7)
     await etcd.call(Method.DELETE_RANGE, key=b"a")  # the lease outlives its last key
@@ -39,7 +39,7 @@ async def test_a_lease_lasts_while_it_is_renewed(etcd: Etcd) -> None:
     await asyncio.sleep(2.5)
     assert await etcd.keys() == []
     assert (await etcd.call(Method.LEASE_TIME_TO_LIVE, ID=-7)).TTL == -1
-    with refused(Refusal.LEASE_NOT_FOUND):
+    with refused(EtcdError.LEASE_NOT_FOUND):
         await etcd.call(Method.LEASE_REVOKE, ID=-7)
 
 

@@ -20,7 +20,7 @@ from quorate.service.admin.bootstrap import prepare
 from quorate.service.admin.certificates import Authority
 from quorate.service.config import Etcd, Listen, load_config, read_config, save_config
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import Status
+from quorate.service.etcd.grpc import StatusCode
 from quorate.service.etcd.schema import Method
 from quorate.service.server.etcd import api
 from quorate.service.server.metrics import registry_of
@@ -111,7 +111,7 @@ def test_over_tls_both_protocols_name_the_certificate_and_are_counted(
         await server.start()
         client = await GrpcClient.connect(address, ssl=context("h2"))
         assert client.writer.get_extra_info("ssl_object").selected_alpn_protocol() == "h2"
-        assert (await client.call(Method.PUT, schema.PutRequest())).status is Status.OK
+        assert (await client.call(Method.PUT, schema.PutRequest())).status is StatusCode.OK
         reader, writer = await asyncio.open_connection(*address, ssl=context("h2", "http/1.1"))
         assert writer.get_extra_info("ssl_object").selected_alpn_protocol() == "http/1.1"
         writer.write(post("/v3/kv/put", b"{}"))

@@ -10,8 +10,8 @@ import pytest
 
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.client.rpc.connection import Connection
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.client.rpc.connection import ReplicaConnection
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import Method
 from quorate.service.server.auth import Principal
 from quorate.service.server.etcd import sessions
@@ -48,15 +48,15 @@ def test_tokens_and_certificates_have_the_rights_of_their_user(leads: bool) -> N
                 (Method.LEASE_REVOKE, {"ID": foreign}),
                 (Method.LEASE_TIME_TO_LIVE, {"ID": foreign, "keys": True}),
             ):
-                with refused(Refusal.PERMISSION_DENIED):
+                with refused(EtcdError.PERMISSION_DENIED):
                     await app.call(method, **fields)
         for name, wrong in (("root", password), ("app", "guessed")):
-            with refused(Refusal.LOGIN_FAILED):
+            with refused(EtcdError.LOGIN_FAILED):
                 await nobody.call(Method.AUTHENTICATE, name=name, password=wrong)
         for refusal, caller in (
-            (Refusal.NO_USER, nobody),
-            (Refusal.INVALID_TOKEN, root.as_caller(token="guessed")),
-            (Refusal.PERMISSION_DENIED, root.as_caller(common_name="stranger")),
+            (EtcdError.NO_USER, nobody),
+            (EtcdError.INVALID_TOKEN, root.as_caller(token="guessed")),
+            (EtcdError.PERMISSION_DENIED, root.as_caller(common_name="stranger")),
         ):
             with refused(refusal):
                 await caller.call(Method.STATUS)
@@ -84,9 +84,9 @@ def test_a_watch_ends_with_its_right(leads: bool) -> None:
 
 @simulated(has_users=True)
 async def test_only_a_replica_can_vouch_for_a_user(etcd: Etcd) -> None:
-    async def answer_to(voucher: messages.Voucher) -> Any:
+    async def answer_to(voucher: messages.ForwardedIdentity) -> Any:
         answers = asyncio.Queue[Any]()
-        link = Connection(lambda _, answer: answers.put_nowait(answer), voucher=voucher)
+        link = ReplicaConnection(lambda _, answer: answers.put_nowait(answer), voucher=voucher)
         await asyncio.get_running_loop().create_connection(lambda: link, etcd.leader, 7001)
         link.write(messages.Query(1, [messages.Get(b"a")]))
         return await answers.get()
@@ -94,8 +94,10 @@ async def test_only_a_replica_can_vouch_for_a_user(etcd: Etcd) -> None:
     await etcd.put(b"a")
     secret = etcd.servers[etcd.node].config.secret
     root = Principal(common_name="root")
-    assert type(await answer_to(root.voucher(secret))) is messages.Answer
-    borrowed = messages.Voucher("", "root", Principal(common_name="app").voucher(secret).proof)
+    assert type(await answer_to(root.voucher(secret))) is messages.ReadResponse
+    borrowed = messages.ForwardedIdentity(
+        "", "root", Principal(common_name="app").voucher(secret).proof
+    )
     for forged in (root.voucher("a guess"), borrowed):
         assert (await answer_to(forged)).code is Code.UNAUTHENTICATED
 
@@ -110,7 +112,7 @@ async def test_sessions_are_few_and_are_closed_when_idle(root: Etcd) -> None:
             await stream.create(key=b"a")
             await asyncio.sleep(2.5)
             assert len(connections) == 1
-            with refused(Refusal.TOO_MANY_REQUESTS):
+            with refused(EtcdError.TOO_MANY_REQUESTS):
                 await app.put(b"app/a")
         await asyncio.sleep(2.5)
         assert len(connections) == 0
@@ -118,7 +120,7 @@ async def test_sessions_are_few_and_are_closed_when_idle(root: Etcd) -> None:
 
 @simulated()
 async def test_a_cluster_without_users_describes_itself_to_anybody(etcd: Etcd) -> None:
-    with refused(Refusal.AUTHENTICATION_OFF):
+    with refused(EtcdError.AUTHENTICATION_OFF):
         await etcd.call(Method.AUTHENTICATE, name="root", password="any")
     members = (await etcd.call(Method.MEMBER_LIST)).members
     assert {it.name: (it.ID, *it.clientURLs) for it in members} == {

@@ -7,9 +7,9 @@ from unittest import mock
 
 import pytest
 
-from quorate.service.client.rpc.watch import Watch
+from quorate.service.client.rpc.watch import WatchBuffer
 from quorate.service.etcd import schema
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import EventType, FilterType, Method
 from quorate.service.server.etcd import watch
 from service.etcd_api import EVERYTHING, Etcd, delete_op, put_op, refused, run, simulated
@@ -28,7 +28,7 @@ async def test_watches_are_created_filtered_and_cancelled(etcd: Etcd) -> None:
         for reason, fields in (
             ("mvcc: duplicate watch ID provided on the WatchStream", {"watch_id": 1}),
             ("mvcc: watcher range is empty", {"range_end": b"a"}),
-            (Refusal.COMPACTED.text, {"start_revision": -1}),
+            (EtcdError.COMPACTED.text, {"start_revision": -1}),
         ):
             refusal = await stream.create(key=b"a", **fields)
             assert (refusal.watch_id, refusal.canceled, refusal.cancel_reason) == (-1, True, reason)
@@ -149,12 +149,12 @@ async def test_a_stream_that_requires_a_leader_ends_without_one(etcd: Etcd) -> N
     async with strict.stream() as stream:
         await stream.create(key=b"a")
         etcd.world.host(etcd.node).isolate()
-        with refused(Refusal.NO_LEADER):
+        with refused(EtcdError.NO_LEADER):
             await stream.served
     assert not await etcd.api.is_healthy()
-    with refused(Refusal.NO_LEADER):
+    with refused(EtcdError.NO_LEADER):
         await strict.put(b"a")
-    with refused(Refusal.TIMED_OUT):
+    with refused(EtcdError.TIMED_OUT):
         await etcd.put(b"a")
 
 
@@ -162,7 +162,7 @@ async def test_a_stream_that_requires_a_leader_ends_without_one(etcd: Etcd) -> N
 async def test_a_client_that_does_not_read_costs_little_and_misses_nothing(etcd: Etcd) -> None:
     with (
         mock.patch.object(watch, "UNSENT_BYTES_MAX", 3000),
-        mock.patch.object(Watch, "take", autospec=True, side_effect=Watch.take) as take,
+        mock.patch.object(WatchBuffer, "take", autospec=True, side_effect=WatchBuffer.take) as take,
     ):
         async with etcd.stream() as stream:
             for _ in range(3):
@@ -184,7 +184,9 @@ async def test_idle_watches_have_no_part_in_a_write(etcd: Etcd) -> None:
         for number in range(20):
             await stream.create(key=b"%d" % number)
         await asyncio.sleep(0.1)
-        with mock.patch.object(Watch, "take", autospec=True, side_effect=Watch.take) as take:
+        with mock.patch.object(
+            WatchBuffer, "take", autospec=True, side_effect=WatchBuffer.take
+        ) as take:
             await etcd.put(b"7")
             await stream.events(1)
         assert take.call_count == 1

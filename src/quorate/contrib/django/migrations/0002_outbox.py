@@ -4,9 +4,9 @@ from typing import Any
 
 from django.db import migrations
 
-from quorate.service.transactions.outbox.inbox import create_inbox
-from quorate.service.transactions.outbox.outbox import create_outbox
-from quorate.service.transactions.outbox.schema import KEYS, MESSAGES, RECEIPTS
+from quorate.service.sql.outbox.inbox import create_inbox
+from quorate.service.sql.outbox.outbox import create_outbox
+from quorate.service.sql.outbox.schema import KEYS, MESSAGES, RECEIPTS
 
 
 def _create(_: Any, editor: Any) -> None:

@@ -5,10 +5,10 @@ from typing import Any
 
 from django.db import migrations
 
-from quorate.service.transactions.databases import TABLES, create_tables
-from quorate.service.transactions.dialects import dialect_of
-from quorate.service.transactions.errors import Refused
-from quorate.service.transactions.links import DjangoLink
+from quorate.service.sql.two_phase.databases import TABLES, create_tables
+from quorate.service.sql.two_phase.dialects import dialect_of
+from quorate.service.sql.two_phase.errors import Refused
+from quorate.service.sql.two_phase.links import DjangoLink
 
 
 def _create(_: Any, editor: Any) -> None:

@@ -12,20 +12,20 @@ from quorate.protocols.pbft.messages import Group, quorums
 from quorate.runtime import Authenticator, Cluster, Keys
 from quorate.runtime.keys import KEY_BYTES, public_of
 from quorate.runtime.transport import Transport
+from quorate.service.api.auth_tokens import hash_token, signing_key
 from quorate.service.api.messages import (
-    Answer,
     Changes,
+    ErrorResponse,
     Query,
+    ReadResponse,
     ReadSnapshot,
-    Refused,
     SnapshotPart,
     Watch,
     Write,
     Written,
 )
-from quorate.service.api.roster import decode_roster, encode_roster
-from quorate.service.api.signatures import Purpose, is_signed, sign
-from quorate.service.api.tokens import hash_token, signing_key
+from quorate.service.api.pbft.signatures import Purpose, is_signed, sign
+from quorate.service.api.pbft.signed_config import decode_roster, encode_roster
 from quorate.service.config import Members
 
 CHECKPOINT_INTERVAL = 256
@@ -37,7 +37,7 @@ TIMEOUT_DELAYS = 2
 
 Requests = list[Write | Query | Watch | ReadSnapshot]
 """The content of one operation of the protocol."""
-Answers = list[Written | Answer | Changes | SnapshotPart | Refused]
+Answers = list[Written | ReadResponse | Changes | SnapshotPart | ErrorResponse]
 """The result of one operation: an answer to each of its requests. The answer to a Watch has no
 events: it admits the watch, and names the present revision. The answer to a ReadSnapshot has the
 digest of the store as its body."""

@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from quorate.service.api.messages import NO_REVISION, Answer, Query, Range
+from quorate.service.api.messages import NO_REVISION, Query, Range, ReadResponse
 from quorate.service.api.results import RangeResult
 
 
@@ -21,19 +21,19 @@ def shows_revision(query: Query) -> bool:
     return Range in map(type, query.reads)
 
 
-def without_revision(query: Query, answer: Answer) -> Answer:
+def without_revision(query: Query, answer: ReadResponse) -> ReadResponse:
     """An answer that is the same at all revisions at which the query finds the same."""
     return _at_revision(query, answer, NO_REVISION, lambda result: result)
 
 
-def with_revision(query: Query, answer: Answer, revision: int) -> Answer:
+def with_revision(query: Query, answer: ReadResponse, revision: int) -> ReadResponse:
     """The inverse of `without_revision`, for an answer that has been decoded."""
     return _at_revision(query, answer, revision, lambda it: msgspec.convert(it, RangeResult))
 
 
 def _at_revision(
-    query: Query, answer: Answer, revision: int, typed: Callable[[Any], RangeResult]
-) -> Answer:
+    query: Query, answer: ReadResponse, revision: int, typed: Callable[[Any], RangeResult]
+) -> ReadResponse:
     results = answer.results
     if shows_revision(query):
         results = [

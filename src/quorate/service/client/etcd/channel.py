@@ -24,13 +24,13 @@ from quorate.service.api.errors import (
     TlsError,
     Unavailable,
 )
-from quorate.service.client.etcd import refusals
-from quorate.service.client.etcd.connection import Connection, NotSent, Stream
+from quorate.service.client.etcd import errors
+from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
 from quorate.service.client.rpc.connection import CONNECT_ERRORS
 from quorate.service.client.rpc.dispatcher import PING_S, SILENCE_S, TIMED_OUT, WATCH_ONLY_FACTOR
 from quorate.service.etcd import schema
+from quorate.service.etcd.errors import PREFIX, EtcdError
 from quorate.service.etcd.grpc import GrpcError
-from quorate.service.etcd.refusals import PREFIX, Refusal
 from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
 
@@ -64,7 +64,7 @@ class Login:
         """Whether a token can be asked for."""
         return bool(self._url.password)
 
-    async def renew(self, connection: Connection, refused: str) -> None:
+    async def renew(self, connection: GrpcConnection, refused: str) -> None:
         """Replace the token `refused`, unless another call has.
 
         Raises Unauthenticated, and GrpcError or NotSent in an outage.
@@ -77,8 +77,8 @@ class Login:
                 try:
                     self.token = (await stream.receive()).token
                 except GrpcError as error:
-                    if Refusal.of(error) is not Refusal.AUTHENTICATION_OFF:
-                        raise refusals.refusal(error) or error from None
+                    if EtcdError.of(error) is not EtcdError.AUTHENTICATION_OFF:
+                        raise errors.refusal(error) or error from None
                     self.token = ""
 
 
@@ -100,7 +100,7 @@ class Channel:
         self._loop = asyncio.get_running_loop()
         self._login = Login(url)
         self._endpoints = cycle(random.sample(url.endpoints, len(url.endpoints)))
-        self._connections: list[Connection] = []  # all but the last are retired
+        self._connections: list[GrpcConnection] = []  # all but the last are retired
         self._search: asyncio.Task[ServiceError | None] | None = None
         self._monitor: asyncio.Task[None] | None = None
         self._is_busy = asyncio.Event()
@@ -109,7 +109,7 @@ class Channel:
         self._stopped_because = ""
 
     @property
-    def connection(self) -> Connection | None:
+    def connection(self) -> GrpcConnection | None:
         """The connection for new calls, if there is one."""
         if self._connections and not self._connections[-1].is_retired:
             return self._connections[-1]
@@ -181,26 +181,28 @@ class Channel:
                 self._note(connection.endpoint, str(error))
                 await backoff.wait()
             except GrpcError as error:
-                is_in_doubt |= not refusals.had_no_effect(error)
+                is_in_doubt |= not errors.had_no_effect(error)
                 self.report(connection, error)
                 await backoff.wait()
         raise OutcomeUnknown(self.timeout_message, _cannot_resolve)
 
-    def begin_watch(self, connection: Connection, request: schema.WatchCreateRequest) -> Stream:
+    def begin_watch(
+        self, connection: GrpcConnection, request: schema.WatchCreateRequest
+    ) -> ResponseStream:
         """The stream of one watch. Raises NotSent."""
         self._is_busy.set()
         message = schema.WatchRequest(create_request=request)
         return connection.begin(Method.WATCH, message, self._login.token, is_repeatable=True)
 
-    def report(self, connection: Connection, error: GrpcError) -> None:
+    def report(self, connection: GrpcConnection, error: GrpcError) -> None:
         """Leave the member at which a call has failed, unless it is only busy."""
         if connection is self._connections[-1]:
             self._note(connection.endpoint, error.message)
-        if not refusals.is_busy(error):
+        if not errors.is_busy(error):
             connection.retire(error.message)
 
     async def _exchange(
-        self, connection: Connection, method: Method, request: Any, is_repeatable: bool = True
+        self, connection: GrpcConnection, method: Method, request: Any, is_repeatable: bool = True
     ) -> Any:
         """Make a call on one connection, with a new token if the old one is refused.
 
@@ -216,15 +218,15 @@ class Channel:
                     ) as stream:
                         return await stream.receive()
                 except GrpcError as error:
-                    if not (refusals.needs_login(error) and self._login.has_password):
+                    if not (errors.needs_login(error) and self._login.has_password):
                         raise
                 await self._login.renew(connection, token)
         except GrpcError as error:
-            raise refusals.refusal(error) or error from None
+            raise errors.refusal(error) or error from None
 
     # The choice of a member.
 
-    async def connect(self, deadline: float, *, verified: bool = False) -> Connection:
+    async def connect(self, deadline: float, *, verified: bool = False) -> GrpcConnection:
         """The connection; with `verified`, one that has just been heard. Raises RequestFailed."""
         while not self._stopped_because and self._loop.time() < deadline:
             connection = self.connection
@@ -280,8 +282,8 @@ class Channel:
         await asyncio.sleep(random.uniform(PAUSE_FIRST_S, PAUSE_MAX_S))
         return None
 
-    async def _open(self, endpoint: str) -> Connection:
-        connection = await Connection.open(self._url, endpoint, self._attempt_s)
+    async def _open(self, endpoint: str) -> GrpcConnection:
+        connection = await GrpcConnection.open(self._url, endpoint, self._attempt_s)
         try:
             if self._login.has_password and not self._login.token:
                 await self._login.renew(connection, "")  # or etcd would go by the certificate
@@ -291,7 +293,7 @@ class Channel:
             raise
         return connection
 
-    def _adopt(self, connection: Connection) -> None:
+    def _adopt(self, connection: GrpcConnection) -> None:
         self._connections = [each for each in self._connections if not each.is_closed]
         self._connections.append(connection)
         self._attempt_s = ATTEMPT_S
@@ -305,7 +307,7 @@ class Channel:
 
     # Silence.
 
-    async def _keep_checking(self, connection: Connection) -> None:
+    async def _keep_checking(self, connection: GrpcConnection) -> None:
         """Probe the member whenever it is quiet although calls or watches wait for it."""
         while not connection.is_retired:
             if connection.is_idle:
@@ -317,7 +319,7 @@ class Channel:
             if is_quiet and not connection.is_idle:
                 await self._check(connection)
 
-    async def _check(self, connection: Connection) -> None:
+    async def _check(self, connection: GrpcConnection) -> None:
         """Probe a member, and leave it if it says nothing at all, or is cut off."""
         heard_at = connection.heard_at
         try:

@@ -20,8 +20,8 @@ from quorate._util import tls
 from quorate._util.net import connect_tcp
 from quorate.service.addresses import address
 from quorate.service.api.errors import TlsError
-from quorate.service.client.rpc.trust import load_certificates
-from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
+from quorate.service.client.rpc.tls_verification import load_certificates
+from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
 
@@ -30,14 +30,14 @@ WINDOW_BYTES = 8 << 20
 RETIRED_MAX_S = 15.0
 """How long a connection stays open for its last writes after the client has left the member."""
 
-_STATUSES = {b"%d" % status: status for status in Status}
+_STATUSES = {b"%d" % status: status for status in StatusCode}
 
 
 class NotSent(Exception):
     """A call was not begun, because its connection takes no more."""
 
 
-class Stream:
+class ResponseStream:
     """One call, which has sent its only request. Leaving its `with` block ends it.
 
     Attributes:
@@ -47,7 +47,7 @@ class Stream:
     """
 
     def __init__(
-        self, connection: Connection, id: int, method: Method, request: Any, is_repeatable: bool
+        self, connection: GrpcConnection, id: int, method: Method, request: Any, is_repeatable: bool
     ) -> None:
         self.id = id
         self.method = method
@@ -83,9 +83,11 @@ class Stream:
         """Take the headers or the trailers."""
         if (status := headers.get(b"grpc-status")) is not None:
             message = unquote(headers.get(b"grpc-message", b"").decode(errors="replace"))
-            self.fail(GrpcError(_STATUSES.get(status, Status.UNKNOWN), message or "it has ended"))
+            self.fail(
+                GrpcError(_STATUSES.get(status, StatusCode.UNKNOWN), message or "it has ended")
+            )
         elif not headers.get(b"content-type", b"").startswith(b"application/grpc"):
-            self.fail(GrpcError(Status.UNAVAILABLE, "its answer is not gRPC"))
+            self.fail(GrpcError(StatusCode.UNAVAILABLE, "its answer is not gRPC"))
 
     def fail(self, error: Exception) -> None:
         """Let `receive` raise `error` once all responses have been read."""
@@ -93,7 +95,7 @@ class Stream:
         self._wakeup.set()
 
 
-class Connection(asyncio.Protocol):
+class GrpcConnection(asyncio.Protocol):
     """Carries any number of calls to one member.
 
     Attributes:
@@ -112,13 +114,13 @@ class Connection(asyncio.Protocol):
             validate_outbound_headers=False, normalize_outbound_headers=False
         )
         self._http = h2.connection.H2Connection(config)
-        self._streams: dict[int, Stream] = {}
-        self._uploads: dict[int, Stream] = {}
+        self._streams: dict[int, ResponseStream] = {}
+        self._uploads: dict[int, ResponseStream] = {}
         self._has_answered = False
         self._abort_timer: asyncio.TimerHandle | None = None
 
     @classmethod
-    async def open(cls, url: EtcdUrl, endpoint: str, timeout_s: float) -> Connection:
+    async def open(cls, url: EtcdUrl, endpoint: str, timeout_s: float) -> GrpcConnection:
         """Connect to a member. Raises one of CONNECT_ERRORS, or TlsError."""
         connection = cls(endpoint, url.uses_tls)
         host, port = address(endpoint)
@@ -143,7 +145,9 @@ class Connection(asyncio.Protocol):
         """Whether it has no calls."""
         return not self._streams
 
-    def begin(self, method: Method, request: Any, token: str, *, is_repeatable: bool) -> Stream:
+    def begin(
+        self, method: Method, request: Any, token: str, *, is_repeatable: bool
+    ) -> ResponseStream:
         """Send a request. Raises NotSent."""
         if self.is_retired:
             raise NotSent("the connection has ended")
@@ -161,7 +165,7 @@ class Connection(asyncio.Protocol):
             headers.append(("token", token))
         try:
             id = self._http.get_next_available_stream_id()
-            stream = Stream(self, id, method, request, is_repeatable)
+            stream = ResponseStream(self, id, method, request, is_repeatable)
             self._http.send_headers(id, headers)
         except h2.exceptions.TooManyStreamsError:
             raise NotSent("it takes no more calls and watches at once") from None
@@ -172,7 +176,7 @@ class Connection(asyncio.Protocol):
         self._flush()
         return stream
 
-    def end(self, stream: Stream) -> None:
+    def end(self, stream: ResponseStream) -> None:
         """Forget a call, and cancel it unless it is complete."""
         self._uploads.pop(stream.id, None)
         if self._streams.pop(stream.id, None) is None:
@@ -194,7 +198,7 @@ class Connection(asyncio.Protocol):
         self._abort_timer = self._loop.call_later(RETIRED_MAX_S, self.abort, why)
         for stream in self._streams.values():
             if stream.is_repeatable:
-                stream.fail(GrpcError(Status.UNAVAILABLE, why))
+                stream.fail(GrpcError(StatusCode.UNAVAILABLE, why))
         if self.is_idle:
             self.abort(why)
 
@@ -204,7 +208,7 @@ class Connection(asyncio.Protocol):
         if self._abort_timer is not None:
             self._abort_timer.cancel()
         for stream in self._streams.values():
-            stream.fail(GrpcError(Status.UNAVAILABLE, why))
+            stream.fail(GrpcError(StatusCode.UNAVAILABLE, why))
         self._streams.clear()
         self._uploads.clear()
         self._transport.abort()
@@ -258,7 +262,7 @@ class Connection(asyncio.Protocol):
                 stream.on_headers(dict(event.headers))
             case h2.events.StreamEnded() | h2.events.StreamReset():
                 self._uploads.pop(stream.id, None)
-                stream.fail(GrpcError(Status.UNAVAILABLE, "it has ended the call"))
+                stream.fail(GrpcError(StatusCode.UNAVAILABLE, "it has ended the call"))
 
     def _flush(self) -> None:
         for stream in list(self._uploads.values()):
@@ -266,7 +270,7 @@ class Connection(asyncio.Protocol):
         if (data := self._http.data_to_send()) and not self.is_closed:
             self._transport.write(data)
 
-    def _upload(self, stream: Stream) -> None:
+    def _upload(self, stream: ResponseStream) -> None:
         """Send as much of a request as flow control allows."""
         http = self._http
         while stream.unsent:

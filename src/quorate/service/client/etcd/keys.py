@@ -10,9 +10,10 @@ from quorate.service.api import messages, store_ids
 from quorate.service.api.errors import Code, error_for
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult
-from quorate.service.client.etcd import identity, translation
+from quorate.service.client.etcd import store_id as identity
+from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import Channel, changes_keys
-from quorate.service.client.etcd.identity import StoreIdentity
+from quorate.service.client.etcd.store_id import StoreIdentity
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
 from quorate.service.etcd_url import EtcdUrl
@@ -21,7 +22,7 @@ PAGE_KEYS = 1000
 """The most items in a page. etcd cannot limit their bytes."""
 
 
-class Keys:
+class EtcdKeys:
     """The keys of one cluster, and the identity of the store that they are in.
 
     Attributes:

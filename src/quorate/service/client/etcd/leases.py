@@ -7,9 +7,9 @@ import math
 import secrets
 
 from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, PermissionDenied, Unavailable
-from quorate.service.client.etcd import identity
-from quorate.service.client.etcd.keys import Keys
-from quorate.service.client.etcd.refusals import LeaseExists
+from quorate.service.client.etcd import store_id
+from quorate.service.client.etcd.errors import LeaseExists
+from quorate.service.client.etcd.keys import EtcdKeys
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import Method
 
@@ -19,10 +19,10 @@ def new_lease_id() -> int:
     return 1 << 62 | secrets.randbits(62)
 
 
-class Leases:
+class EtcdLeases:
     """Grants, renews and revokes leases. Deadlines are on the event loop's clock."""
 
-    def __init__(self, keys: Keys) -> None:
+    def __init__(self, keys: EtcdKeys) -> None:
         self._keys = keys
         self._ends_with: dict[int, bytes] = {}
 
@@ -51,7 +51,7 @@ class Leases:
         """
         renewal = schema.LeaseKeepAliveRequest(ID=lease)
         key = self._ends_with.get(lease)
-        read = schema.RangeRequest(key=key or identity.KEY, keys_only=True)
+        read = schema.RangeRequest(key=key or store_id.KEY, keys_only=True)
         while True:
             renewed = await self._keys.call(Method.LEASE_KEEP_ALIVE, renewal, deadline)
             if renewed.TTL <= 0:

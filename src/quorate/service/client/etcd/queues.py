@@ -17,8 +17,8 @@ from quorate.service.api.errors import LeaseExpired, OutcomeUnknown, WrongStore
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.values import prefix_end
 from quorate.service.client.etcd import translation
-from quorate.service.client.etcd.keys import Keys
-from quorate.service.client.etcd.leases import Leases, new_lease_id
+from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
 from quorate.service.etcd import schema
 from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
 
@@ -31,7 +31,7 @@ def queue_key(prefix: bytes, lease: int) -> bytes:
 class Queues:
     """Joins and reads queues. Each request checks the id of the store, which is part of tokens."""
 
-    def __init__(self, keys: Keys, leases: Leases) -> None:
+    def __init__(self, keys: EtcdKeys, leases: EtcdLeases) -> None:
         self._keys = keys
         self._leases = leases
 

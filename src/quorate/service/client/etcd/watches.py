@@ -14,9 +14,9 @@ from quorate.service.api.errors import Code, Compacted, ServiceError, Unavailabl
 from quorate.service.api.messages import NO_REVISION, Relation, Target
 from quorate.service.client.etcd import translation
 from quorate.service.client.etcd.channel import PAUSE_FIRST_S, PAUSE_MAX_S, until
-from quorate.service.client.etcd.connection import Connection, NotSent, Stream
-from quorate.service.client.etcd.keys import Keys
-from quorate.service.client.rpc.watch import Position, Watch
+from quorate.service.client.etcd.connection import GrpcConnection, NotSent, ResponseStream
+from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.rpc.watch import Position, WatchBuffer
 from quorate.service.etcd import schema
 from quorate.service.etcd.grpc import GrpcError
 
@@ -28,7 +28,7 @@ class _Cancelled(Exception):
 class Follower:
     """Feeds one watch, and resumes it at its position whenever its stream ends."""
 
-    def __init__(self, keys: Keys, watch: Watch) -> None:
+    def __init__(self, keys: EtcdKeys, watch: WatchBuffer) -> None:
         self._keys = keys
         self._watch = watch
         self._range = messages.Range(watch.spec.start, watch.spec.end)
@@ -92,7 +92,7 @@ class Follower:
         if store_id not in (0, page.store_id) or revision > page.revision:
             raise Compacted(f"revision {revision} is of another store than this one")
 
-    def _begin(self, connection: Connection) -> Stream:
+    def _begin(self, connection: GrpcConnection) -> ResponseStream:
         spec = self._watch.spec
         # Begin at the position, and not after it: older versions of etcd silently omit a deletion
         # at the very revision to which they have compacted.
@@ -105,7 +105,7 @@ class Follower:
         )
         return self._keys.channel.begin_watch(connection, request)
 
-    async def _start(self, stream: Stream, connection: Connection) -> None:
+    async def _start(self, stream: ResponseStream, connection: GrpcConnection) -> None:
         """Wait until etcd has created the watch. The snapshot is read after that, so no change
         falls between them."""
         store_id = self._keys.identity.store_id
@@ -120,7 +120,7 @@ class Follower:
             raise NotSent("the connection has ended")
         self._backoff.reset()
 
-    async def _receive(self, stream: Stream) -> schema.WatchResponse:
+    async def _receive(self, stream: ResponseStream) -> schema.WatchResponse:
         response: schema.WatchResponse = await stream.receive()
         if response.compact_revision:
             raise error_for(Code.COMPACTED)

@@ -11,8 +11,8 @@ from typing import Any
 import msgspec
 
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
+from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
-from quorate.service.client.store import Store
 
 log = logging.getLogger("quorate")
 
@@ -26,14 +26,16 @@ def group_prefix(group: str) -> bytes:
 
 
 def membership(
-    store: Store, group: str, info: Any, ttl_s: float
+    store: ClientCore, group: str, info: Any, ttl_s: float
 ) -> contextlib.AbstractAsyncContextManager[None]:
     """Be a member of a group, and join it again whenever the lease runs out."""
     return presence(store, group_prefix(group), info, ttl_s)
 
 
 @contextlib.asynccontextmanager
-async def presence(store: Store, prefix: bytes, info: Any, ttl_s: float) -> AsyncIterator[None]:
+async def presence(
+    store: ClientCore, prefix: bytes, info: Any, ttl_s: float
+) -> AsyncIterator[None]:
     """Keep a key with this prefix, and create another whenever its lease runs out."""
     value = msgspec.json.encode(info)
     lease = await _join(store, prefix, value, ttl_s)
@@ -62,7 +64,7 @@ async def presence(store: Store, prefix: bytes, info: Any, ttl_s: float) -> Asyn
             await lease.end()
 
 
-async def _join(store: Store, prefix: bytes, value: bytes, ttl_s: float) -> LeasedKey:
+async def _join(store: ClientCore, prefix: bytes, value: bytes, ttl_s: float) -> LeasedKey:
     lease = LeasedKey(store, ttl_s)
     try:
         await lease.begin(prefix, value)

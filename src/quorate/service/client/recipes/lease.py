@@ -24,7 +24,7 @@ from quorate.service.api.errors import (
 from quorate.service.api.messages import KEY_BYTES_MAX
 from quorate.service.api.results import WriteResult
 from quorate.service.api.values import seconds
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 
 log = logging.getLogger("quorate")
 
@@ -55,7 +55,7 @@ def key_prefix(namespace: str, name: str) -> bytes:
     return f"{namespace}{quoted}/".encode()
 
 
-async def _keep_alive(store: Store, lease_id: int) -> bool:
+async def _keep_alive(store: ClientCore, lease_id: int) -> bool:
     """Renew a lease. Returns False if it has ended, or this client may no longer renew it."""
     try:
         return await store.keep_alive(lease_id)
@@ -82,7 +82,7 @@ class Renewal:
 
     def __init__(
         self,
-        store: Store,
+        store: ClientCore,
         lease_id: int,
         ttl_s: float,
         asked_at: float,
@@ -150,7 +150,7 @@ class LeasedKey:
         on_end: Called when it expires or is ended.
     """
 
-    def __init__(self, store: Store, ttl_s: float) -> None:
+    def __init__(self, store: ClientCore, ttl_s: float) -> None:
         self.id = 0
         self.key = b""
         self.value = b""

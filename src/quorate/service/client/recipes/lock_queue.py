@@ -29,9 +29,9 @@ from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
 from quorate.service.api.values import FOREVER_S, Duration, seconds
+from quorate.service.client.core import ClientCore
 from quorate.service.client.recipes.lease import LeasedKey, key_prefix
 from quorate.service.client.recipes.snapshots import visible_snapshot
-from quorate.service.client.store import Store
 
 NAMESPACE = "quorate/locks/"
 TTL_MIN_S = 0.001
@@ -74,7 +74,12 @@ class LockSpec:
     """The checked arguments of `lock` or `semaphore`."""
 
     def __init__(
-        self, store: Store, name: str, ttl: Duration, wait: Duration | None = None, permits: int = 1
+        self,
+        store: ClientCore,
+        name: str,
+        ttl: Duration,
+        wait: Duration | None = None,
+        permits: int = 1,
     ) -> None:
         self.ttl_s = seconds(ttl)
         self.wait_s = math.inf if wait is None else max(seconds(wait), 0)
@@ -260,7 +265,7 @@ def holder_in(value: bytes) -> Holder:
     return holder
 
 
-async def list_queues(store: Store, timeout: float | None) -> list[QueueEntry]:
+async def list_queues(store: ClientCore, timeout: float | None) -> list[QueueEntry]:
     """The holders and waiters that the user may see, by lock and in the order of its queue."""
     snapshot = await visible_snapshot(store, NAMESPACE.encode(), timeout)
     items = [event.item for event in snapshot.events if event.item]
@@ -281,7 +286,7 @@ async def is_locked(spec: LockSpec) -> bool:
     return len(head.items) == spec.permits
 
 
-async def evict_holders(store: Store, name: str, timeout: float | None) -> bool:
+async def evict_holders(store: ClientCore, name: str, timeout: float | None) -> bool:
     """End the leases of all holders of a lock. Returns False if there was none."""
     prefix = key_prefix(NAMESPACE, name)
     holders = (await store.read_queue(prefix, 1, None, timeout)).items

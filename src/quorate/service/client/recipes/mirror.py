@@ -13,8 +13,8 @@ from quorate._util.fork import cached_pid
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
+from quorate.service.client.core import ClientCore
 from quorate.service.client.rpc.watch import WatchSpec
-from quorate.service.client.store import Store
 
 log = logging.getLogger("quorate")
 
@@ -77,7 +77,7 @@ class Mirror(Generic[T]):
 
 
 async def open_mirror(
-    store: Store,
+    store: ClientCore,
     prefix: bytes,
     kind: type[T],
     timeout: float | None,
@@ -162,7 +162,7 @@ class _Follower(Generic[T]):
 
     value: T
 
-    def __init__(self, store: Store, decoder: Decoder[T], keep_alive: object) -> None:
+    def __init__(self, store: ClientCore, decoder: Decoder[T], keep_alive: object) -> None:
         self.confirmed_at = clock.now()
         self._store = store
         self._decoder = decoder

@@ -5,17 +5,17 @@ from __future__ import annotations
 from quorate.service.api.errors import PermissionDenied
 from quorate.service.api.items import Change
 from quorate.service.api.values import prefix_end
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 
 
-async def snapshot(store: Store, prefix: bytes, timeout: float | None) -> Change:
+async def snapshot(store: ClientCore, prefix: bytes, timeout: float | None) -> Change:
     """All keys with a prefix, at one revision."""
     with store.watching(prefix, prefix_end(prefix)) as watch:
         async with store.unavailable_after(timeout):
             return await watch.next()
 
 
-async def visible_snapshot(store: Store, prefix: bytes, timeout: float | None) -> Change:
+async def visible_snapshot(store: ClientCore, prefix: bytes, timeout: float | None) -> Change:
     """The keys with a prefix that the client's user may read. If these are not all, they may be of
     several revisions."""
     try:

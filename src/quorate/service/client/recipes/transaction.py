@@ -16,7 +16,7 @@ from weakref import WeakValueDictionary
 from quorate.errors import UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import apply_update, as_bytes, decode_or, encode, seconds
-from quorate.service.client.store import Store
+from quorate.service.client.core import ClientCore
 
 T = TypeVar("T")
 Sender = Callable[[Coroutine[Any, Any, Any]], Awaitable[Any]]
@@ -105,7 +105,7 @@ class AsyncTransaction:
 class _Attempt:
     """The read set and the write set of one try at a transaction."""
 
-    def __init__(self, store: Store, send: Sender) -> None:
+    def __init__(self, store: ClientCore, send: Sender) -> None:
         self.store = store
         self.has_ended = False
         self.revisions: dict[bytes, int] = {}  # of the keys that were read; 0 if absent
@@ -114,7 +114,7 @@ class _Attempt:
         self._store_id = 0
         self._send = send
 
-    def is_open_on(self, store: Store) -> bool:
+    def is_open_on(self, store: ClientCore) -> bool:
         return self.store is store and not self.has_ended
 
     async def read(self, key: bytes) -> bytes | None:
@@ -158,7 +158,7 @@ class _Attempt:
 
 
 async def run_atomically(
-    store: Store,
+    store: ClientCore,
     function: Callable[[AsyncTransaction], Awaitable[T]],
     send: Sender = lambda request: request,
 ) -> T:
@@ -184,7 +184,7 @@ async def run_atomically(
             attempt.has_ended = True  # also for tasks that the function has left running
 
 
-def writable_key(store: Store, key: str | bytes) -> bytes:
+def writable_key(store: ClientCore, key: str | bytes) -> bytes:
     """The key of a write outside of transactions, as bytes.
 
     Raises UsageError within an atomic function that has read the key: the write would make the
@@ -205,7 +205,7 @@ class Updater:
     tasks of different clients do, nearly all of their requests would be in vain.
     """
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: ClientCore) -> None:
         self._store = store
         self._turns = WeakValueDictionary[tuple[asyncio.AbstractEventLoop, bytes], asyncio.Lock]()
 

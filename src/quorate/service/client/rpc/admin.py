@@ -22,10 +22,10 @@ from quorate.service.api.errors import (
     Unauthenticated,
     Unavailable,
 )
-from quorate.service.client.rpc import hearsay
+from quorate.service.client.rpc.cluster_pin import ClusterPin, WrongCluster
 from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, connect, version_mismatch
-from quorate.service.client.rpc.identity import ClusterPin, WrongCluster
-from quorate.service.client.rpc.roster import fetch_roster
+from quorate.service.client.rpc.pbft import untrusted_status
+from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
 from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 from quorate.service.location import Where, resolve
@@ -73,7 +73,7 @@ async def status(
 ) -> messages.Report:
     """The status of the replica at `endpoint`. Raises Unavailable if it does not answer."""
     report = await send_request(endpoint, messages.Status(), timeout_s, credentials=credentials)
-    if isinstance(report, messages.Refused):
+    if isinstance(report, messages.ErrorResponse):
         raise report.error()
     if not isinstance(report, messages.Report):
         raise Unavailable(f"{endpoint} has answered with something other than its status")
@@ -142,7 +142,7 @@ async def survey_roster(
         replace(
             answer,
             report=answer.report
-            and hearsay.with_confirmed_role(answer.report, reports, roster.liars_max),
+            and untrusted_status.with_confirmed_role(answer.report, reports, roster.liars_max),
             liars_max=roster.liars_max,
         )
         for answer in answers
@@ -159,11 +159,11 @@ async def _probe_member(
         answer = ReplicaStatus(endpoint, error=error)
     if answer.report is None:
         if answer.error is not None:
-            answer.error.args = (hearsay.printable(str(answer.error)),)
+            answer.error.args = (untrusted_status.printable(str(answer.error)),)
         return answer
     if answer.report.node != node:
         return ReplicaStatus(endpoint, error=Unavailable(f"{endpoint} does not answer as {node}"))
-    report = hearsay.sanitized(answer.report, roster)
+    report = untrusted_status.sanitized(answer.report, roster)
     ahead_s = answer.ahead_s if report.clock == answer.report.clock else report.clock - time.time()
     return replace(answer, report=report, ahead_s=ahead_s)
 
@@ -208,7 +208,7 @@ async def send_request(
     pin: ClusterPin | None = None,
     *,
     credentials: Credentials = NO_CREDENTIALS,
-) -> messages.Report | messages.Done | messages.Refused:
+) -> messages.Report | messages.Done | messages.ErrorResponse:
     """Send one request to one replica, and return its answer.
 
     With `relay`, the replica passes the connection on to the leader, which answers. Raises

@@ -18,10 +18,11 @@ from quorate._util.tls import TlsLayer, channel_binding
 from quorate._version import __version__
 from quorate.errors import BadMessage, UsageError
 from quorate.service.addresses import Address, client_address
-from quorate.service.api import messages, roster
+from quorate.service.api import messages
 from quorate.service.api.errors import IncompatibleVersion, TlsError
-from quorate.service.client.rpc import folder_launcher, trust
-from quorate.service.client.rpc.identity import ClusterPin
+from quorate.service.api.pbft import signed_config
+from quorate.service.client.rpc import folder_launcher, tls_verification
+from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.config import Members
 from quorate.service.connection_string import NO_CREDENTIALS, Credentials
 from quorate.service.location import resolve
@@ -64,7 +65,7 @@ Receiver = Callable[[Link, Any], None]
 """A function that handles the messages that arrive over a link."""
 
 
-class Connection(asyncio.Protocol):
+class ReplicaConnection(asyncio.Protocol):
     """A Link over a socket to one replica.
 
     A replica that connects for one of its own clients names that client with a `voucher`.
@@ -79,7 +80,7 @@ class Connection(asyncio.Protocol):
         receiver: Receiver,
         credentials: Credentials = NO_CREDENTIALS,
         address: Address = ("", 0),
-        voucher: messages.Voucher | None = None,
+        voucher: messages.ForwardedIdentity | None = None,
     ) -> None:
         self.tls_error: TlsError | None = None
         self.roster: Members | None = None
@@ -103,7 +104,7 @@ class Connection(asyncio.Protocol):
         if port and not self._credentials.uses_tls:
             peer = transport.get_extra_info("peername") or ("",)
             try:
-                trust.check_plaintext(self._credentials, peer[0], f"{host}:{port}")
+                tls_verification.check_plaintext(self._credentials, peer[0], f"{host}:{port}")
             except TlsError as error:
                 self.tls_error = error
                 return self._transport.abort()
@@ -116,12 +117,12 @@ class Connection(asyncio.Protocol):
         credentials = self._credentials
         binding = b"" if self._transport is None else channel_binding(self._transport)
         try:
-            self.roster = roster.roster_in(
+            self.roster = signed_config.roster_in(
                 self.hello, credentials.operator, credentials.epoch, binding
             )
             if credentials.token:
                 self._check_address(self.roster)
-                self.write(roster.login(credentials.token, self.hello, binding))
+                self.write(signed_config.login(credentials.token, self.hello, binding))
         except BadMessage as error:
             host, port = self._address
             raise TlsError(f"the replica at {host}:{port} is not trusted: {error}") from error
@@ -139,10 +140,12 @@ class Connection(asyncio.Protocol):
         host, port = address
 
         def on_error(error: ssl.SSLError) -> None:
-            self.tls_error = trust.failure(error, f"{host}:{port}")
+            self.tls_error = tls_verification.failure(error, f"{host}:{port}")
 
-        name = trust.expected_name(self._credentials, host)
-        return TlsLayer(self, trust.client_context(self._credentials), name, on_error=on_error)
+        name = tls_verification.expected_name(self._credentials, host)
+        return TlsLayer(
+            self, tls_verification.client_context(self._credentials), name, on_error=on_error
+        )
 
     def _greet_leader(self) -> None:
         """Begin anew, now that the replica relays. With TLS, it cannot read what it passes on."""
@@ -220,7 +223,7 @@ async def connect(
     was_silent: bool = False,
     pin: ClusterPin | None = None,
     credentials: Credentials = NO_CREDENTIALS,
-) -> Connection:
+) -> ReplicaConnection:
     """Connect to a replica, and wait for its greeting.
 
     Args:
@@ -246,9 +249,9 @@ async def connect(
             credentials = folder.credentials
         else:
             await folder_launcher.ensure_server(host, was_silent)
-    if port and trust.lacks_authority(credentials):
+    if port and tls_verification.lacks_authority(credentials):
         await _fetch_authorities(credentials, (host, port), timeout_s)
-    link = Connection(receiver, credentials, (host, port))
+    link = ReplicaConnection(receiver, credentials, (host, port))
     loop = asyncio.get_running_loop()
     try:
         async with lenient_timeout(timeout_s):
@@ -261,7 +264,7 @@ async def connect(
             if not await link.greeted:
                 raise link.tls_error or ConnectionResetError(NOT_A_REPLICA)
             if link.hello.tls_cas:
-                advice = trust.USE_CONNECTION_STRING
+                advice = tls_verification.USE_CONNECTION_STRING
                 raise TlsError(f"the replica at {host}:{port} requires TLS: {advice}")
             if credentials.operator:
                 link.authenticate()
@@ -275,7 +278,7 @@ async def connect(
 
 async def _fetch_authorities(credentials: Credentials, address: Address, timeout_s: float) -> None:
     """Ask a replica for its CAs, over a connection in plain text that carries no token."""
-    probe = Connection(lambda *_: None, Credentials(insecure=True), address)
+    probe = ReplicaConnection(lambda *_: None, Credentials(insecure=True), address)
     try:
         async with lenient_timeout(timeout_s):
             await connect_tcp(probe, address, timeout_s)
@@ -283,7 +286,7 @@ async def _fetch_authorities(credentials: Credentials, address: Address, timeout
                 raise ConnectionResetError(NOT_A_REPLICA)
     finally:
         probe.abort()
-    trust.learn_authorities(credentials, probe.hello.tls_cas, "{}:{}".format(*address))
+    tls_verification.learn_authorities(credentials, probe.hello.tls_cas, "{}:{}".format(*address))
 
 
 def describe_failure(error: Exception, address: Address) -> str | None:

@@ -29,9 +29,9 @@ from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.api.users import Identity
 from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.connection import Link
-from quorate.service.client.rpc.leader import RETRY_S, Connector, LinkKeeper
-from quorate.service.client.rpc.session import Session
-from quorate.service.client.rpc.watch import Watch, WatchSpec, WatchTable
+from quorate.service.client.rpc.leader import RETRY_S, ConnectionManager, Connector
+from quorate.service.client.rpc.session import ClientSession
+from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec, WatchTable
 
 TICK_S = 0.01
 """The shortest time between two checks of pending calls."""
@@ -88,7 +88,7 @@ class _PendingReads:
         self.unsent = [read for read in self._all() if not read.future.done()]
         self._queries = {}
 
-    def on_answer(self, answer: messages.Answer) -> None:
+    def on_answer(self, answer: messages.ReadResponse) -> None:
         reads = self._queries.pop(answer.id, [])
         if answer.first + len(answer.results) < len(reads):
             self._queries[answer.id] = reads  # more will come
@@ -98,7 +98,7 @@ class _PendingReads:
             elif not read.future.done():
                 read.future.set_result(result)
 
-    def on_refused(self, link: Link, refusal: messages.Refused) -> None:
+    def on_refused(self, link: Link, refusal: messages.ErrorResponse) -> None:
         reads = self._queries.pop(refusal.id, [])
         for read in reads:
             # One read of a batch may be the cause, so each gets a chance of its own.
@@ -142,14 +142,14 @@ class Dispatcher:
         self._time = self.loop.time
         self._connector = connector
         self._ids = count(1)  # of queries and watches
-        self._session = Session(self._time())
+        self._session = ClientSession(self._time())
         self._reads = _PendingReads(self._ids)
         self._watches = WatchTable(self._ids, self._send_if_linked)
         self._flush_is_scheduled = False
         self._timer: asyncio.TimerHandle | None = None
         self._next_check = math.inf  # of pending writes and reads; infinite if there are none
         self._waiting_since = 0.0  # silence counts from here
-        self.keeper = LinkKeeper(connector, self)
+        self.keeper = ConnectionManager(connector, self)
 
     @property
     def timeout_message(self) -> str:
@@ -193,18 +193,18 @@ class Dispatcher:
         self._reads.unsent.append(read)
         return read.future
 
-    def begin_watch(self, spec: WatchSpec) -> Watch:
+    def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
         """Begin a watch, which is resumed on each new link."""
         watch = self._watches.begin(spec)
         if self._timer is None:  # otherwise a silent replica would get more time
             self._check_by(math.inf)
         return watch
 
-    def end_watch(self, watch: Watch) -> None:
+    def end_watch(self, watch: WatchBuffer) -> None:
         """End a watch, unless it has ended or belongs to another dispatcher."""
         self._watches.end(watch)
 
-    async def catch_up(self, watch: Watch, timeout_s: float) -> None:
+    async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
         """Wait until a watch shows the present: a read is answered after all earlier changes."""
         await self.read(messages.Get(watch.spec.start), timeout_s)
 
@@ -305,20 +305,20 @@ class Dispatcher:
                 self._resend(link, deferred)
             if self._session.can_send and not self._flush_is_scheduled:
                 self._flush()  # the window has room again
-        elif kind is messages.Answer:
+        elif kind is messages.ReadResponse:
             self.store_id = message.store_id
             self._reads.on_answer(message)
         elif kind is messages.Changes:
             self._watches.on_changes(message)
         elif kind is messages.Progress:
             self._watches.on_progress(message)
-        elif kind is messages.Refused:
+        elif kind is messages.ErrorResponse:
             self._on_refused(link, message)
         elif kind is messages.Pong:
             link.hello = replace(link.hello, now_ms=message.now_ms)
             link.hello_at = now
 
-    def _on_refused(self, link: Link, refusal: messages.Refused) -> None:
+    def _on_refused(self, link: Link, refusal: messages.ErrorResponse) -> None:
         code = refusal.code
         is_write = refusal.kind is messages.RequestKind.WRITE
         if code in (Code.NOT_LEADER, Code.OUTCOME_UNKNOWN):
@@ -338,7 +338,7 @@ class Dispatcher:
         else:
             self._reads.on_refused(link, refusal)
 
-    def _on_write_refused(self, link: Link, refusal: messages.Refused) -> None:
+    def _on_write_refused(self, link: Link, refusal: messages.ErrorResponse) -> None:
         numbers = range(refusal.id, refusal.id + refusal.count)
         if refusal.code in (Code.OVERLOADED, Code.DEADLINE_EXCEEDED, Code.SESSION_EXPIRED):
             self._session.on_refused(refusal)

@@ -13,17 +13,17 @@ from quorate._util.fork import cached_pid
 from quorate.errors import UsageError
 from quorate.service.addresses import Address, client_address
 from quorate.service.api.errors import IncompatibleVersion, TlsError
+from quorate.service.client.rpc.cluster_pin import ClusterPin
 from quorate.service.client.rpc.connection import (
     CONNECT_ERRORS,
-    Connection,
     Link,
     Receiver,
+    ReplicaConnection,
     connect,
     describe_failure,
     version_mismatch,
 )
 from quorate.service.client.rpc.folder_launcher import check_can_launch
-from quorate.service.client.rpc.identity import ClusterPin
 
 CONNECT_S = 0.5
 CONNECT_MAX_S = 1.5
@@ -100,7 +100,7 @@ class LeaderSearch(Connector):
         self._asked_at[self._current] = until
         self._unreachable_until[self._current] = until
 
-    async def connect(self, receiver: Receiver) -> Connection | None:
+    async def connect(self, receiver: Receiver) -> ReplicaConnection | None:
         """Ask the next replica. Returns the connection if it leads or relays to the leader."""
         loop = asyncio.get_running_loop()
         now = loop.time()
@@ -135,8 +135,8 @@ class LeaderSearch(Connector):
         return await self._keep_if_leader(link, address, now)
 
     async def _keep_if_leader(
-        self, link: Connection, address: Address, now: float
-    ) -> Connection | None:
+        self, link: ReplicaConnection, address: Address, now: float
+    ) -> ReplicaConnection | None:
         leader = client_address(link.hello.leader) if link.hello.leader else address
         needs_relay = self._unreachable_until.get(leader, 0.0) > now
         leads = link.hello.leads or (needs_relay and await link.request_relay(self._timeout_s))
@@ -173,7 +173,7 @@ class LinkListener(Protocol):
         """The keeper stops: say goodbye, and close the link."""
 
 
-class LinkKeeper:
+class ConnectionManager:
     """Connects whenever a link is wanted and there is none.
 
     Attributes:

@@ -49,7 +49,7 @@ NO_DEADLINE = 0.0
 """The deadline of the client's own commands, for which no caller waits."""
 
 
-class Call(msgspec.Struct, eq=False):
+class PendingWrite(msgspec.Struct, eq=False):
     """A command, and the future of its result.
 
     Attributes:
@@ -124,7 +124,7 @@ class Call(msgspec.Struct, eq=False):
         raise OutcomeUnknown(why, self.resolve) from None
 
 
-class Session:
+class ClientSession:
     """The pending writes of a client, in the order of the calls.
 
     Attributes:
@@ -134,8 +134,8 @@ class Session:
     """
 
     def __init__(self, now: float) -> None:
-        self.waiting: deque[Call] = deque()
-        self._sent: dict[int, Call] = {}  # by number, ascending
+        self.waiting: deque[PendingWrite] = deque()
+        self._sent: dict[int, PendingWrite] = {}  # by number, ascending
         self._bytes_since_ping = 0
         self._begin(now)
 
@@ -149,7 +149,7 @@ class Session:
         self, command: messages.Command, future: asyncio.Future[WriteResult], deadline: float
     ) -> asyncio.Future[WriteResult]:
         """Queue a command: the renewal of a lease goes first, and all others in order."""
-        call = Call(command, future, deadline)
+        call = PendingWrite(command, future, deadline)
         if type(command) is messages.KeepAlive:
             self.waiting.appendleft(call)
         else:
@@ -197,7 +197,7 @@ class Session:
         while self.can_send:
             first = self._next_number
             size = 0
-            calls: list[Call] = []
+            calls: list[PendingWrite] = []
             while self.can_send and len(calls) < COMMANDS_PER_FRAME_MAX and size < FRAME_BYTES:
                 call = self.waiting.popleft()
                 if call.future.done():
@@ -208,7 +208,9 @@ class Session:
                 if self._next_number == 1:
                     opened: asyncio.Future[WriteResult] = asyncio.get_running_loop().create_future()
                     opened.set_result(WriteResult(True))  # nobody waits for it
-                    calls.append(self._add(Call(messages.OpenSession(), opened, NO_DEADLINE)))
+                    calls.append(
+                        self._add(PendingWrite(messages.OpenSession(), opened, NO_DEADLINE))
+                    )
                 calls.append(self._add(call))
                 size += call.size
             if calls:
@@ -223,7 +225,7 @@ class Session:
             return (yield from self.new_frames(now, clock_ms))
         first = 0
         size = 0
-        calls: list[Call] = []
+        calls: list[PendingWrite] = []
         for number in list(self._sent) if among is None else among:
             if (call := self._sent.get(number)) is None:
                 continue
@@ -289,7 +291,7 @@ class Session:
                     call.settle(result)
         return deferred
 
-    def on_refused(self, message: messages.Refused) -> list[Call]:
+    def on_refused(self, message: messages.ErrorResponse) -> list[PendingWrite]:
         """Note that a frame was refused and had no effect. Returns its calls."""
         calls = [
             self._sent[number]
@@ -301,7 +303,7 @@ class Session:
             call.refused = message.code
         return calls
 
-    def on_rejected(self, message: messages.Refused) -> None:
+    def on_rejected(self, message: messages.ErrorResponse) -> None:
         """End calls whose commands the leader will never accept. `NoOp` takes their place."""
         for call in self.on_refused(message):
             if call.in_flight <= 0 and type(call.command) is not messages.OpenSession:
@@ -311,7 +313,7 @@ class Session:
                     call.settle(Code.ABANDONED)
                 call.command = messages.NoOp()
 
-    def on_unauthenticated(self, message: messages.Refused) -> None:
+    def on_unauthenticated(self, message: messages.ErrorResponse) -> None:
         """End the calls of a frame for good: the leader would not even accept `NoOp` in their
         place. If one was sent before, while the credential was valid, it may have happened."""
         self.on_refused(message)
@@ -368,14 +370,14 @@ class Session:
         self.waiting.clear()
         self._sent.clear()
 
-    def _add(self, call: Call) -> Call:
+    def _add(self, call: PendingWrite) -> PendingWrite:
         self._sent[self._next_number] = call
         self._unanswered_bytes += call.size
         self._next_number += 1
         return call
 
     def _frame(
-        self, first: int, calls: list[Call], size: int, now: float, clock_ms: int
+        self, first: int, calls: list[PendingWrite], size: int, now: float, clock_ms: int
     ) -> messages.Write:
         ttl_s = math.inf
         commands: list[messages.Command] = []
@@ -390,7 +392,7 @@ class Session:
         return messages.Write(self.id, first, floor, expires_ms, commands)
 
 
-def _error_without_result(call: Call, why: str) -> ServiceError:
+def _error_without_result(call: PendingWrite, why: str) -> ServiceError:
     """The error for a call whose result will never come."""
     if call.outcome is not None:
         return OutcomeUnknown(why, call.resolve)

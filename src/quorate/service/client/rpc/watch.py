@@ -56,7 +56,7 @@ class LinkProgress:
     position = Position(NO_REVISION, 0)
 
 
-class Watch:
+class WatchBuffer:
     """The unread changes of one watch, and the revision from which it resumes.
 
     Attributes:
@@ -76,7 +76,7 @@ class Watch:
         self.is_answered = False
         self.deadline = math.inf
         self.is_catching_up = True
-        self.resume: Callable[[Watch], None] | None = None
+        self.resume: Callable[[WatchBuffer], None] | None = None
         self._position = Position(spec.since, spec.store_id)
         self._progress = LinkProgress()
         self._unread_bytes = 0
@@ -182,22 +182,22 @@ class WatchTable:
     def __init__(self, ids: Iterator[int], send: Callable[[Any], None]) -> None:
         self._ids = ids
         self._send = send
-        self._watches: dict[int, Watch] = {}
-        self._unanswered: dict[Watch, None] = {}
+        self._watches: dict[int, WatchBuffer] = {}
+        self._unanswered: dict[WatchBuffer, None] = {}
         self._progress = LinkProgress()
 
     def __bool__(self) -> bool:
         return bool(self._watches)
 
-    def begin(self, spec: WatchSpec) -> Watch:
+    def begin(self, spec: WatchSpec) -> WatchBuffer:
         """Begin a watch, which is resumed on each new link."""
-        watch = Watch(next(self._ids), spec)
+        watch = WatchBuffer(next(self._ids), spec)
         self._watches[watch.id] = watch
         self._unanswered[watch] = None
         self._send(watch.request(self._progress))
         return watch
 
-    def end(self, watch: Watch) -> None:
+    def end(self, watch: WatchBuffer) -> None:
         """End a watch, unless it has ended or belongs to another table."""
         if self._watches.get(watch.id) is watch:
             del self._watches[watch.id]
@@ -226,7 +226,7 @@ class WatchTable:
             watch.resume = self._resume
             self._watches[watch.id] = watch
 
-    def _resume(self, watch: Watch) -> None:
+    def _resume(self, watch: WatchBuffer) -> None:
         watch.resume = None
         self._send(watch.request(self._progress))
 
@@ -234,7 +234,7 @@ class WatchTable:
         """Advance all watches that are not catching up."""
         self._progress.position = Position(message.revision, message.store_id)
 
-    def on_refused(self, refusal: messages.Refused) -> None:
+    def on_refused(self, refusal: messages.ErrorResponse) -> None:
         """End a watch with the replica's error, or let it resynchronize."""
         watch = self._watches.get(refusal.id)
         if watch is None:
@@ -274,10 +274,12 @@ class AsyncChangeStream(AsyncGenerator[Change, None]):
         []
     """
 
-    def __init__(self, begin: Callable[[], Watch], end: Callable[[Watch], None]) -> None:
+    def __init__(
+        self, begin: Callable[[], WatchBuffer], end: Callable[[WatchBuffer], None]
+    ) -> None:
         self._begin = begin
         self._end = end
-        self._watch: Watch | None = None
+        self._watch: WatchBuffer | None = None
         self._last_read = Position(NO_REVISION, 0)
         self._is_closed = False
 

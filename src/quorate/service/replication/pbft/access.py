@@ -14,7 +14,7 @@ from quorate.kernel import NodeId
 from quorate.service.api import messages
 from quorate.service.api.errors import Unauthenticated
 from quorate.service.api.pbft.credentials import token_hash_in
-from quorate.service.store.rights import Rights
+from quorate.service.store.permissions import Permissions
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
@@ -35,7 +35,7 @@ class AccessControl:
         self._root_hash = root_hash
         self._machine = machine
         self._token_hash = functools.lru_cache(CACHED_TICKETS_MAX)(self.verify_ticket)
-        self._rights: dict[str, Rights] = {}  # by user
+        self._rights: dict[str, Permissions] = {}  # by user
         self._rights_version = 0
 
     def under(self, root_hash: str) -> AccessControl:
@@ -98,11 +98,11 @@ class AccessControl:
             )
         return self._machine.users.user_of(token_hash, now_s)
 
-    def _rights_of(self, user: str) -> Rights:
+    def _rights_of(self, user: str) -> Permissions:
         users = self._machine.users
         if users.version != self._rights_version:
             self._rights.clear()
             self._rights_version = users.version
         if user not in self._rights:
-            self._rights[user] = Rights(users.identity(user))
+            self._rights[user] = Permissions(users.identity(user))
         return self._rights[user]

@@ -29,9 +29,9 @@ from quorate.runtime.disk import Disk
 from quorate.service.api.messages import EventKind
 from quorate.service.api.pbft.credentials import CHECKPOINT_INTERVAL, WINDOW
 from quorate.service.replication import compaction
-from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.pbft import state_tree
-from quorate.service.replication.pbft.merkle import Branch, Record, digest_of
+from quorate.service.replication.pbft.merkle import InnerNode, Leaf, digest_of
 from quorate.service.replication.pbft.state_tree import Table
 from quorate.service.replication.snapshots import (
     SnapshotStore,
@@ -64,7 +64,7 @@ _decode_changes = msgspec.msgpack.Decoder(_Changes).decode
 class _Kept(NamedTuple):
     """A checkpoint, which needs the files of changes up to this number."""
 
-    tree: Branch
+    tree: InnerNode
     number: int
 
 
@@ -75,7 +75,7 @@ class Archive:
         latest: The tree that was added or loaded last.
     """
 
-    def __init__(self, directory: Path, events: EventLog) -> None:
+    def __init__(self, directory: Path, events: OperatorEvents) -> None:
         self.latest = state_tree.EMPTY
         self._directory = directory
         self._events = events
@@ -92,11 +92,11 @@ class Archive:
         """Abandon a snapshot that is being written."""
         await self._saving.cancel()
 
-    def find(self, digest: bytes) -> Branch | None:
+    def find(self, digest: bytes) -> InnerNode | None:
         """The checkpoint with this digest."""
         return next((kept.tree for kept in self._kept if kept.tree.digest == digest), None)
 
-    def _keep(self, tree: Branch) -> None:
+    def _keep(self, tree: InnerNode) -> None:
         self.latest = tree
         # A replica that keeps crashing takes the same checkpoint again and again.
         others = [kept for kept in self._kept if kept.tree.digest != tree.digest]
@@ -134,7 +134,7 @@ class Archive:
         bodies = (body for body, _ in file.records() if body)
         if next(bodies, None) != self.latest.digest:
             return  # the snapshot has replaced it, or an earlier file is damaged
-        edits: dict[Table, dict[bytes, Record | None]] = defaultdict(dict)
+        edits: dict[Table, dict[bytes, Leaf | None]] = defaultdict(dict)
         try:
             for changes in map(_decode_changes, bodies):
                 for piece in changes.pieces:
@@ -152,7 +152,7 @@ class Archive:
 
     # Writing.
 
-    async def add(self, tree: Branch) -> tuple[int, int]:
+    async def add(self, tree: InnerNode) -> tuple[int, int]:
         """Return once a checkpoint is durable, however long the disk is full or failing.
 
         Returns:
@@ -172,7 +172,7 @@ class Archive:
             self._keep(tree)
             return count, size
 
-    def _write(self, tree: Branch, number: int) -> tuple[int, int]:
+    def _write(self, tree: InnerNode, number: int) -> tuple[int, int]:
         count = 0
         size = 0
         flushed = 0

@@ -18,14 +18,14 @@ from quorate.protocols.pbft.messages import Executed, Ordered, Restored, StateNe
 from quorate.protocols.pbft.replica import Replica
 from quorate.runtime import Node
 from quorate.service.api.messages import EventKind, SnapshotPart, SnapshotTransfer
-from quorate.service.api.pbft.pieces import FetchPieces, Pieces
+from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
 from quorate.service.config import Config
-from quorate.service.replication.event_log import EventLog
+from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.pbft import state_tree
 from quorate.service.replication.pbft.archive import Archive
 from quorate.service.replication.pbft.fetcher import Abandoned, Fetcher
-from quorate.service.replication.pbft.merkle import Branch
-from quorate.service.replication.pbft.pieces import PieceServer
+from quorate.service.replication.pbft.merkle import InnerNode
+from quorate.service.replication.pbft.state_chunks import PieceServer
 from quorate.service.store.state_machine import StateMachine
 
 log = logging.getLogger(__name__)
@@ -59,7 +59,7 @@ class Checkpoints:
         config: Config,
         node: Node,
         machine: StateMachine,
-        events: EventLog,
+        events: OperatorEvents,
         on_installed: Callable[[], None],
     ) -> None:
         self._me = config.node
@@ -120,17 +120,17 @@ class Checkpoints:
         self.server.offer(client, tree)
         return SnapshotPart(tree.digest, self._machine.revision, state_tree.key_count(tree))
 
-    def _refresh(self) -> Branch:
+    def _refresh(self) -> InnerNode:
         self._backlog_bytes = 0
         return self._state.refresh()
 
-    async def _take(self, tree: Branch, turn: int, results: tuple[bytes, ...]) -> None:
+    async def _take(self, tree: InnerNode, turn: int, results: tuple[bytes, ...]) -> None:
         # The protocol has synced every earlier checkpoint, so it will never ask for an older one.
         self._archive.compact(self._replica.checkpoints[self._replica.stable_seq].service)
         self.server.note_checkpoint(*await self.make_durable(tree))
         self._node.submit(self._me, Executed(turn, results, tree.digest))
 
-    async def make_durable(self, tree: Branch) -> tuple[int, int]:
+    async def make_durable(self, tree: InnerNode) -> tuple[int, int]:
         """Write a checkpoint. Returns the number and the size of the records that it changed."""
         return await self._archive.add(tree)
 
@@ -195,7 +195,7 @@ class Checkpoints:
     def _on_lie(self, source: NodeId) -> None:
         self._events.warn(EventKind.SNAPSHOT, f"{source} has sent a false piece of a checkpoint")
 
-    def _install(self, tree: Branch, needed: StateNeeded) -> None:
+    def _install(self, tree: InnerNode, needed: StateNeeded) -> None:
         self._needed = None
         self._state.install(tree)
         self._on_installed()

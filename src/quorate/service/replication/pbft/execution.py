@@ -24,15 +24,15 @@ from quorate.service.api.errors import (
     RequestFailed,
     error_for,
 )
-from quorate.service.api.messages import Refused, encode_body
+from quorate.service.api.messages import ErrorResponse, encode_body
 from quorate.service.api.pbft.credentials import Requests
 from quorate.service.replication.pbft.access import AccessControl
 from quorate.service.replication.statistics import Statistics
 from quorate.service.replication.watchers import knows_revision
-from quorate.service.store.budget import CHANGES_PER_UNIT, ENTRY_WORK, Budget
 from quorate.service.store.sessions import IDLE_MS
 from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
+from quorate.service.store.work_limit import CHANGES_PER_UNIT, ENTRY_WORK, WorkLimit
 
 ANSWER_BYTES_MAX = 1 << 20
 """The most that the answers to one operation may have together, apart from the items that writes
@@ -82,24 +82,24 @@ class Executor:
         """Execute the requests in an operation, and return their encoded answers."""
         requests = _decode_requests(operation.op)
         if requests is None:
-            return encode_body([Refused.of_frame(InvalidArgument("not a list of requests"))])
+            return encode_body([ErrorResponse.of_frame(InvalidArgument("not a list of requests"))])
         self._agreed_access.adopt_root(operation.client)
         answers = []
         room = ANSWER_BYTES_MAX
-        budget = Budget()
+        budget = WorkLimit()
         for request in requests:
             commands = len(request.commands) if isinstance(request, messages.Write) else 0
             # This is checked first, because a write must not be refused once it is executed.
             if room <= RESULT_BYTES_MAX * (1 + commands) or budget.is_spent:
-                answer = encode_body(Refused.of(request, Overloaded(_NO_ROOM)))
+                answer = encode_body(ErrorResponse.of(request, Overloaded(_NO_ROOM)))
             else:
                 answer = encode_body(self._answer(operation.client, request, budget))
                 if not commands and len(answer) > ANSWER_BYTES_MAX:
                     error = InvalidArgument("the answer is too long: ask for less, with a limit")
-                    answer = encode_body(Refused.of(request, error))
+                    answer = encode_body(ErrorResponse.of(request, error))
                     room -= ANSWER_BYTES_MAX // 16  # limits how many of these one operation has
                 elif not commands and len(answer) > room:  # it will fit into another operation
-                    answer = encode_body(Refused.of(request, Overloaded(_NO_ROOM)))
+                    answer = encode_body(ErrorResponse.of(request, Overloaded(_NO_ROOM)))
                     room = 0
             room -= len(answer)
             answers.append(msgspec.Raw(answer))
@@ -136,8 +136,14 @@ class Executor:
         self,
         client: NodeId,
         request: messages.Write | messages.Query | messages.Watch | messages.ReadSnapshot,
-        budget: Budget,
-    ) -> messages.Written | messages.Answer | messages.Changes | messages.SnapshotPart | Refused:
+        budget: WorkLimit,
+    ) -> (
+        messages.Written
+        | messages.ReadResponse
+        | messages.Changes
+        | messages.SnapshotPart
+        | ErrorResponse
+    ):
         authorize = self._agreed_access.authorize
         now_s = self.machine.now_ms / 1000
         try:
@@ -154,9 +160,9 @@ class Executor:
             _, caller = authorize(client, request, now_s)
             return self._write(client, request, budget, caller)
         except RequestFailed as error:
-            return Refused.of(request, error)
+            return ErrorResponse.of(request, error)
 
-    def read(self, query: messages.Query, budget: Budget) -> messages.Answer:
+    def read(self, query: messages.Query, budget: WorkLimit) -> messages.ReadResponse:
         """Answer a valid query. An answer beyond ANSWER_BYTES_MAX may be incomplete."""
         machine = self.machine
         # A query that only gets keys is the most frequent. It is cheap, and so is not charged for.
@@ -165,7 +171,7 @@ class Executor:
         value_bytes = sum([len(item[0]) for item in items if item is not None])
         if len(items) == len(query.reads) and value_bytes <= ANSWER_BYTES_MAX:
             self._statistics.reads += len(items)
-            return messages.Answer(query.id, 0, machine.revision, items, machine.store_id)
+            return messages.ReadResponse(query.id, 0, machine.revision, items, machine.store_id)
         results = []
         size = 0
         for read in query.reads:
@@ -179,10 +185,10 @@ class Executor:
             if size > ANSWER_BYTES_MAX:
                 break  # it will be refused
         self._statistics.reads += len(results)
-        return messages.Answer(query.id, 0, machine.revision, results, machine.store_id)
+        return messages.ReadResponse(query.id, 0, machine.revision, results, machine.store_id)
 
     def _write(
-        self, client: NodeId, write: messages.Write, budget: Budget, caller: Caller | None
+        self, client: NodeId, write: messages.Write, budget: WorkLimit, caller: Caller | None
     ) -> messages.Written:
         if self.may_be_replayed(write):
             raise error_for(Code.DEADLINE_EXCEEDED, "the write is too old: set the client's clock")

@@ -18,9 +18,9 @@ from typing import NamedTuple
 
 from quorate.kernel import NodeId
 from quorate.service.api.messages import SnapshotTransfer
-from quorate.service.api.pbft.pieces import PATHS_MAX, FetchPieces, Pieces
+from quorate.service.api.pbft.state_chunk_messages import PATHS_MAX, FetchPieces, Pieces
 from quorate.service.replication.pbft import merkle
-from quorate.service.replication.pbft.merkle import Branch, Node
+from quorate.service.replication.pbft.merkle import InnerNode, Node
 from quorate.service.replication.pbft.state_tree import read_record
 
 TIMEOUT_S = 1.0
@@ -88,7 +88,9 @@ class Fetcher:
         if awaited is not None and not awaited.done():
             awaited.set_result(answer)
 
-    async def fetch(self, root: bytes, present: Branch, is_obsolete: Callable[[], bool]) -> Branch:
+    async def fetch(
+        self, root: bytes, present: InnerNode, is_obsolete: Callable[[], bool]
+    ) -> InnerNode:
         """Return the tree with the digest `root`, which shares what it can with `present`.
 
         Raises:
@@ -101,7 +103,7 @@ class Fetcher:
         self._known[present.digest] = present
         await self._complete([_Wanted(b"", root, present)])
         tree = self._known[root]
-        assert isinstance(tree, Branch)
+        assert isinstance(tree, InnerNode)
         self._known = {}  # the caller has them in the tree
         return tree
 
@@ -126,7 +128,7 @@ class Fetcher:
             del missing[: len(pieces)]
             await self._complete(children)
             for digest, digests in branches.items():
-                known[digest] = Branch.of([known[child] for child in digests])
+                known[digest] = InnerNode.of([known[child] for child in digests])
 
     def _children(self, parent: _Wanted, digests: list[bytes]) -> list[_Wanted]:
         present = () if parent.present is None else parent.present.children

@@ -37,7 +37,7 @@ def digest_of(piece: bytes) -> bytes:
     return sha256(piece).digest()
 
 
-class Record(msgspec.Struct, frozen=True, eq=False, gc=False):
+class Leaf(msgspec.Struct, frozen=True, eq=False, gc=False):
     """A key and its value, which nobody may change. The value is shared with the store."""
 
     table: int
@@ -49,17 +49,17 @@ class Record(msgspec.Struct, frozen=True, eq=False, gc=False):
     children: ClassVar[tuple[()]] = ()
 
     @staticmethod
-    def of(table: int, key: bytes, value: Any) -> Record:
+    def of(table: int, key: bytes, value: Any) -> Leaf:
         """A new record."""
         piece = b"%c%b" % (table, _encode((key, value)))
-        return Record(table, key, value, digest_of(piece), len(piece))
+        return Leaf(table, key, value, digest_of(piece), len(piece))
 
     def piece(self) -> bytes:
         """The bytes that the digest covers."""
         return b"%c%b" % (self.table, _encode((self.key, self.value)))
 
 
-class Branch(msgspec.Struct, frozen=True, eq=False, gc=False):
+class InnerNode(msgspec.Struct, frozen=True, eq=False, gc=False):
     """An inner node. It has `count` records below it, and pieces of `size_bytes` in all."""
 
     children: tuple[Any, ...]
@@ -68,21 +68,21 @@ class Branch(msgspec.Struct, frozen=True, eq=False, gc=False):
     size_bytes: int
 
     @staticmethod
-    def of(children: Sequence[Node]) -> Branch:
+    def of(children: Sequence[Node]) -> InnerNode:
         """The branch with these children."""
         size = sum(map(_size_of, children)) + 1 + _SIZE_BYTES + DIGEST_BYTES * len(children)
         digest = digest_of(_branch_piece(children, size))
-        return Branch(tuple(children), digest, sum(map(_count_of, children)), size)
+        return InnerNode(tuple(children), digest, sum(map(_count_of, children)), size)
 
     def piece(self) -> bytes:
         """The bytes that the digest covers."""
         return _branch_piece(self.children, self.size_bytes)
 
 
-Node = Record | Branch
-Edits = Mapping[bytes, Record | None]
+Node = Leaf | InnerNode
+Edits = Mapping[bytes, Leaf | None]
 """The new record for each key; None removes it."""
-_Edit = tuple[int, bytes, Record | None]
+_Edit = tuple[int, bytes, Leaf | None]
 
 
 def _branch_piece(children: Sequence[Node], size_bytes: int) -> bytes:
@@ -97,11 +97,11 @@ def read_branch(piece: bytes) -> tuple[int, list[bytes]]:
     return size, [piece[start : start + DIGEST_BYTES] for start in starts]
 
 
-EMPTY = Branch.of(())
+EMPTY = InnerNode.of(())
 _NO_CHILDREN = (EMPTY,) * (1 << FORK_BITS)
 
 
-def updated(tree: Branch, edits: Edits) -> Branch:
+def updated(tree: InnerNode, edits: Edits) -> InnerNode:
     """The tree after some edits. It takes time for the edits, and not for the other records."""
     return _updated(tree, _placed(edits), 0) if edits else tree
 
@@ -110,7 +110,7 @@ def _placed(edits: Edits) -> list[_Edit]:
     return [(int.from_bytes(sha256(key).digest()), key, new) for key, new in edits.items()]
 
 
-def _updated(branch: Branch, edits: list[_Edit], shift: int) -> Branch:
+def _updated(branch: InnerNode, edits: list[_Edit], shift: int) -> InnerNode:
     if branch.count > BUCKET_RECORDS:
         fork = _fork(branch.children, edits, shift)
         return fork if fork.count > BUCKET_RECORDS else _bucket(_by_key(*fork.children))
@@ -127,7 +127,7 @@ def _updated(branch: Branch, edits: list[_Edit], shift: int) -> Branch:
     return _fork(_NO_CHILDREN, edits, shift)
 
 
-def _fork(children: Sequence[Branch], edits: list[_Edit], shift: int) -> Branch:
+def _fork(children: Sequence[InnerNode], edits: list[_Edit], shift: int) -> InnerNode:
     shares = defaultdict(list)
     mask = (1 << FORK_BITS) - 1
     for edit in edits:
@@ -135,18 +135,18 @@ def _fork(children: Sequence[Branch], edits: list[_Edit], shift: int) -> Branch:
     new = list(children)
     for index, share in shares.items():
         new[index] = _updated(new[index], share, shift + FORK_BITS)
-    return Branch.of(new)
+    return InnerNode.of(new)
 
 
-def _bucket(held: dict[bytes, Record]) -> Branch:
-    return Branch.of([held[key] for key in sorted(held)]) if held else EMPTY
+def _bucket(held: dict[bytes, Leaf]) -> InnerNode:
+    return InnerNode.of([held[key] for key in sorted(held)]) if held else EMPTY
 
 
-def _by_key(*branches: Branch) -> dict[bytes, Record]:
+def _by_key(*branches: InnerNode) -> dict[bytes, Leaf]:
     return {record.key: record for branch in branches for record in records(branch)}
 
 
-def records(tree: Branch) -> Iterator[Record]:
+def records(tree: InnerNode) -> Iterator[Leaf]:
     """Yield all records of a tree."""
     branches = [tree]
     while branches:
@@ -157,7 +157,7 @@ def records(tree: Branch) -> Iterator[Record]:
             yield from branch.children
 
 
-def difference(old: Branch, new: Branch) -> Iterator[tuple[bytes, Record | None]]:
+def difference(old: InnerNode, new: InnerNode) -> Iterator[tuple[bytes, Leaf | None]]:
     """Yield the edits that turn one tree into another, without visiting what they share."""
     if old.digest == new.digest:
         return
@@ -173,7 +173,7 @@ def difference(old: Branch, new: Branch) -> Iterator[tuple[bytes, Record | None]
     yield from dict.fromkeys(former).items()
 
 
-def node_at(tree: Branch, path: bytes) -> Node | None:
+def node_at(tree: InnerNode, path: bytes) -> Node | None:
     """The node that is reached by taking the child with each of these numbers in turn."""
     node: Node = tree
     try:

@@ -18,7 +18,7 @@ from quorate.service.api.errors import RequestFailed
 from quorate.service.api.pbft.reads import without_revision
 from quorate.service.replication.pbft import execution
 from quorate.service.replication.pbft.ticker import time_of_day_ms
-from quorate.service.store.budget import Budget
+from quorate.service.store.work_limit import WorkLimit
 
 _queries = msgspec.msgpack.Decoder(list[messages.Query])
 
@@ -57,7 +57,7 @@ class FastReads:
         return self._executor.access.authorize(client, query, now_ms / 1000)[0]
 
     def _answer(self, client: NodeId, queries: list[messages.Query]) -> bytes | None:
-        budget = Budget()
+        budget = WorkLimit()
         room = execution.ANSWER_BYTES_MAX
         answers = []
         for query in queries:

@@ -15,9 +15,9 @@ import msgspec
 from msgspec.structs import replace
 
 from quorate.service.replication.pbft import merkle
-from quorate.service.replication.pbft.merkle import Branch, Edits, Record
+from quorate.service.replication.pbft.merkle import Edits, InnerNode, Leaf
 from quorate.service.store.cursor import CHUNK_BYTES, CHUNK_ITEMS, StoredItem
-from quorate.service.store.leases import Lease
+from quorate.service.store.leases import StoredLease
 from quorate.service.store.sessions import Details, Session
 from quorate.service.store.state_machine import (
     Header,
@@ -49,31 +49,31 @@ class Table(enum.IntEnum):
     """The long results of sessions, linked in the same way."""
 
 
-EMPTY = Branch.of([merkle.EMPTY] * len(Table))
+EMPTY = InnerNode.of([merkle.EMPTY] * len(Table))
 """The tree without any record."""
 
 _DECODERS: dict[int, msgspec.msgpack.Decoder[Any]] = {
     Table.HEADER: msgspec.msgpack.Decoder(tuple[bytes, Header]),
     Table.ITEMS: msgspec.msgpack.Decoder(tuple[bytes, StoredItem]),
-    Table.LEASES: msgspec.msgpack.Decoder(tuple[bytes, Lease]),
+    Table.LEASES: msgspec.msgpack.Decoder(tuple[bytes, StoredLease]),
     Table.HISTORY: msgspec.msgpack.Decoder(tuple[bytes, list[Undo]]),
     Table.SESSIONS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, tuple[int, Session]]]),
     Table.DETAILS: msgspec.msgpack.Decoder(tuple[bytes, tuple[bytes, Details]]),
 }
 
 
-def read_record(piece: bytes, digest: bytes) -> Record:
+def read_record(piece: bytes, digest: bytes) -> Leaf:
     """The record in a piece that has this digest."""
     key, value = _DECODERS[piece[0]].decode(memoryview(piece)[1:])
-    return Record(piece[0], key, value, digest, len(piece))
+    return Leaf(piece[0], key, value, digest, len(piece))
 
 
-def updated(tree: Branch, edits: Mapping[Table, Edits]) -> Branch:
+def updated(tree: InnerNode, edits: Mapping[Table, Edits]) -> InnerNode:
     """The tree after edits of some of its tables."""
-    return Branch.of([merkle.updated(tree.children[it], edits.get(it, {})) for it in Table])
+    return InnerNode.of([merkle.updated(tree.children[it], edits.get(it, {})) for it in Table])
 
 
-def difference(old: Branch, new: Branch) -> Iterator[tuple[Table, bytes, Record | None]]:
+def difference(old: InnerNode, new: InnerNode) -> Iterator[tuple[Table, bytes, Leaf | None]]:
     """Yield the edits that turn one tree into another."""
     for table in Table:
         for key, record in merkle.difference(old.children[table], new.children[table]):
@@ -147,7 +147,7 @@ class StateTree:
         """How many keys and leases the next `refresh` has to hash."""
         return len(self._keys) + len(self._leases)
 
-    def refresh(self) -> Branch:
+    def refresh(self) -> InnerNode:
         """Hash what has changed, and return the tree of the store as it is now."""
         machine = self._machine
         changes: dict[Table, _Values] = {
@@ -179,7 +179,7 @@ class StateTree:
         present = {key: block for key, block in blocks.items() if not low <= key < high}
         return _changes(present, values)
 
-    def install(self, tree: Branch) -> None:
+    def install(self, tree: InnerNode) -> None:
         """Give the store the state of a tree, in one step. Equal keys and leases are untouched."""
         present = self.refresh()
         items = dict(merkle.difference(present.children[Table.ITEMS], tree.children[Table.ITEMS]))
@@ -200,7 +200,7 @@ class StateTree:
         self._track()
 
 
-def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> Branch:
+def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> InnerNode:
     """The tree of a snapshot. Every digest is computed from the data."""
     items: _Values = {}
     leases: _Values = {}
@@ -214,7 +214,7 @@ def tree_of(header: Header, chunks: Iterable[SnapshotChunk]) -> Branch:
     return updated(EMPTY, {table: _edits(table, values) for table, values in tables.items()})
 
 
-def header_of(tree: Branch) -> Header:
+def header_of(tree: InnerNode) -> Header:
     """The header of the snapshot of a tree. Changing its sessions does not change the tree."""
     header: Header = _values(tree, Table.HEADER)[b""]
     sessions = [
@@ -225,7 +225,7 @@ def header_of(tree: Branch) -> Header:
     return replace(header, sessions=sessions, details=details)
 
 
-def chunks_of(tree: Branch) -> Iterator[SnapshotChunk]:
+def chunks_of(tree: InnerNode) -> Iterator[SnapshotChunk]:
     """Yield the chunks of the snapshot of a tree."""
     for group in _groups(tree, Table.ITEMS):
         yield SnapshotChunk(items=[(record.key, record.value) for record in group])
@@ -235,18 +235,18 @@ def chunks_of(tree: Branch) -> Iterator[SnapshotChunk]:
         yield SnapshotChunk(undo=block)
 
 
-def key_count(tree: Branch) -> int:
+def key_count(tree: InnerNode) -> int:
     """How many keys the store of a tree has."""
     count: int = tree.children[Table.ITEMS].count
     return count
 
 
-def _values(tree: Branch, table: Table) -> _Values:
+def _values(tree: InnerNode, table: Table) -> _Values:
     return {record.key: record.value for record in merkle.records(tree.children[table])}
 
 
 def _edits(table: int, values: _Values) -> Edits:
-    return {key: None if it is None else Record.of(table, key, it) for key, it in values.items()}
+    return {key: None if it is None else Leaf.of(table, key, it) for key, it in values.items()}
 
 
 def _changes(present: _Values, wanted: _Values) -> _Values:
@@ -280,12 +280,12 @@ def _blocks(undo: Iterable[Undo]) -> _Values:
     return blocks
 
 
-def _history(tree: Branch) -> list[list[Undo]]:
+def _history(tree: InnerNode) -> list[list[Undo]]:
     blocks = _values(tree, Table.HISTORY)
     return [blocks[key] for key in sorted(blocks)]
 
 
-def _groups(tree: Branch, table: Table) -> Iterator[list[Record]]:
+def _groups(tree: InnerNode, table: Table) -> Iterator[list[Leaf]]:
     group = []
     size = 0
     for record in merkle.records(tree.children[table]):

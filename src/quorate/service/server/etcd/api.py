@@ -14,16 +14,16 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.service.api import messages
 from quorate.service.api.errors import ServiceError
-from quorate.service.etcd.grpc import GrpcError, Status
-from quorate.service.etcd.refusals import Refusal, translate
+from quorate.service.etcd.errors import EtcdError, translate
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import Method
-from quorate.service.replication.backend import Backend
+from quorate.service.replication.replicator import Replicator
 from quorate.service.server.etcd import kv, lease, lock
 from quorate.service.server.etcd.auth import Logins
-from quorate.service.server.etcd.calls import Caller, Stream
-from quorate.service.server.etcd.cluster import VERSION, Cluster
-from quorate.service.server.etcd.route import LeaderRoute
-from quorate.service.server.etcd.sessions import Session, Sessions
+from quorate.service.server.etcd.calls import CallCredentials, Stream
+from quorate.service.server.etcd.cluster import VERSION, ClusterService
+from quorate.service.server.etcd.leader_proxy import LeaderProxy
+from quorate.service.server.etcd.sessions import ProxySession, ProxySessions
 from quorate.service.server.etcd.watch import WatchStream
 from quorate.service.server.handler import Handler
 
@@ -51,12 +51,14 @@ class EtcdApi:
 
     version = VERSION
 
-    def __init__(self, handler: Handler, backend: Backend, tls: ReplicaTls | None) -> None:
+    def __init__(self, handler: Handler, backend: Replicator, tls: ReplicaTls | None) -> None:
         self._backend = backend
-        self._sessions = Sessions(partial(LeaderRoute, handler=handler, backend=backend, tls=tls))
+        self._sessions = ProxySessions(
+            partial(LeaderProxy, handler=handler, backend=backend, tls=tls)
+        )
         self._logins = Logins(handler, backend, self._sessions)
-        self._cluster = Cluster(backend)
-        self._calls: dict[Method, Callable[[Session, Any], Awaitable[Any]]] = {
+        self._cluster = ClusterService(backend)
+        self._calls: dict[Method, Callable[[ProxySession, Any], Awaitable[Any]]] = {
             Method.RANGE: kv.read_range,
             Method.PUT: kv.put,
             Method.DELETE_RANGE: kv.delete_range,
@@ -73,7 +75,7 @@ class EtcdApi:
             Method.ALARM: self._cluster.alarms,
         }
 
-    async def call(self, method: Method, request: Any, caller: Caller) -> Any:
+    async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         """Return the response to a request, or raise `GrpcError`."""
         self._check_leader(caller)
         try:
@@ -83,16 +85,16 @@ class EtcdApi:
         self._cluster.fill_header(response.header)
         return response
 
-    async def _answer(self, method: Method, request: Any, caller: Caller) -> Any:
+    async def _answer(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         if method is Method.AUTHENTICATE:
             return await self._logins.authenticate(request)
         if (answer := self._calls.get(method)) is None:
-            raise GrpcError(Status.UNIMPLEMENTED, f"quorate: {method.path} is not implemented")
+            raise GrpcError(StatusCode.UNIMPLEMENTED, f"quorate: {method.path} is not implemented")
         with self._sessions.of(await self._logins.principal_of(caller)) as session:
             await self._leave_revision_zero(session)
             return await answer(session, request)
 
-    async def stream(self, method: Method, stream: Stream, caller: Caller) -> None:
+    async def stream(self, method: Method, stream: Stream, caller: CallCredentials) -> None:
         """Serve a stream until it ends, or raise `GrpcError`."""
         self._check_leader(caller)
         stream = _StreamWithHeaders(stream, self._cluster)
@@ -115,27 +117,27 @@ class EtcdApi:
         """Close all sessions."""
         await self._sessions.stop()
 
-    async def _leave_revision_zero(self, session: Session) -> None:
+    async def _leave_revision_zero(self, session: ProxySession) -> None:
         if self._backend.machine.revision == 0:
             await session.write(messages.LeaveRevisionZero())
 
-    def _check_leader(self, caller: Caller) -> None:
+    def _check_leader(self, caller: CallCredentials) -> None:
         if caller.requires_leader and not self._cluster.has_leader:
-            raise Refusal.NO_LEADER.error()
+            raise EtcdError.NO_LEADER.error()
 
-    async def _watch_leader(self, caller: Caller) -> None:
+    async def _watch_leader(self, caller: CallCredentials) -> None:
         misses = 0
         while caller.requires_leader:
             await asyncio.sleep(LEADER_CHECK_S)
             misses = 0 if self._cluster.has_leader else misses + 1
             if misses == LEADERLESS_CHECKS:
-                raise Refusal.NO_LEADER.error()
+                raise EtcdError.NO_LEADER.error()
 
 
 class _StreamWithHeaders:
     """A stream that completes the header of each response."""
 
-    def __init__(self, stream: Stream, cluster: Cluster) -> None:
+    def __init__(self, stream: Stream, cluster: ClusterService) -> None:
         self._stream = stream
         self._cluster = cluster
 

@@ -8,7 +8,7 @@ from quorate._util.redaction import Redacted
 from quorate.service.etcd.schema import Method
 
 
-class Caller(Redacted, msgspec.Struct, frozen=True):
+class CallCredentials(Redacted, msgspec.Struct, frozen=True):
     """The sender of a call, as far as the transport knows it.
 
     Attributes:
@@ -44,10 +44,10 @@ class Api(Protocol):
     def version(self) -> str:
         """The version of etcd that clients are told, such as "3.6.0"."""
 
-    async def call(self, method: Method, request: Any, caller: Caller) -> Any:
+    async def call(self, method: Method, request: Any, caller: CallCredentials) -> Any:
         """Return the response to a request, or raise `GrpcError`."""
 
-    async def stream(self, method: Method, stream: Stream, caller: Caller) -> None:
+    async def stream(self, method: Method, stream: Stream, caller: CallCredentials) -> None:
         """Serve a stream. Returning ends it with ``OK``, and raising `GrpcError` with an error."""
 
     async def is_healthy(self) -> bool:

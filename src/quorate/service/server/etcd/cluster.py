@@ -6,10 +6,10 @@ import hashlib
 
 from quorate.service.api.messages import MemberRole
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import GrpcError, Status
-from quorate.service.etcd.refusals import Refusal
-from quorate.service.replication.backend import Backend
-from quorate.service.server.etcd.sessions import Session
+from quorate.service.etcd.errors import EtcdError
+from quorate.service.etcd.grpc import GrpcError, StatusCode
+from quorate.service.replication.replicator import Replicator
+from quorate.service.server.etcd.sessions import ProxySession
 
 VERSION = "3.6.0"
 """The version of etcd whose API is served. Clients choose features by it."""
@@ -20,10 +20,10 @@ def number_of(name: str) -> int:
     return int.from_bytes(hashlib.sha256(name.encode()).digest()[:8], "big") if name else 0
 
 
-class Cluster:
+class ClusterService:
     """Answers from what this replica knows, also while there is no leader."""
 
-    def __init__(self, backend: Backend) -> None:
+    def __init__(self, backend: Replicator) -> None:
         self._backend = backend
         self._cluster_id = number_of(backend.config.cluster)
         self._member_id = number_of(backend.config.node)
@@ -45,7 +45,9 @@ class Cluster:
         header.member_id = self._member_id
         header.raft_term = self._backend.status().term
 
-    async def members(self, _: Session, __: schema.MemberListRequest) -> schema.MemberListResponse:
+    async def members(
+        self, _: ProxySession, __: schema.MemberListRequest
+    ) -> schema.MemberListResponse:
         """Answer MemberList."""
         roles = self._backend.members()
         endpoints = self._backend.endpoints()
@@ -61,7 +63,7 @@ class Cluster:
         ]
         return schema.MemberListResponse(members=sorted(members, key=lambda member: member.ID))
 
-    async def status(self, _: Session, __: schema.StatusRequest) -> schema.StatusResponse:
+    async def status(self, _: ProxySession, __: schema.StatusRequest) -> schema.StatusResponse:
         """Answer Status."""
         machine = self._backend.machine
         status = self._backend.status()
@@ -76,17 +78,17 @@ class Cluster:
             raftIndex=status.decided,
             raftAppliedIndex=machine.slot,
             raftTerm=status.term,
-            errors=[] if status.leader else [Refusal.NO_LEADER.text],
+            errors=[] if status.leader else [EtcdError.NO_LEADER.text],
             isLearner=self._backend.members().get(self._backend.config.node) is MemberRole.LEARNER,
             downgradeInfo=schema.DowngradeInfo(),
         )
         response.header.revision = self._revision
         return response
 
-    async def alarms(self, _: Session, request: schema.AlarmRequest) -> schema.AlarmResponse:
+    async def alarms(self, _: ProxySession, request: schema.AlarmRequest) -> schema.AlarmResponse:
         """Answer Alarm. The only alarm is that of a full store, which ends when there is room."""
         if request.action != schema.AlarmAction.GET:
-            raise GrpcError(Status.UNIMPLEMENTED, "quorate: alarms can only be listed")
+            raise GrpcError(StatusCode.UNIMPLEMENTED, "quorate: alarms can only be listed")
         machine = self._backend.machine
         no_space = schema.AlarmMember(memberID=self._member_id, alarm=schema.AlarmType.NOSPACE)
         response = schema.AlarmResponse(

@@ -12,7 +12,7 @@ from quorate.service.api import messages
 from quorate.service.api.messages import Relation, Target
 from quorate.service.api.values import prefix_end
 from quorate.service.etcd import schema
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import CompareResult, CompareTarget, SortOrder, SortTarget
 
 OPERATIONS_MAX = 128
@@ -51,7 +51,7 @@ def _end(range_end: bytes) -> bytes | None:
 
 def _required(key: bytes) -> bytes:
     if not key:
-        raise Refusal.EMPTY_KEY.error()
+        raise EtcdError.EMPTY_KEY.error()
     return key
 
 
@@ -70,7 +70,7 @@ def range_of(request: schema.RangeRequest) -> messages.Range:
     start, end = span(_required(request.key), request.range_end)
     order = request.sort_order
     if not (0 <= order < len(SortOrder) and 0 <= request.sort_target < len(SortTarget)):
-        raise Refusal.INVALID_SORT.error()
+        raise EtcdError.INVALID_SORT.error()
     is_by_key = request.sort_target == SortTarget.KEY
     # Without an order, etcd sorts only the first keys, even if there is a target.
     is_cut = (is_by_key or order == SortOrder.NONE) and not has_filters(request)
@@ -90,11 +90,11 @@ def put_of(request: schema.PutRequest) -> messages.Put:
     """The command for a put."""
     key = _required(request.key)
     if request.ignore_value and request.value:
-        raise Refusal.VALUE_PROVIDED.error()
+        raise EtcdError.VALUE_PROVIDED.error()
     if request.ignore_lease and request.lease:
-        raise Refusal.LEASE_PROVIDED.error()
+        raise EtcdError.LEASE_PROVIDED.error()
     if key.startswith(_RESERVED_START):
-        raise Refusal.RESERVED_KEY.error()
+        raise EtcdError.RESERVED_KEY.error()
     return messages.Put(
         key,
         request.value,
@@ -113,7 +113,7 @@ def deletes_of(request: schema.DeleteRangeRequest) -> list[messages.Delete]:
     end = _end(request.range_end)
     previous = request.prev_kv
     if key.startswith(_RESERVED_START) or (end and _RESERVED_START < end <= _RESERVED_END):
-        raise Refusal.RESERVED_KEY.error()
+        raise EtcdError.RESERVED_KEY.error()
     if end is not None and key < _RESERVED_START and (not end or end > _RESERVED_END):
         before = messages.Delete(key, _RESERVED_START, previous)
         return [before, messages.Delete(_RESERVED_END, end, previous)]
@@ -137,9 +137,9 @@ def txn_of(request: schema.TxnRequest) -> messages.Txn:
 def _txn_of(request: schema.TxnRequest, size_max: int, depth: int) -> messages.Txn:
     size = max(len(request.compare), len(request.success), len(request.failure))
     if size > size_max:
-        raise Refusal.TOO_MANY_OPERATIONS.error()
+        raise EtcdError.TOO_MANY_OPERATIONS.error()
     if depth >= messages.TRANSACTION_DEPTH_MAX:  # a delete may need the last level
-        raise Refusal.TOO_DEEP.error()
+        raise EtcdError.TOO_DEEP.error()
     return messages.Txn(
         [_compare_of(compare) for compare in request.compare],
         [_operation_of(each, size_max - size, depth) for each in request.success],
@@ -150,7 +150,7 @@ def _txn_of(request: schema.TxnRequest, size_max: int, depth: int) -> messages.T
 def _compare_of(compare: schema.Compare) -> messages.Compare:
     key = _required(compare.key)
     if compare.target not in _TARGETS or compare.result not in _RELATIONS:
-        raise Refusal.INVALID_COMPARISON.error()
+        raise EtcdError.INVALID_COMPARISON.error()
     target, operand = _TARGETS[compare.target]
     relation = _RELATIONS[compare.result]
     return messages.Compare(
@@ -168,7 +168,7 @@ def _operation_of(operation: schema.RequestOp, size_max: int, depth: int) -> mes
             return delete_of(operation.request_delete_range)
         case "request_txn":
             return _txn_of(operation.request_txn, size_max, depth + 1)
-    raise Refusal.KEY_NOT_FOUND.error()
+    raise EtcdError.KEY_NOT_FOUND.error()
 
 
 class _WriteSet:
@@ -197,5 +197,5 @@ class _WriteSet:
     def _add_puts(self, keys: Iterable[bytes]) -> None:
         for key in keys:
             if key in self.puts or any(start <= key < end for start, end in self.deletes):
-                raise Refusal.DUPLICATE_KEY.error()
+                raise EtcdError.DUPLICATE_KEY.error()
             self.puts.add(key)

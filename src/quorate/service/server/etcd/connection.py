@@ -16,7 +16,7 @@ from typing import Protocol, cast
 from quorate._util.net import set_keepalive
 from quorate.service.server.auth import Principal
 from quorate.service.server.connections import HANDSHAKE_S, Connections, common_name
-from quorate.service.server.etcd.calls import Caller
+from quorate.service.server.etcd.calls import CallCredentials
 
 TURN_STEPS = 64
 """The work of one turn. A step is about as much work as a small frame of HTTP/2."""
@@ -26,7 +26,7 @@ WRITE_BYTES = 64 << 10
 """Output is collected until the next round of the event loop, or until there is this much."""
 
 
-class Session(Protocol):
+class HttpSession(Protocol):
     """The version of HTTP that a connection speaks."""
 
     @property
@@ -90,7 +90,7 @@ class Port:
         self,
         connections: Connections,
         knows: Callable[[Principal], bool],
-        open_session: Callable[[Connection, bytearray], Session | None],
+        open_session: Callable[[EtcdClientConnection, bytearray], HttpSession | None],
     ) -> None:
         self.connections = connections
         self.knows = knows
@@ -99,7 +99,7 @@ class Port:
         self.stranger_turns = Turns()
 
 
-class Connection(asyncio.Protocol):
+class EtcdClientConnection(asyncio.Protocol):
     """A connection to a client of etcd's API.
 
     Attributes:
@@ -113,7 +113,7 @@ class Connection(asyncio.Protocol):
         self._port = port
         self._connections = port.connections
         self._transport: asyncio.Transport | None = None
-        self._session: Session | None = None
+        self._session: HttpSession | None = None
         self._received = bytearray()
         self._unsent = bytearray()
         self._common_name = ""
@@ -201,10 +201,10 @@ class Connection(asyncio.Protocol):
             turns = self._port.stranger_turns if self._is_stranger else self._port.client_turns
             turns.request(self._take_turn)
 
-    def identify(self, headers: Mapping[bytes, bytes]) -> Caller:
+    def identify(self, headers: Mapping[bytes, bytes]) -> CallCredentials:
         """Return the sender of a call with this metadata. Valid credentials log the client in."""
         token = headers.get(b"token") or headers.get(b"authorization", b"")
-        caller = Caller(
+        caller = CallCredentials(
             token=token.decode("latin-1").removeprefix("Bearer "),
             common_name=self._common_name,
             requires_leader=headers.get(b"hasleader") == b"true",

@@ -10,9 +10,9 @@ from typing import Any, Protocol
 from google.protobuf.message import Message
 
 from quorate._util.tasks import TaskSet
-from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
-from quorate.service.server.etcd.calls import Api, Caller
+from quorate.service.server.etcd.calls import Api, CallCredentials
 
 log = logging.getLogger(__name__)
 
@@ -24,7 +24,7 @@ CALL_BYTES = 8 << 10
 """An estimate of the memory of an open call, without its messages."""
 MESSAGE_BYTES = 64
 """Likewise for a waiting request, without its content."""
-STOPPED = GrpcError(Status.UNAVAILABLE, "etcdserver: server stopped")
+STOPPED = GrpcError(StatusCode.UNAVAILABLE, "etcdserver: server stopped")
 
 
 class Carrier(Protocol):
@@ -49,7 +49,7 @@ class Carrier(Protocol):
         """Send the status after the responses. This is the last call of any method."""
 
 
-class Dispatcher:
+class CallDispatcher:
     """Runs the calls of all connections.
 
     Attributes:
@@ -61,10 +61,10 @@ class Dispatcher:
     def __init__(self, api: Api) -> None:
         self.api = api
         self.tasks = TaskSet()
-        self.finished: Counter[tuple[Method, Status]] = Counter()
+        self.finished: Counter[tuple[Method, StatusCode]] = Counter()
 
 
-class Call:
+class GrpcCall:
     """A running call. The protocol feeds it requests, and the API sees it as a `Stream`.
 
     Requests are decoded only when they are used, because they may then take far more memory.
@@ -72,10 +72,10 @@ class Call:
 
     def __init__(
         self,
-        dispatcher: Dispatcher,
+        dispatcher: CallDispatcher,
         carrier: Carrier,
         method: Method,
-        caller: Caller,
+        caller: CallCredentials,
         timeout_s: float | None = None,
     ) -> None:
         self.method = method
@@ -106,7 +106,7 @@ class Call:
     def deliver(self, raw: bytes) -> None:
         """Take a request from the client."""
         if self._requests and not self.method.is_stream:
-            self.fail(GrpcError(Status.INVALID_ARGUMENT, "this method takes only one request"))
+            self.fail(GrpcError(StatusCode.INVALID_ARGUMENT, "this method takes only one request"))
         elif self._carrier is not None:
             self._requests.append(raw)
             self._request_bytes += MESSAGE_BYTES + len(raw)
@@ -124,7 +124,7 @@ class Call:
 
     def cancel(self) -> None:
         """End the call without an answer, because the client no longer waits for one."""
-        self._close(Status.CANCELLED)
+        self._close(StatusCode.CANCELLED)
         self._task.cancel()
 
     # For the API.
@@ -167,7 +167,7 @@ class Call:
             self._finish(error)
         except Exception:
             log.exception("a call of %s has failed", self.method.path)
-            self._finish(GrpcError(Status.INTERNAL, "internal error: see the replica's log"))
+            self._finish(GrpcError(StatusCode.INTERNAL, "internal error: see the replica's log"))
         else:
             self._finish(None)
         finally:
@@ -177,7 +177,7 @@ class Call:
         if not self._has_ended:
             await self._wait_for_end()
         if not self._requests or self._carrier is None:
-            raise GrpcError(Status.INVALID_ARGUMENT, "the request is missing")
+            raise GrpcError(StatusCode.INVALID_ARGUMENT, "the request is missing")
         return self._carrier.decode(self._requests.popleft(), self.method.request)
 
     async def _wait_for_end(self) -> None:
@@ -188,7 +188,7 @@ class Call:
                     await self._changed.wait()
         except TimeoutError:
             raise GrpcError(
-                Status.DEADLINE_EXCEEDED, f"the request did not arrive in {REQUEST_S:g} seconds"
+                StatusCode.DEADLINE_EXCEEDED, f"the request did not arrive in {REQUEST_S:g} seconds"
             ) from None
 
     async def _answer(self, request: Any) -> Any:
@@ -200,14 +200,14 @@ class Call:
         return HealthCheckResponse(status=ServingStatus.NOT_SERVING)
 
     def _expire(self) -> None:
-        self.fail(GrpcError(Status.DEADLINE_EXCEEDED, "context deadline exceeded"))
+        self.fail(GrpcError(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded"))
 
     def _finish(self, error: GrpcError | None) -> None:
         if (carrier := self._carrier) is not None:
-            self._close(Status.OK if error is None else error.status)
+            self._close(StatusCode.OK if error is None else error.status)
             carrier.finish(error)
 
-    def _close(self, status: Status) -> None:
+    def _close(self, status: StatusCode) -> None:
         if self._carrier is None:
             return
         self._carrier = None

@@ -12,11 +12,11 @@ import h11
 import msgspec
 from google.protobuf.message import Message
 
-from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.etcd.schema import HealthCheckResponse, Method, ServingStatus
 from quorate.service.server.etcd import json_messages
-from quorate.service.server.etcd.connection import Connection
-from quorate.service.server.etcd.dispatch import REQUEST_S, STOPPED, Call, Dispatcher
+from quorate.service.server.etcd.connection import EtcdClientConnection
+from quorate.service.server.etcd.dispatch import REQUEST_S, STOPPED, CallDispatcher, GrpcCall
 
 HEAD_BYTES_MAX = 16 << 10
 """The size of the request line and the headers."""
@@ -31,33 +31,33 @@ _METHODS = {
     for prefix in ("/v3/", "/v3beta/")
 }
 _HTTP_STATUSES = {
-    Status.CANCELLED: HTTPStatus.REQUEST_TIMEOUT,
-    Status.INVALID_ARGUMENT: HTTPStatus.BAD_REQUEST,
-    Status.DEADLINE_EXCEEDED: HTTPStatus.GATEWAY_TIMEOUT,
-    Status.NOT_FOUND: HTTPStatus.NOT_FOUND,
-    Status.ALREADY_EXISTS: HTTPStatus.CONFLICT,
-    Status.PERMISSION_DENIED: HTTPStatus.FORBIDDEN,
-    Status.RESOURCE_EXHAUSTED: HTTPStatus.TOO_MANY_REQUESTS,
-    Status.FAILED_PRECONDITION: HTTPStatus.BAD_REQUEST,
-    Status.ABORTED: HTTPStatus.CONFLICT,
-    Status.OUT_OF_RANGE: HTTPStatus.BAD_REQUEST,
-    Status.UNIMPLEMENTED: HTTPStatus.NOT_IMPLEMENTED,
-    Status.UNAVAILABLE: HTTPStatus.SERVICE_UNAVAILABLE,
-    Status.UNAUTHENTICATED: HTTPStatus.UNAUTHORIZED,
+    StatusCode.CANCELLED: HTTPStatus.REQUEST_TIMEOUT,
+    StatusCode.INVALID_ARGUMENT: HTTPStatus.BAD_REQUEST,
+    StatusCode.DEADLINE_EXCEEDED: HTTPStatus.GATEWAY_TIMEOUT,
+    StatusCode.NOT_FOUND: HTTPStatus.NOT_FOUND,
+    StatusCode.ALREADY_EXISTS: HTTPStatus.CONFLICT,
+    StatusCode.PERMISSION_DENIED: HTTPStatus.FORBIDDEN,
+    StatusCode.RESOURCE_EXHAUSTED: HTTPStatus.TOO_MANY_REQUESTS,
+    StatusCode.FAILED_PRECONDITION: HTTPStatus.BAD_REQUEST,
+    StatusCode.ABORTED: HTTPStatus.CONFLICT,
+    StatusCode.OUT_OF_RANGE: HTTPStatus.BAD_REQUEST,
+    StatusCode.UNIMPLEMENTED: HTTPStatus.NOT_IMPLEMENTED,
+    StatusCode.UNAVAILABLE: HTTPStatus.SERVICE_UNAVAILABLE,
+    StatusCode.UNAUTHENTICATED: HTTPStatus.UNAUTHORIZED,
 }
 
 
 class JsonSession:
     """The requests on one HTTP/1.1 connection, one after the other. It is their `Carrier`."""
 
-    def __init__(self, connection: Connection, dispatcher: Dispatcher) -> None:
+    def __init__(self, connection: EtcdClientConnection, dispatcher: CallDispatcher) -> None:
         self._connection = connection
         self._dispatcher = dispatcher
         self._h11 = h11.Connection(h11.SERVER, max_incomplete_event_size=HEAD_BYTES_MAX)
         self._writable = asyncio.Event()
         self._head_timeout: asyncio.TimerHandle | None = None
         # Of the current request. Without a call, the rest of its body is discarded.
-        self._call: Call | None = None
+        self._call: GrpcCall | None = None
         self._splitter = json_messages.Splitter()
         self._undelivered: deque[bytes] = deque()
         self._has_request = False
@@ -133,7 +133,7 @@ class JsonSession:
         headers = {name.removeprefix(b"grpc-metadata-"): value for name, value in request.headers}
         is_get = request.method in (b"GET", b"HEAD")
         if b"origin" in headers:  # any web page can make a browser post to a loopback address
-            self._refuse(GrpcError(Status.PERMISSION_DENIED, "web pages may not use this API"))
+            self._refuse(GrpcError(StatusCode.PERMISSION_DENIED, "web pages may not use this API"))
         elif path == "/version" and is_get:
             version = self._dispatcher.api.version
             cluster = f"{version.rpartition('.')[0]}.0"
@@ -143,16 +143,16 @@ class JsonSession:
         elif path in _METHODS and request.method == b"POST":
             self._start(_METHODS[path], headers)
         elif path in _METHODS:
-            error = GrpcError(Status.UNIMPLEMENTED, "Method Not Allowed")
+            error = GrpcError(StatusCode.UNIMPLEMENTED, "Method Not Allowed")
             self._refuse(error, HTTPStatus.METHOD_NOT_ALLOWED)
         elif path.startswith(("/v3/", "/v3beta/")):
-            self._refuse(GrpcError(Status.UNIMPLEMENTED, f"Quorate does not implement {path}"))
+            self._refuse(GrpcError(StatusCode.UNIMPLEMENTED, f"Quorate does not implement {path}"))
         else:
-            self._refuse(GrpcError(Status.NOT_FOUND, "Not Found"))
+            self._refuse(GrpcError(StatusCode.NOT_FOUND, "Not Found"))
 
     def _start(self, method: Method, headers: dict[bytes, bytes]) -> None:
         self._has_request = False
-        self._call = Call(self._dispatcher, self, method, self._connection.identify(headers))
+        self._call = GrpcCall(self._dispatcher, self, method, self._connection.identify(headers))
         if self._h11.they_are_waiting_for_100_continue:
             self._send(h11.InformationalResponse(status_code=HTTPStatus.CONTINUE, headers=[]))
 
@@ -172,7 +172,7 @@ class JsonSession:
         if (call := self._call) is None:
             self._proceed()
         elif self._splitter.buffered:
-            call.fail(GrpcError(Status.INVALID_ARGUMENT, "the body ends within a JSON object"))
+            call.fail(GrpcError(StatusCode.INVALID_ARGUMENT, "the body ends within a JSON object"))
         else:
             if not self._has_request and not call.method.is_stream:
                 call.deliver(b"{}")
@@ -228,7 +228,7 @@ class JsonSession:
         self._respond(status or _http_status(error), _fields_of(error))
 
     def _reject(self, status: HTTPStatus, offence: str) -> None:
-        error = GrpcError(Status.INVALID_ARGUMENT, f"the client {offence}")
+        error = GrpcError(StatusCode.INVALID_ARGUMENT, f"the client {offence}")
         with contextlib.suppress(h11.LocalProtocolError):  # a response has already begun
             self._send_whole(status, _fields_of(error))
         self._connection.reject(offence)

@@ -17,16 +17,16 @@ from h2.exceptions import ProtocolError
 from h2.settings import SettingCodes, Settings
 from hpack import NeverIndexedHeaderTuple
 
-from quorate.service.etcd.grpc import Deframer, GrpcError, Status, frame
+from quorate.service.etcd.grpc import Deframer, GrpcError, StatusCode, frame
 from quorate.service.etcd.schema import Method
-from quorate.service.server.etcd.connection import Connection
+from quorate.service.server.etcd.connection import EtcdClientConnection
 from quorate.service.server.etcd.dispatch import (
     CALL_BYTES,
     MESSAGE_BYTES,
     REQUEST_BYTES_MAX,
     STOPPED,
-    Call,
-    Dispatcher,
+    CallDispatcher,
+    GrpcCall,
 )
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
@@ -130,7 +130,7 @@ class GrpcSession:
         allowance: The frames that the client may still send.
     """
 
-    def __init__(self, connection: Connection, dispatcher: Dispatcher) -> None:
+    def __init__(self, connection: EtcdClientConnection, dispatcher: CallDispatcher) -> None:
         self.connection = connection
         self.h2 = _StateMachine()
         self.allowance = Allowance()
@@ -242,7 +242,7 @@ class GrpcSession:
             stream.finish(error)
         else:
             caller = self.connection.identify(headers)
-            stream.call = Call(self._dispatcher, stream, method, caller, timeout_s)
+            stream.call = GrpcCall(self._dispatcher, stream, method, caller, timeout_s)
 
     def _reopen_window(self) -> None:
         used = CONNECTION_WINDOW_BYTES - self.h2.inbound_flow_control_window
@@ -290,7 +290,7 @@ class _Stream:
     def __init__(self, session: GrpcSession, stream_id: int, has_ended: bool) -> None:
         self.id = stream_id
         self.has_ended = has_ended
-        self.call: Call | None = None
+        self.call: GrpcCall | None = None
         self._session = session
         self._h2 = session.h2
         self._deframer = Deframer(REQUEST_BYTES_MAX)
@@ -331,7 +331,7 @@ class _Stream:
         if request is not None:
             self.call.deliver(request)
         elif self._deframer.buffered:
-            self.fail(GrpcError(Status.INTERNAL, "grpc: the stream ends within a message"))
+            self.fail(GrpcError(StatusCode.INTERNAL, "grpc: the stream ends within a message"))
         else:
             self.call.end()
 
@@ -379,7 +379,7 @@ class _Stream:
             return kind.FromString(raw)
         except (DecodeError, UnicodeDecodeError) as error:
             raise GrpcError(
-                Status.INTERNAL, f"grpc: error unmarshalling request: {error}"
+                StatusCode.INTERNAL, f"grpc: error unmarshalling request: {error}"
             ) from None
 
     def on_caught_up(self) -> None:
@@ -409,7 +409,7 @@ class _Stream:
 
     def finish(self, error: GrpcError | None) -> None:
         self.call = None
-        status = Status.OK if error is None else error.status
+        status = StatusCode.OK if error is None else error.status
         self._trailers = [(b"grpc-status", b"%d" % status)]
         if error is not None:
             text = quote(error.message[:_STATUS_CHARACTERS_MAX], _UNESCAPED, errors="replace")
@@ -422,11 +422,11 @@ class _Stream:
 def _method_of(headers: dict[bytes, bytes]) -> Method:
     is_grpc = headers.get(b"content-type", b"").startswith(b"application/grpc")
     if headers.get(b":method") != b"POST" or not is_grpc:
-        raise GrpcError(Status.INVALID_ARGUMENT, "HTTP/2 is for gRPC: send JSON over HTTP/1.1")
+        raise GrpcError(StatusCode.INVALID_ARGUMENT, "HTTP/2 is for gRPC: send JSON over HTTP/1.1")
     path = headers.get(b":path", b"")
     if path not in _METHODS:
         raise GrpcError(
-            Status.UNIMPLEMENTED, f"Quorate does not implement {path.decode('latin-1')}"
+            StatusCode.UNIMPLEMENTED, f"Quorate does not implement {path.decode('latin-1')}"
         )
     return _METHODS[path]
 
@@ -435,5 +435,5 @@ def _timeout_s(headers: dict[bytes, bytes]) -> float | None:
     if (text := headers.get(b"grpc-timeout")) is None:
         return None
     if (match := _TIMEOUT.fullmatch(text)) is None:
-        raise GrpcError(Status.INTERNAL, "malformed grpc-timeout")
+        raise GrpcError(StatusCode.INTERNAL, "malformed grpc-timeout")
     return int(match[1]) * _UNITS_S[match[2]]

@@ -12,7 +12,7 @@ from google.protobuf import json_format
 from google.protobuf.message import Message
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate.service.etcd.grpc import GrpcError, Status
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.server.etcd.dispatch import REQUEST_BYTES_MAX
 
 OBJECT_BYTES_MAX = REQUEST_BYTES_MAX * 3 // 2
@@ -61,7 +61,7 @@ class Splitter:
             self._punctuation = 0
         if len(self._buffer) > OBJECT_BYTES_MAX:
             raise GrpcError(
-                Status.RESOURCE_EXHAUSTED, f"the request has more than {OBJECT_BYTES_MAX} bytes"
+                StatusCode.RESOURCE_EXHAUSTED, f"the request has more than {OBJECT_BYTES_MAX} bytes"
             )
         return objects
 
@@ -70,7 +70,7 @@ class Splitter:
             start = _NOT_BLANK.search(self._buffer)
             del self._buffer[: start.start() if start else None]
             if self._buffer and not self._buffer.startswith(b"{"):
-                raise GrpcError(Status.INVALID_ARGUMENT, "a request must be a JSON object")
+                raise GrpcError(StatusCode.INVALID_ARGUMENT, "a request must be a JSON object")
         return bool(self._buffer)
 
     def _find_end(self) -> bool:
@@ -87,7 +87,7 @@ class Splitter:
                 self._depth += (character in b"{[") - (character in b"]}")
                 if self._depth > DEPTH_MAX or self._punctuation > PUNCTUATION_MAX:
                     raise GrpcError(
-                        Status.INVALID_ARGUMENT, "the request has too many parts or levels"
+                        StatusCode.INVALID_ARGUMENT, "the request has too many parts or levels"
                     )
                 if self._depth == 0:
                     return True
@@ -101,7 +101,7 @@ def decode(raw: bytes, kind: type[Message]) -> Message:
         fields = msgspec.json.decode(raw, type=dict[str, Any])
         return json_format.ParseDict(_known(fields, kind.DESCRIPTOR), kind())
     except (json_format.ParseError, OverflowError, *DECODE_ERRORS) as error:
-        raise GrpcError(Status.INVALID_ARGUMENT, f"invalid request: {error}"[:200]) from None
+        raise GrpcError(StatusCode.INVALID_ARGUMENT, f"invalid request: {error}"[:200]) from None
 
 
 def _known(value: Any, descriptor: Any) -> Any:

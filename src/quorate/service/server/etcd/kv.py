@@ -10,16 +10,16 @@ from quorate.service.api.errors import Compacted, ServiceError
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.etcd import schema
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.grpc import GrpcError
-from quorate.service.etcd.refusals import Refusal
 from quorate.service.server.etcd import commands, ranges
-from quorate.service.server.etcd.sessions import Session
+from quorate.service.server.etcd.sessions import ProxySession
 
 READ_ATTEMPTS = 3
 """How often a read of the present begins, if its revision is compacted before its last page."""
 
 
-async def read_range(session: Session, request: schema.RangeRequest) -> schema.RangeResponse:
+async def read_range(session: ProxySession, request: schema.RangeRequest) -> schema.RangeResponse:
     """Answer Range. A serializable read is linearizable, too."""
     query = commands.range_of(request)
     if query.revision is not None:
@@ -34,7 +34,7 @@ async def read_range(session: Session, request: schema.RangeRequest) -> schema.R
 
 
 async def _read(
-    session: Session, request: schema.RangeRequest, query: messages.Range
+    session: ProxySession, request: schema.RangeRequest, query: messages.Range
 ) -> schema.RangeResponse:
     page = await session.page(query)
     response = schema.RangeResponse()
@@ -43,7 +43,7 @@ async def _read(
     return response
 
 
-async def put(session: Session, request: schema.PutRequest) -> schema.PutResponse:
+async def put(session: ProxySession, request: schema.PutRequest) -> schema.PutResponse:
     """Answer Put."""
     result = await session.write(commands.put_of(request))
     response = schema.PutResponse()
@@ -55,7 +55,7 @@ async def put(session: Session, request: schema.PutRequest) -> schema.PutRespons
 
 
 async def delete_range(
-    session: Session, request: schema.DeleteRangeRequest
+    session: ProxySession, request: schema.DeleteRangeRequest
 ) -> schema.DeleteRangeResponse:
     """Answer DeleteRange."""
     command = commands.delete_of(request)
@@ -67,7 +67,7 @@ async def delete_range(
     return response
 
 
-async def txn(session: Session, request: schema.TxnRequest) -> schema.TxnResponse:
+async def txn(session: ProxySession, request: schema.TxnRequest) -> schema.TxnResponse:
     """Answer Txn."""
     command = commands.txn_of(request)
     result = await session.write(command)
@@ -79,14 +79,16 @@ async def txn(session: Session, request: schema.TxnRequest) -> schema.TxnRespons
     return response
 
 
-async def compact(session: Session, request: schema.CompactionRequest) -> schema.CompactionResponse:
+async def compact(
+    session: ProxySession, request: schema.CompactionRequest
+) -> schema.CompactionResponse:
     """Answer Compact."""
     if request.revision < 0:
-        raise Refusal.COMPACTED.error()
+        raise EtcdError.COMPACTED.error()
     revision = min(request.revision, messages.COMMAND_NUMBER_MAX)
     result = await session.write(messages.Compact(revision, keep_changes=True))
     if not result.succeeded:
-        raise Refusal.COMPACTED.error()
+        raise EtcdError.COMPACTED.error()
     response = schema.CompactionResponse()
     response.header.revision = result.revision
     return response
@@ -98,7 +100,7 @@ def _already_applied() -> Iterator[None]:
     try:
         yield
     except (ServiceError, GrpcError) as error:
-        raise Refusal.INCOMPLETE.error() from error
+        raise EtcdError.INCOMPLETE.error() from error
 
 
 def _steps(
@@ -107,7 +109,7 @@ def _steps(
     """The operations of the branch that was taken, with their results."""
     branch = command.success if result.succeeded else command.failure
     if len(branch) != len(result.results):  # it was sent again, and the store had dropped them
-        raise Refusal.INCOMPLETE.error()
+        raise EtcdError.INCOMPLETE.error()
     return list(zip(branch, result.results, strict=True))
 
 
@@ -127,7 +129,7 @@ class _ResponseWriter:
     command or after it. This fails only for a range that was read between two writes.
     """
 
-    def __init__(self, session: Session, result: WriteResult, writes: int) -> None:
+    def __init__(self, session: ProxySession, result: WriteResult, writes: int) -> None:
         self._reader = ranges.RangeReader(session)
         self._before = result.revision - 1 if writes else result.revision
         self._revision = self._before  # after the operations so far
@@ -186,7 +188,7 @@ class _ResponseWriter:
         if command.previous and len(previous) < result.deleted:
             previous = await self._read_before(command.key, command.end)
             if len(previous) != result.deleted:  # an earlier operation has changed the range
-                raise Refusal.INCOMPLETE.error()
+                raise EtcdError.INCOMPLETE.error()
         await ranges.extend(response.prev_kvs, previous)
 
     async def _fill_range(
@@ -198,7 +200,7 @@ class _ResponseWriter:
     ) -> None:
         is_between_writes = page.revision > self._before and self._writes_left > 0
         if is_between_writes and not ranges.is_complete(query, page):
-            raise Refusal.INCOMPLETE.error()
+            raise EtcdError.INCOMPLETE.error()
         response.header.revision = self._revision
         await self._reader.answer(request, query, page, response)
 

@@ -7,9 +7,9 @@ import asyncio
 from quorate.service.api import messages
 from quorate.service.api.results import WriteResult
 from quorate.service.etcd import schema
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.server.etcd.calls import Stream
-from quorate.service.server.etcd.sessions import Session
+from quorate.service.server.etcd.sessions import ProxySession
 
 TTL_MIN_S = 2
 """A shorter lease is given this long, as in etcd."""
@@ -17,11 +17,13 @@ RENEWALS_MAX = 256
 """How many renewals of one stream may wait for their results."""
 
 
-async def grant(session: Session, request: schema.LeaseGrantRequest) -> schema.LeaseGrantResponse:
+async def grant(
+    session: ProxySession, request: schema.LeaseGrantRequest
+) -> schema.LeaseGrantResponse:
     """Answer LeaseGrant."""
     ttl_s = max(request.TTL, TTL_MIN_S)
     if 1000 * ttl_s > messages.LEASE_MS_MAX:
-        raise Refusal.TTL_TOO_LARGE.error()
+        raise EtcdError.TTL_TOO_LARGE.error()
     result = await session.write(messages.Grant(1000 * ttl_s, id=request.ID))
     response = schema.LeaseGrantResponse(ID=result.lease, TTL=ttl_s)
     response.header.revision = result.revision
@@ -29,19 +31,19 @@ async def grant(session: Session, request: schema.LeaseGrantRequest) -> schema.L
 
 
 async def revoke(
-    session: Session, request: schema.LeaseRevokeRequest
+    session: ProxySession, request: schema.LeaseRevokeRequest
 ) -> schema.LeaseRevokeResponse:
     """Answer LeaseRevoke."""
     result = await session.write(messages.Revoke(request.ID, guest=True))
     if not result.succeeded:
-        raise Refusal.LEASE_NOT_FOUND.error()
+        raise EtcdError.LEASE_NOT_FOUND.error()
     response = schema.LeaseRevokeResponse()
     response.header.revision = result.revision
     return response
 
 
 async def time_to_live(
-    session: Session, request: schema.LeaseTimeToLiveRequest
+    session: ProxySession, request: schema.LeaseTimeToLiveRequest
 ) -> schema.LeaseTimeToLiveResponse:
     """Answer LeaseTimeToLive."""
     result = await session.write(messages.TimeToLive(request.ID, request.keys))
@@ -53,12 +55,14 @@ async def time_to_live(
         keys=[item.key for item in result.previous],
     )
     if result.truncated:
-        raise Refusal.INCOMPLETE.error()
+        raise EtcdError.INCOMPLETE.error()
     response.header.revision = result.revision
     return response
 
 
-async def list_leases(session: Session, _: schema.LeaseLeasesRequest) -> schema.LeaseLeasesResponse:
+async def list_leases(
+    session: ProxySession, _: schema.LeaseLeasesRequest
+) -> schema.LeaseLeasesResponse:
     """Answer LeaseLeases."""
     ids = await session.read(messages.ListLeases())
     response = schema.LeaseLeasesResponse(leases=[schema.LeaseStatus(ID=id) for id in ids])
@@ -70,7 +74,7 @@ class KeepAliveStream:
     """Renews leases, and answers in order. A client renews all its leases on one stream, so a
     renewal does not wait for the result of the one before."""
 
-    def __init__(self, session: Session, stream: Stream) -> None:
+    def __init__(self, session: ProxySession, stream: Stream) -> None:
         self._session = session
         self._stream = stream
         self._renewals = asyncio.Queue[tuple[int, asyncio.Future[WriteResult]] | None]()

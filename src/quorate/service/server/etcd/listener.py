@@ -11,8 +11,8 @@ from quorate.service.addresses import Address
 from quorate.service.server.auth import Principal
 from quorate.service.server.connections import Connections
 from quorate.service.server.etcd.calls import Api
-from quorate.service.server.etcd.connection import Connection, Port, Session
-from quorate.service.server.etcd.dispatch import Dispatcher
+from quorate.service.server.etcd.connection import EtcdClientConnection, HttpSession, Port
+from quorate.service.server.etcd.dispatch import CallDispatcher
 from quorate.service.server.etcd.gateway import JsonSession
 from quorate.service.server.etcd.http2 import PREFACE, GrpcSession
 
@@ -40,7 +40,7 @@ class EtcdListener:
         connections: Connections,
         tls: ReplicaTls | None,
     ) -> None:
-        self._dispatcher = Dispatcher(api)
+        self._dispatcher = CallDispatcher(api)
         self._port = Port(connections, knows, self._open_session)
         self._tls = tls
         self._server: asyncio.Server | None = None
@@ -59,12 +59,14 @@ class EtcdListener:
 
     def accept(self) -> asyncio.Protocol:
         """Return the protocol for a new connection."""
-        connection = Connection(self._port)
+        connection = EtcdClientConnection(self._port)
         if self._tls is None:
             return connection
         return self._tls.secure_http_client(connection, self._port.connections.warn)
 
-    def _open_session(self, connection: Connection, received: bytearray) -> Session | None:
+    def _open_session(
+        self, connection: EtcdClientConnection, received: bytearray
+    ) -> HttpSession | None:
         if received.startswith(PREFACE):
             del received[: len(PREFACE)]
             return GrpcSession(connection, self._dispatcher)

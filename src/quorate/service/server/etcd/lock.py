@@ -14,17 +14,17 @@ from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end
 from quorate.service.client.rpc.watch import WatchSpec
 from quorate.service.etcd import schema
-from quorate.service.etcd.grpc import GrpcError, Status
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
+from quorate.service.etcd.grpc import GrpcError, StatusCode
 from quorate.service.server.etcd import commands, kv
 from quorate.service.server.etcd.ranges import RangeReader
-from quorate.service.server.etcd.sessions import Session
+from quorate.service.server.etcd.sessions import ProxySession
 
 DEFAULT_TTL_MS = 60_000
 """The duration of the lease that a caller gets if it has none."""
 
 
-async def lock(session: Session, request: schema.LockRequest) -> schema.LockResponse:
+async def lock(session: ProxySession, request: schema.LockRequest) -> schema.LockResponse:
     """Answer Lock, once the caller holds it."""
     lease = request.lease or (await session.write(messages.Grant(DEFAULT_TTL_MS))).lease
     prefix = request.name + b"/"
@@ -34,7 +34,7 @@ async def lock(session: Session, request: schema.LockRequest) -> schema.LockResp
     try:
         await session.write(messages.Txn([is_absent], [put]))
     except LeaseExpired:
-        raise GrpcError(Status.UNKNOWN, Refusal.LEASE_NOT_FOUND.text) from None
+        raise GrpcError(StatusCode.UNKNOWN, EtcdError.LEASE_NOT_FOUND.text) from None
     response = schema.LockResponse(key=key)
     try:
         response.header.revision = await _wait_for_turn(session, prefix, key)
@@ -44,13 +44,13 @@ async def lock(session: Session, request: schema.LockRequest) -> schema.LockResp
     return response
 
 
-async def unlock(session: Session, request: schema.UnlockRequest) -> schema.UnlockResponse:
+async def unlock(session: ProxySession, request: schema.UnlockRequest) -> schema.UnlockResponse:
     """Answer Unlock."""
     deleted = await kv.delete_range(session, schema.DeleteRangeRequest(key=request.key))
     return schema.UnlockResponse(header=deleted.header)
 
 
-async def _wait_for_turn(session: Session, prefix: bytes, key: bytes) -> int:
+async def _wait_for_turn(session: ProxySession, prefix: bytes, key: bytes) -> int:
     """Wait until no key in the queue is older than `key`, and return a revision at which it was."""
     while True:
         with contextlib.suppress(Compacted):
@@ -65,12 +65,12 @@ async def _wait_for_turn(session: Session, prefix: bytes, key: bytes) -> int:
 def _next_ahead(queue: list[Item], key: bytes) -> Item | None:
     own = next((item for item in queue if item.key == key), None)
     if own is None:
-        raise GrpcError(Status.UNKNOWN, "mutex: session is expired")
+        raise GrpcError(StatusCode.UNKNOWN, "mutex: session is expired")
     ahead = (item for item in queue if item.create_revision < own.create_revision)
     return max(ahead, key=lambda item: item.create_revision, default=None)
 
 
-async def _wait_for_change(session: Session, key: bytes, since: int) -> None:
+async def _wait_for_change(session: ProxySession, key: bytes, since: int) -> None:
     watch = session.dispatcher.begin_watch(WatchSpec(key, key + b"\0", since, resync=False))
     try:
         await watch.next()

@@ -14,10 +14,10 @@ from quorate.service.api.errors import Code, error_for
 from quorate.service.api.items import Item
 from quorate.service.api.results import RangeResult
 from quorate.service.etcd import schema
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.etcd.schema import SortOrder, SortTarget
 from quorate.service.server.etcd.commands import has_filters
-from quorate.service.server.etcd.sessions import Session
+from quorate.service.server.etcd.sessions import ProxySession
 
 ANSWER_BYTES_MAX = 256 << 20
 """The most memory for the items that one call reads."""
@@ -55,7 +55,7 @@ def is_complete(query: messages.Range, page: RangeResult) -> bool:
 class RangeReader:
     """Reads the ranges of one call, and limits the memory that they take together."""
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: ProxySession) -> None:
         self._session = session
         self._size_bytes = 0
 
@@ -108,7 +108,7 @@ class RangeReader:
             items = [Item(item.key, b"", *item[2:5]) for item in items]
         self._size_bytes += sum(ITEM_BYTES + len(item.key) + len(item.value) for item in items)
         if self._size_bytes > ANSWER_BYTES_MAX:
-            raise Refusal.ANSWER_TOO_LARGE.error()
+            raise EtcdError.ANSWER_TOO_LARGE.error()
         return items
 
 

@@ -15,7 +15,7 @@ from quorate.service.api.errors import Overloaded
 from quorate.service.api.results import RangeResult, StoreInfo, WriteResult
 from quorate.service.client.rpc.dispatcher import Dispatcher
 from quorate.service.client.rpc.leader import Connector
-from quorate.service.etcd.refusals import Refusal
+from quorate.service.etcd.errors import EtcdError
 from quorate.service.server.auth import Principal
 
 TIMEOUT_S = 7.0
@@ -45,7 +45,7 @@ class AnswerMemory:
             self._held_bytes -= size_bytes
 
 
-class Session:
+class ProxySession:
     """Sends the requests of one principal to the leader, and repeats them until they are answered.
 
     Attributes:
@@ -81,12 +81,12 @@ class Session:
         return msgspec.convert(await self.read(messages.Info()), StoreInfo)
 
 
-class Sessions:
+class ProxySessions:
     """Opens sessions when they are needed, and closes those that are idle."""
 
     def __init__(self, route: Callable[[Principal], Connector]) -> None:
         self._route = route
-        self._sessions: dict[Principal, Session] = {}
+        self._sessions: dict[Principal, ProxySession] = {}
         self._memory = AnswerMemory()
         self._closing = TaskSet()
         self._sweep: asyncio.TimerHandle | None = None
@@ -95,7 +95,7 @@ class Sessions:
         return len(self._sessions)
 
     @contextlib.contextmanager
-    def of(self, principal: Principal) -> Iterator[Session]:
+    def of(self, principal: Principal) -> Iterator[ProxySession]:
         """The session of a principal. Raises GrpcError if there are too many in use."""
         session = self._sessions.get(principal) or self._open(principal)
         session.calls += 1
@@ -114,13 +114,13 @@ class Sessions:
             await session.dispatcher.close()
         await self._closing.cancel()
 
-    def _open(self, principal: Principal) -> Session:
+    def _open(self, principal: Principal) -> ProxySession:
         if len(self._sessions) >= SESSIONS_MAX:
             unused = next((key for key, it in self._sessions.items() if not it.calls), None)
             if unused is None:
-                raise Refusal.TOO_MANY_REQUESTS.error()
+                raise EtcdError.TOO_MANY_REQUESTS.error()
             self._close(unused)
-        session = Session(self._route(principal), self._memory)
+        session = ProxySession(self._route(principal), self._memory)
         self._sessions[principal] = session
         self._schedule_sweep()
         return session

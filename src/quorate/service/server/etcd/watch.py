@@ -17,14 +17,14 @@ from quorate.service.api.errors import (
 )
 from quorate.service.api.items import Change, Event, Item
 from quorate.service.api.results import StoreInfo
-from quorate.service.client.rpc.watch import Watch, WatchSpec
+from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
 from quorate.service.etcd import schema
-from quorate.service.etcd.refusals import Refusal, translate
+from quorate.service.etcd.errors import EtcdError, translate
 from quorate.service.etcd.schema import EventType, FilterType
 from quorate.service.server.etcd.calls import Stream
 from quorate.service.server.etcd.commands import span
 from quorate.service.server.etcd.ranges import fill
-from quorate.service.server.etcd.sessions import Session
+from quorate.service.server.etcd.sessions import ProxySession
 
 NO_WATCH = -1
 """The `watch_id` of a response that is about all watches, or about one that was not created."""
@@ -102,7 +102,7 @@ class _Watcher:
         id: int,
         request: schema.WatchCreateRequest,
         store: StoreInfo,
-        session: Session,
+        session: ProxySession,
         send_queue: _SendQueue,
     ) -> None:
         self.id = id
@@ -115,7 +115,7 @@ class _Watcher:
         self._store = store  # when the watch was created
         self._session = session
         self._send_queue = send_queue
-        self._native: Watch | None = None
+        self._native: WatchBuffer | None = None
 
     def is_at(self, revision: int) -> bool:
         """Whether the client may be told that the watch has reached a revision, which a read has
@@ -223,7 +223,7 @@ class _Watcher:
 class WatchStream:
     """The watches of one stream. Requests are handled in order."""
 
-    def __init__(self, session: Session, stream: Stream) -> None:
+    def __init__(self, session: ProxySession, stream: Stream) -> None:
         self._session = session
         self._stream = stream
         self._send_queue = _SendQueue(stream)
@@ -267,7 +267,7 @@ class WatchStream:
     async def _objection(self, request: schema.WatchCreateRequest, start: bytes, end: bytes) -> str:
         """Why a watch cannot be created; "" if it can."""
         if request.start_revision < 0:
-            return Refusal.COMPACTED.text
+            return EtcdError.COMPACTED.text
         try:  # this needs the same right as the watch, whose refusal would come too late
             await self._session.read(messages.Range(start, end, count_only=True))
         except (*ACCESS_ERRORS, InvalidArgument) as error:

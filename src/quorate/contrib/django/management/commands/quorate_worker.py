@@ -11,7 +11,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from quorate.contrib.django import client, coordinator
 from quorate.errors import QuorateError
-from quorate.service.client.lifecycle import GRACE_S
+from quorate.service.client.jobs.shutdown import GRACE_S
 
 
 class Command(BaseCommand):

@@ -23,7 +23,7 @@ from quorate.kernel import Message, NodeId
 from quorate.protocols.pbft.messages import Group
 from quorate.service.api import messages
 from quorate.service.api.errors import Code
-from quorate.service.api.pbft.feeds import (
+from quorate.service.api.pbft.watch_messages import (
     PUSH_BYTES,
     WINDOW_BYTES,
     FeedLost,
@@ -31,7 +31,7 @@ from quorate.service.api.pbft.feeds import (
     Received,
     Subscribe,
 )
-from quorate.service.client.rpc.pbft.tally import Account, Tally
+from quorate.service.client.rpc.pbft.watch_quorum import Account, WatchQuorum
 
 CHECK_S = 1.0
 """How often a client that watches looks for lost messages, and asks again where it was refused."""
@@ -41,7 +41,7 @@ dropped, and the replica is asked again later."""
 
 _Item = tuple[bytes, int, int, int, int] | None
 _Events = list[tuple[bytes, _Item, int, _Item]]
-_frames = msgspec.msgpack.Decoder(messages.Changes | messages.Progress | messages.Refused)
+_frames = msgspec.msgpack.Decoder(messages.Changes | messages.Progress | messages.ErrorResponse)
 
 
 class _Feed:
@@ -120,9 +120,9 @@ class QuorumWatches:
         self._ids: dict[int, int] = {}  # by the client's id
         self._requests: dict[int, messages.Watch] = {}
         self._awaiting_order: set[int] = set()  # the watches whose request is being ordered
-        self._tallies: dict[int, Tally] = {}  # those that were admitted
+        self._tallies: dict[int, WatchQuorum] = {}  # those that were admitted
         self._feeds: dict[NodeId, _Feed] = {}
-        self._answers: deque[messages.Answer] = deque()  # that wait for the watches
+        self._answers: deque[messages.ReadResponse] = deque()  # that wait for the watches
         self._timer: asyncio.TimerHandle | None = None
 
     def __bool__(self) -> bool:
@@ -166,11 +166,11 @@ class QuorumWatches:
 
     def on_answer(self, answer: Any) -> None:
         """Handle an answer on which enough replicas have agreed, or pass it on."""
-        if type(answer) is messages.Answer and self._ids:
+        if type(answer) is messages.ReadResponse and self._ids:
             self._hold(answer)
         elif type(answer) is messages.Changes:
             self._on_admitted(answer)
-        elif type(answer) is messages.Refused and answer.kind is messages.RequestKind.WATCH:
+        elif type(answer) is messages.ErrorResponse and answer.kind is messages.RequestKind.WATCH:
             self._on_refused(answer)
         else:
             self._deliver(answer)
@@ -183,7 +183,7 @@ class QuorumWatches:
         if not self._tallies:
             self._feeds = {}  # they were not checked while there was no watch, and may be lost
         group = self._group
-        self._tallies[id] = Tally(self._requests[id], start, group.nodes, group.strong.faults)
+        self._tallies[id] = WatchQuorum(self._requests[id], start, group.nodes, group.strong.faults)
         for replica in group.nodes:
             if replica in self._feeds:
                 self._subscribe(self._feeds[replica], id)
@@ -191,7 +191,7 @@ class QuorumWatches:
                 self._open(replica)
         self._schedule_check()
 
-    def _on_refused(self, refusal: messages.Refused) -> None:
+    def _on_refused(self, refusal: messages.ErrorResponse) -> None:
         id = refusal.id
         self._awaiting_order.discard(id)
         request = self._requests.get(id)
@@ -209,13 +209,13 @@ class QuorumWatches:
 
     # A read is answered after the watches have got all earlier changes.
 
-    def _hold(self, answer: messages.Answer) -> None:
+    def _hold(self, answer: messages.ReadResponse) -> None:
         for tally in self._tallies.values():
             tally.target = max(tally.target, answer.revision)
         self._answers.append(answer)
         self._release_answers()
 
-    def must_wait(self, answer: messages.Answer) -> bool:
+    def must_wait(self, answer: messages.ReadResponse) -> bool:
         """Whether a watch that the client takes to be in sync lacks changes before an answer."""
         return any(it.is_in_sync and it.is_behind(answer) for it in self._tallies.values())
 
@@ -281,7 +281,7 @@ class QuorumWatches:
         else:
             self.on_refusal_by(feed.replica, frame)
 
-    def _count(self, tally: Tally) -> None:
+    def _count(self, tally: WatchQuorum) -> None:
         """Pass on what is agreed, now that an account has got a page or has advanced."""
         for replica, feed in self._feeds.items():
             feed.unconfirmed_bytes -= tally.accounts[replica].size_bytes
@@ -291,7 +291,7 @@ class QuorumWatches:
         for page in pages:
             self._deliver(page)
 
-    def on_refusal_by(self, replica: NodeId, refusal: messages.Refused) -> None:
+    def on_refusal_by(self, replica: NodeId, refusal: messages.ErrorResponse) -> None:
         """Note that one replica has ended a watch. If f + 1 have, ask all whether it can go on."""
         tally = self._tallies[refusal.id]
         account = tally.accounts[replica]

@@ -1,0 +1,218 @@
+"""Writes the files of a new cluster: configurations, certificates and the connection string."""
+
+from __future__ import annotations
+
+import re
+import secrets
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec.structs import replace
+
+from quorate._util.files import explain_os_errors, make_directory, write_file
+from quorate._util.redaction import Redacted
+from quorate.errors import UsageError
+from quorate.service.addresses import address, client_address, is_loopback
+from quorate.service.api.auth_tokens import hash_token, new_token
+from quorate.service.api.errors import Unsupported
+from quorate.service.api.pbft.signatures import public_key
+from quorate.service.api.pbft.signed_config import new_private_key, signed_by
+from quorate.service.config import (
+    ALL_INTERFACES,
+    CLUSTER_FILE,
+    CONNECTION_FILE,
+    HTTP_PORT_OFFSET,
+    KEY_BYTES,
+    OPERATOR_KEY_FILE,
+    PEER_PORT_OFFSET,
+    Auth,
+    Config,
+    Etcd,
+    Listen,
+    Members,
+    Protocol,
+    Replica,
+    Tls,
+    save_config,
+)
+from quorate.service.connection_string import ConnectionString
+
+if TYPE_CHECKING:
+    from quorate.service.admin.certificates import Authority
+
+NAME = re.compile(r"\w[\w.-]{0,62}", re.ASCII)
+"""The name of a replica or a cluster, which is also that of files."""
+RESERVED_NAMES = "ca", "cluster", CONNECTION_FILE
+
+
+class NewCluster(Redacted, msgspec.Struct):
+    """A cluster whose files have not been written yet.
+
+    Attributes:
+        members: The public configuration.
+        configs: The configuration of each replica.
+        operator_key: With PBFT, the private key that signs `members`.
+    """
+
+    members: Members
+    configs: list[Config]
+    operator_key: str = ""
+
+    def save(self, directory: Path, *, secure: bool) -> ConnectionString:
+        """Write all files, and return root's connection string. Raises OSError.
+
+        If it is `secure`, the cluster gets a new CA and a first token.
+        """
+        configs = self.configs
+        connection = ConnectionString.of(self.members)
+        if self.operator_key:
+            write_file(directory / OPERATOR_KEY_FILE, f"{self.operator_key}\n".encode())
+        if secure:
+            from quorate.service.admin.certificates import Authority  # needs the extra "server"
+
+            ca = Authority.create(self.members.cluster)
+            credentials = replace(connection.credentials, token=new_token(), ca=(ca.fingerprint,))
+            connection = replace(connection, credentials=credentials)
+            auth = Auth(hash_token(credentials.token))
+            configs = [replace(with_certificate(it, ca, directory), auth=auth) for it in configs]
+            ca.save(directory)
+            save_connection(connection, directory)
+        for config in configs:
+            save_config(config, directory / f"{config.node}.toml")
+        # This file comes last: once it exists, no new process serves the directory as a folder.
+        save_config(self.members, directory / CLUSTER_FILE)
+        return connection
+
+
+def with_keys(members: Members) -> NewCluster:
+    """Give a new cluster its secrets. Raises UsageError if it has too few replicas for PBFT."""
+    if members.protocol != "pbft":
+        secret = secrets.token_hex(KEY_BYTES)
+        return NewCluster(members, [members.of(node, secret) for node in members.replicas])
+    from quorate.service.api.pbft.credentials import replica_group  # it loads the protocol
+
+    replica_group(members)  # raises if there are too few
+    secret_of = {node: new_private_key() for node in members.replicas}
+    replicas = {
+        node: replace(replica, key=public_key(secret_of[node]))
+        for node, replica in members.replicas.items()
+    }
+    operator_key = new_private_key()
+    roster = signed_by(operator_key, replace(members, replicas=replicas))
+    return NewCluster(roster, [roster.of(*each) for each in secret_of.items()], operator_key)
+
+
+def init_cluster(
+    directory: Path,
+    hosts: Sequence[str],
+    *,
+    name: str = "",
+    insecure: bool = False,
+    etcd: bool = False,
+    protocol: Protocol = "multi_paxos",
+    first_state: str = "",
+) -> ConnectionString:
+    """Write the files of a new cluster, and return root's connection string.
+
+    The cluster is empty, unless it runs PBFT and is given the digest of its `first_state`.
+
+    Raises:
+        UsageError: If a host or the name is invalid, or the directory is in use or not writable.
+    """
+    members = Members(
+        cluster=checked_name(name or f"quorate-{secrets.token_hex(4)}"),
+        protocol=protocol,
+        signed=protocol == "pbft",  # with MACs, any client can depose the primary
+        insecure=insecure,
+        replicas=replicas_on(hosts),
+    )
+    cluster = with_keys(members)
+    cluster.configs = [replace(with_http(it), first_state=first_state) for it in cluster.configs]
+    if etcd:
+        cluster.configs = list(map(with_etcd, cluster.configs))
+    with explain_os_errors(f"cannot write to {directory}"):
+        make_directory(directory)
+        if any(path.name != "lost+found" for path in directory.iterdir()):
+            raise UsageError(
+                f"{directory} is not empty: name a new directory with --dir. To turn a folder "
+                "that programs have used into a cluster, use `quorate grow`"
+            )
+        return cluster.save(directory, secure=not insecure)
+
+
+def save_connection(connection: ConnectionString, directory: Path) -> None:
+    """Write root's connection string into the directory of a cluster. Raises OSError."""
+    write_file(directory / CONNECTION_FILE, f"{connection.reveal()}\n".encode())
+
+
+def save_certificate(config: Config, authority: Authority, directory: Path) -> Path:
+    """Issue a replica's certificate, and return the file that has it. Raises OSError."""
+    file = directory / f"{config.node}.pem"
+    is_byzantine = config.protocol == "pbft"
+    write_file(file, authority.issue_replica(config.node, hosts_of(config), byzantine=is_byzantine))
+    return file
+
+
+def with_certificate(config: Config, authority: Authority, directory: Path) -> Config:
+    """Write a replica's certificate, and return its configuration for TLS. Raises OSError."""
+    file = save_certificate(config, authority, directory)
+    # A host's name may stand for an address that it does not have, as behind NAT, or for loopback.
+    listen = config.listen
+    if not all(map(is_loopback, hosts_of(config))):
+        listen = Listen(ALL_INTERFACES, ALL_INTERFACES, listen.http and ALL_INTERFACES)
+    return replace(config, tls=Tls(file.name), listen=listen)
+
+
+def with_http(config: Config, port: int | None = None) -> Config:
+    """Return a configuration that serves metrics and probes on the host for clients."""
+    host, _, client_port = config.replicas[config.node].client.rpartition(":")
+    http = f"{host}:{port or int(client_port) + HTTP_PORT_OFFSET}"
+    address(http)  # raises UsageError if the port is too high
+    return replace(config, listen=replace(config.listen, http=http))
+
+
+def with_etcd(config: Config) -> Config:
+    """Return a configuration that serves etcd's API. Raises Unsupported for PBFT."""
+    if config.protocol == "pbft":
+        raise Unsupported("pbft does not serve etcd's API, whose clients trust a single replica")
+    return replace(config, etcd=Etcd())
+
+
+def hosts_of(config: Config) -> list[str]:
+    """Return the hosts by which others know a replica."""
+    replica = config.replicas[config.node]
+    return [address(replica.peer)[0], address(replica.client)[0]]
+
+
+def is_local(replicas: Mapping[str, Replica]) -> bool:
+    """Return whether all replicas are on loopback."""
+    return all(is_loopback(address(replica.peer)[0]) for replica in replicas.values())
+
+
+def replicas_on(hosts: Sequence[str]) -> dict[str, Replica]:
+    """Return one replica for each [NAME=]HOST[:PORT]. Raises UsageError."""
+    replicas = {}
+    for number, text in enumerate(hosts, 1):
+        name, _, endpoint = text.rpartition("=")
+        host, port = client_address(endpoint)
+        host = f"[{host}]" if ":" in host else host
+        replica = Replica(f"{host}:{port + PEER_PORT_OFFSET}", f"{host}:{port}")
+        replicas[checked_name(name or f"n{number}")] = replica
+    used = [address(at) for replica in replicas.values() for at in (replica.peer, replica.client)]
+    if len(replicas) < len(hosts):
+        raise UsageError("each replica needs a name of its own")
+    if len(set(used)) < len(used):
+        raise UsageError("replicas on one host need different ports: host1:7001 host1:7002")
+    return replicas
+
+
+def checked_name(name: str) -> str:
+    """Return a name that files can have, or raise UsageError."""
+    if not NAME.fullmatch(name) or name in RESERVED_NAMES:
+        raise UsageError(
+            f"{name!r} cannot be used as a name: use up to 63 letters, digits, dots and hyphens, "
+            f"and none of {', '.join(RESERVED_NAMES)}"
+        )
+    return name

@@ -1,0 +1,244 @@
+"""Recover the store from the last disks of a cluster that has lost its majority for good.
+
+The directories are only read. The logs are copied, and recovered as a replica recovers them.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import re
+import shutil
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+import msgspec
+
+from quorate._util.decoding import DECODE_ERRORS
+from quorate._util.files import check_links, open_file, read_file
+from quorate.errors import DataLost, StorageError, UsageError
+from quorate.kernel import Actor, Flexible, Majority, plan_of
+from quorate.protocols.multi_paxos import Vote
+from quorate.protocols.reconfigurable_paxos import Replica, members_in
+from quorate.runtime import wal_segment
+from quorate.runtime.disk import LOCK_FILE
+from quorate.runtime.state_codec import Image
+from quorate.runtime.wal import Wal
+from quorate.service.replication.snapshots import FETCHING_FILE, SnapshotStore, snapshot_files
+from quorate.service.store.log_entry import decode_entry
+from quorate.service.store.state_machine import StateMachine, decode_chunk, decode_header
+
+_NOT_ZERO = re.compile(rb"[^\0]")
+
+
+class _LogEntryPrefix(msgspec.Struct, array_like=True):
+    """The start of an entry in a log of any protocol."""
+
+    role: str
+    field: str
+
+
+_STEPS = msgspec.msgpack.Decoder(list[list[_LogEntryPrefix]])
+
+
+class Salvaged(NamedTuple):
+    """The result of `salvage`.
+
+    Attributes:
+        store: Everything readable that the replicas knew to be decided, or had accepted.
+        missing: The number of slots within the log that none of them has.
+        damage: A description of each damaged file.
+        cluster: The name of the cluster.
+    """
+
+    store: StateMachine
+    missing: int
+    damage: list[str]
+    cluster: str
+
+
+class _Survivor(NamedTuple):
+    """The readable contents of one data directory."""
+
+    cluster: str
+    snapshot: StateMachine
+    replica: Replica
+    damage: list[str]
+
+
+def salvage(directories: Sequence[Path], scratch: Path) -> Salvaged:
+    """Recover the store from the data directories of the remaining replicas.
+
+    `scratch` is a new directory for copies of the logs. It is removed afterwards.
+
+    Raises:
+        UsageError: If one of the replicas is running, or has no usable data.
+    """
+    store = StateMachine()
+    votes: dict[int, Vote] = {}
+    clusters = set()
+    damage = []
+    for directory in directories:
+        survivor = _read_directory(directory, scratch / "data")
+        store = max(store, survivor.snapshot, key=lambda each: each.slot)
+        clusters.add(survivor.cluster)
+        damage += survivor.damage
+        for slot, vote in survivor.replica.votes.items():  # as a new leader does
+            votes[slot] = max(vote, votes.get(slot, vote))
+    if len(clusters) > 1:
+        raise UsageError(f"the data is of different clusters: {', '.join(sorted(clusters))}")
+    missing = _apply_votes(store, votes)
+    return Salvaged(store, missing, damage, clusters.pop())
+
+
+def _read_directory(directory: Path, copy: Path) -> _Survivor:
+    def describe(error: BaseException) -> str:
+        reason = str(error).replace(str(copy), str(directory))
+        return f"the data in {directory} is damaged: {reason}"
+
+    try:
+        with _locked(directory), _copied(directory, copy):
+            cluster, replica, log_error = _recover_log(directory, copy)
+            snapshot, snapshot_error = _recover_snapshot(copy)
+    except StorageError as error:
+        raise UsageError(describe(error.__cause__ or error)) from error
+    except DECODE_ERRORS as error:
+        raise UsageError(f"another version of Quorate wrote {directory} ({error})") from error
+    except OSError as error:
+        raise UsageError(f"cannot copy {error.filename or directory}: {error.strerror}") from error
+    is_empty = not (snapshot.slot or replica.votes)
+    was_fetching = is_empty and (directory / FETCHING_FILE).exists()
+    if snapshot.slot < replica.snapshot.slot or was_fetching:
+        raise UsageError(
+            f"{directory} holds only a part of the store: {replica.me} had not yet copied all "
+            "of it from the others, or its .state file is missing"
+        )
+    damage = [describe(error) for error in (log_error, snapshot_error) if error is not None]
+    if is_empty and log_error is not None:
+        raise UsageError(damage[-1])
+    if is_empty:
+        raise UsageError(f"{directory} is empty: {replica.me} had not copied the store yet")
+    return _Survivor(cluster, snapshot, replica, damage)
+
+
+def _apply_votes(store: StateMachine, votes: dict[int, Vote]) -> int:
+    """Apply the values accepted after the store's slot. Returns how many slots are missing."""
+    later = sorted(slot for slot in votes if slot > store.slot)
+    missing = later[-1] - store.slot - len(later) if later else 0
+    for slot in later:
+        store.slot = slot
+        value = votes[slot].value
+        if value and members_in(value) is None:
+            store.apply(decode_entry(value))
+    return missing
+
+
+@contextlib.contextmanager
+def _locked(directory: Path) -> Iterator[None]:
+    """Hold the directory's lock, so that no replica runs there. Raises UsageError if one does."""
+    path = directory / LOCK_FILE
+    with open(path, "rb", opener=open_file) if path.exists() else contextlib.nullcontext() as lock:
+        try:
+            if lock is not None:
+                fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError as error:
+            raise UsageError(
+                f"the replica of {directory} is still running. If it has a leader, back up without "
+                "--survivor; if not, stop it first"
+            ) from error
+        yield
+
+
+@contextlib.contextmanager
+def _copied(directory: Path, copy: Path) -> Iterator[None]:
+    """Make a temporary copy of the log, with links to the snapshots."""
+    check_links(directory)
+    check_links(copy)
+    copy.mkdir(mode=0o700, parents=True)
+    try:
+        for file in (*directory.glob("*.wal"), *directory.glob("end*")):
+            with (
+                open(file, "rb", opener=open_file) as source,
+                open(copy / file.name, "xb", opener=open_file) as target,
+            ):
+                shutil.copyfileobj(source, target)
+        for file in snapshot_files(directory):
+            (copy / file.name).symlink_to(file.absolute())
+        yield
+    finally:
+        shutil.rmtree(copy.parent)
+
+
+def _recover_log(directory: Path, copy: Path) -> tuple[str, Replica, BaseException | None]:
+    """Return the cluster of a log, the replica as it would restart from it, and any damage.
+
+    If the log is damaged, the replica has what can be read.
+    """
+    logs = sorted(copy.glob("*.wal"))
+    if not logs:
+        raise UsageError(
+            f"{directory} holds no data of a replica. Name the directory with its .wal file; the "
+            "`directory` in the replica's TOML file says where that is"
+        )
+    header, fields = _first_record(logs[-1])
+    quorum = Majority((header.node,))
+    initial = Replica(header.node, Flexible(quorum, quorum), served=True)
+    if fields and fields.isdisjoint((*plan_of(Replica).stable, *plan_of(Replica).lazy)):
+        raise UsageError(
+            f"{directory} is of a PBFT cluster, where no single replica can be trusted"
+        )
+    damage = None
+    try:
+        wal = Wal(copy, cluster=header.cluster, initial=initial)
+    except DataLost as error:
+        replica = _replay_damaged(logs[-1], initial)
+        damage = error.__cause__ or error
+    else:
+        wal.close()
+        replica = wal.actor
+    assert isinstance(replica, Replica)
+    return header.cluster, replica, damage
+
+
+def _replay_damaged(log: Path, initial: Replica) -> Actor:
+    """The replica with everything that can be read from a damaged log."""
+    image = Image(initial)
+    for body in _intact_records(log):
+        image.apply(body)
+    return image.restore()
+
+
+def _recover_snapshot(copy: Path) -> tuple[StateMachine, StorageError | None]:
+    """The store of the latest snapshot, or what can be read of it, and what is wrong with it."""
+    try:
+        return SnapshotStore(copy).load(), None
+    except StorageError as error:
+        try:
+            first, *chunks = _intact_records(snapshot_files(copy)[-1]) or [b""]
+            header = decode_header(first)
+        except (StorageError, *DECODE_ERRORS):  # the rest is useless without the header
+            raise error from None
+        return StateMachine.restored(header, map(decode_chunk, chunks)), error
+
+
+def _intact_records(file: Path) -> list[bytes]:
+    """All intact records of a damaged file, including those after the damage."""
+    data = read_file(file)
+    bodies = []
+    header, at = wal_segment.read_header(data)
+    while (more := _NOT_ZERO.search(data, at)) is not None:
+        at = max(at, more.start() - wal_segment.BODY_AT)  # skip zeros, which may be many
+        body, at = next(wal_segment.records(data, header.salt, at), (b"", at + 1))
+        if body:
+            bodies.append(body)
+    return bodies
+
+
+def _first_record(log: Path) -> tuple[wal_segment.SegmentHeader, set[str]]:
+    """The header of a log, and the fields in its first record."""
+    data = read_file(log)
+    header, start = wal_segment.read_header(data)
+    for body, _ in wal_segment.records(data, header.salt, start):
+        return header, {change.field for step in _STEPS.decode(body) for change in step}
+    return header, set()

@@ -1,0 +1,106 @@
+"""The roster of a Byzantine cluster: its public configuration, signed by its operator.
+
+The operator's key is on no replica. So anybody who knows its public half can take a roster from any
+replica, even a faulty one. Of two rosters, the one with the higher epoch holds.
+"""
+
+from __future__ import annotations
+
+import secrets
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from quorate._util.decoding import DECODE_ERRORS
+from quorate.errors import BadMessage
+from quorate.service.api import messages
+from quorate.service.api.auth_tokens import hash_token, signing_key
+from quorate.service.api.pbft.signatures import Purpose, is_signed, public_key, sign
+from quorate.service.config import KEY_BYTES, Config, Members, without_defaults
+
+
+def new_private_key() -> str:
+    """Return a new key for a replica or an operator."""
+    return secrets.token_hex(KEY_BYTES)
+
+
+def signed_by(operator_key: str, members: Members) -> Members:
+    """Return the roster of the next epoch, given the operator's private key."""
+    roster = replace(members, operator=public_key(operator_key), epoch=members.epoch + 1)
+    return replace(roster, signature=sign(operator_key, Purpose.ROSTER, _content(roster)).hex())
+
+
+def encode_roster(members: Members) -> bytes:
+    """Return a roster as it is sent; b"" if the cluster has no operator."""
+    if not members.operator:
+        return b""
+    return messages.encode_body(_content(members) | {"signature": members.signature})
+
+
+def decode_roster(encoded: bytes, operator: str) -> Members | None:
+    """Return the roster in these bytes, or None unless this operator has signed it."""
+    try:
+        roster = msgspec.msgpack.decode(encoded, type=Members)
+    except DECODE_ERRORS:
+        return None
+    return replace(roster, insecure=False) if is_genuine(roster, operator) else None
+
+
+def is_genuine(roster: Members, operator: str) -> bool:
+    """Return whether this operator has signed a roster."""
+    try:
+        signature = bytes.fromhex(roster.signature)
+    except ValueError:
+        return False
+    return is_signed(operator, signature, Purpose.ROSTER, _content(roster))
+
+
+def _content(members: Members) -> dict[str, Any]:
+    """The fields that are signed. Whether plain text is allowed is up to each host."""
+    content: dict[str, Any] = without_defaults(members.public())
+    return {name: it for name, it in content.items() if name not in ("signature", "insecure")}
+
+
+# The port for clients. A replica proves that it is itself, and a client that it has a token, which
+# it never sends. Both proofs hold for one connection, and so for one replica, only.
+
+
+def signed_greeting(
+    hello: messages.Hello, config: Config, roster: Members, binding: bytes
+) -> messages.Hello:
+    """Return a replica's greeting with its proof. `binding` identifies the TLS connection."""
+    hello = replace(hello, roster=encode_roster(roster), challenge=secrets.token_bytes(KEY_BYTES))
+    return replace(hello, proof=sign(config.secret, Purpose.GREETING, *_scope(hello, binding)))
+
+
+def roster_in(greeting: messages.Hello, operator: str, epoch: int, binding: bytes) -> Members:
+    """Return the roster in a greeting. Raises BadMessage unless one of its replicas greets."""
+    roster = decode_roster(greeting.roster, operator)
+    if roster is None:
+        raise BadMessage(
+            "its roster is not signed by the operator of this cluster, or has a setting that only "
+            "a newer version of Quorate knows"
+        )
+    if roster.epoch < epoch:
+        raise BadMessage(f"its keys are of epoch {roster.epoch}, and were replaced in {epoch}")
+    replica = roster.replicas.get(greeting.node)
+    scope = _scope(greeting, binding)
+    if replica is None or not is_signed(replica.key, greeting.proof, Purpose.GREETING, *scope):
+        raise BadMessage("it does not have the key of the replica that it claims to be")
+    return roster
+
+
+def login(token: str, greeting: messages.Hello, binding: bytes) -> messages.Hello:
+    """Return the answer to a greeting, which proves that the client has a token."""
+    proof = sign(signing_key(token), Purpose.LOGIN, *_scope(greeting, binding))
+    return messages.Hello(token_hash=hash_token(token), proof=proof)
+
+
+def is_valid_login(answer: messages.Hello, greeting: messages.Hello, binding: bytes) -> bool:
+    """Return whether the holder of a token has answered this very greeting."""
+    return is_signed(answer.token_hash, answer.proof, Purpose.LOGIN, *_scope(greeting, binding))
+
+
+def _scope(greeting: messages.Hello, binding: bytes) -> tuple[object, ...]:
+    return greeting.cluster, greeting.node, greeting.challenge, binding

@@ -1,0 +1,381 @@
+"""The replicated store as one client sees it: keys, transactions, leases and watches.
+
+The clients and all recipes are built on it, and do not know whether a folder, a Paxos cluster, a
+PBFT cluster or etcd is behind it. It finds out where the service is, and gives each event loop
+that uses it a Backend of its own. So it outlives event loops and forks.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import sys
+import time
+from collections.abc import AsyncIterator, Callable, Iterator, Mapping
+from functools import partial
+from typing import Any, Self
+
+import msgspec
+
+from quorate._util.fork import cached_pid, current_pid
+from quorate._util.tasks import require_asyncio
+from quorate.errors import UsageError
+from quorate.service.addresses import client_address
+from quorate.service.api import messages
+from quorate.service.api.errors import RequestFailed, Unavailable, Unsupported, WrongStore
+from quorate.service.api.items import Item
+from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.api.values import Duration, seconds
+from quorate.service.client.rpc.admin import collect_reports, survey_roster
+from quorate.service.client.rpc.cluster_pin import ClusterPin
+from quorate.service.client.rpc.dispatcher import TIMED_OUT, Dispatcher
+from quorate.service.client.rpc.leader import Connector, LeaderSearch
+from quorate.service.client.rpc.pbft.config_fetch import fetch_roster
+from quorate.service.client.rpc.transport import ClientTransport
+from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
+from quorate.service.config import Members
+from quorate.service.connection_string import NO_CLIENT_CERTIFICATES
+from quorate.service.etcd import require_extra
+from quorate.service.etcd_url import EtcdUrl
+from quorate.service.location import (
+    Location,
+    Where,
+    find_etcd,
+    find_members,
+    locate,
+    resolve,
+)
+
+
+class ClientCore:
+    """Checks requests and hands them to the backend of the running event loop.
+
+    A call raises RequestFailed if it had no effect, and a write raises OutcomeUnknown if it may
+    have had one, or may yet have. A recipe cannot count on finding that out, except for `enqueue`.
+    A timeout of None stands for the attribute `timeout`.
+
+    The backend's tasks and timers do not refer to the store. So a store that is no longer used is
+    garbage-collected, and then stops its backend.
+
+    Attributes:
+        timeout: The default time limit of a call, in seconds.
+        closed: Whether calls are refused.
+        new_connector: Creates the object through which a Dispatcher reaches the replicas.
+    """
+
+    new_connector: Callable[[], Connector]
+    _backend: ClientTransport | None = None  # for `__del__`, even if `__init__` raises
+
+    def __init__(self, endpoints: Where | Members, timeout: Duration) -> None:
+        self._locate(endpoints)
+        self.timeout = seconds(timeout)
+        self.closed = False
+        # A module may create a client on import, before the program has set $QUORATE.
+        self._follows_environment = endpoints is None
+        self._open_blocks = 0
+        self._inherited: list[ClientTransport] = []
+
+    def _locate(self, endpoints: Where | Members) -> None:
+        """Find the replicas, and the way to reach them. Raises UsageError."""
+        if isinstance(endpoints, Members):
+            where: Location = list(endpoints.clients().values())
+            cluster: Members | None = endpoints
+        else:
+            where = locate(endpoints)
+            cluster = find_members(where)
+        self._location = endpoints if isinstance(endpoints, Members) else where
+        self._etcd = find_etcd(where)
+        if self._etcd is not None:
+            require_extra()
+            return
+        resolved = resolve(where)
+        self._endpoints = resolved.endpoints
+        addresses = [client_address(endpoint) for endpoint in self._endpoints]
+        if not addresses:
+            raise UsageError("a client needs a folder or a replica's address, such as host1:7001")
+        credentials = resolved.credentials
+        self._pin = ClusterPin(where, cluster.cluster if cluster else "")
+        self._liars_max = 0 if cluster is None else cluster.liars_max
+        if credentials.operator and credentials.cert:
+            raise Unsupported(NO_CLIENT_CERTIFICATES)
+        if credentials.operator or (cluster is not None and cluster.protocol == "pbft"):
+            from quorate.service.client.rpc.pbft import quorum_connection
+
+            quorum_connection.check_usable(cluster)
+            self.new_connector = partial(
+                quorum_connection.PbftConnector, cluster, self._endpoints, self._pin
+            )
+        else:
+            self.new_connector = partial(LeaderSearch, addresses, self._pin)
+
+    def location(self) -> Location | Members:
+        """The `endpoints` with which a process in any directory reaches the same service."""
+        if self._follows_environment:
+            self._locate(None)
+        if isinstance(self._location, list) and self._pin.cluster:
+            first, *others = self._endpoints
+            return [f"{self._pin.cluster}@{first}", *others]
+        return self._location
+
+    @property
+    def etcd(self) -> EtcdUrl | None:
+        """The etcd cluster that the client uses, if it uses one."""
+        return self._etcd
+
+    @property
+    def name(self) -> str:
+        """The folder or the addresses, which tell stores apart within this process."""
+        return str(self._location)
+
+    @property
+    def store_id(self) -> int:
+        """The id of the store that answered the latest read."""
+        return 0 if self._backend is None else self._backend.store_id
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether requests are on their way to a leader, and not waiting for one to be found."""
+        return self._backend is not None and self._backend.is_connected
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+        return TIMED_OUT if self._backend is None else self._backend.timeout_message
+
+    # Opening and closing.
+
+    async def __aenter__(self) -> Self:
+        self.closed = False
+        self._bind()
+        self._open_blocks += 1
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        self._open_blocks -= 1
+        if self._open_blocks <= 0:  # otherwise another task is still in such a block
+            await self.close()
+
+    def __del__(self) -> None:
+        backend = self._backend
+        if backend is not None and not sys.is_finalizing() and backend.pid == cached_pid():
+            with contextlib.suppress(RuntimeError):  # the event loop has ended
+                why = "the client was garbage-collected"
+                backend.loop.call_soon_threadsafe(backend.stop, why)
+
+    async def close(self) -> None:
+        """End the session and the connection, and fail pending and later calls."""
+        self.closed = True
+        self._open_blocks = 0
+        backend = self._backend
+        if backend is None or backend.pid != cached_pid():
+            return
+        if backend.loop is asyncio.get_running_loop():
+            self._backend = None
+            await backend.close()
+
+    def when_closed(self) -> asyncio.Future[None]:
+        """A future for `asyncio.wait` that is done when the client has been closed."""
+        return self._bind().when_closed()
+
+    def _bind(self) -> ClientTransport:
+        """The backend for the running event loop. Raises Unavailable if there can be none."""
+        if self.closed:
+            raise Unavailable("the client is closed: make a new one", retryable=False)
+        try:
+            loop = asyncio.get_running_loop()
+        except RuntimeError:
+            require_asyncio()
+            raise
+        backend = self._backend
+        if backend is not None:
+            if backend.loop is loop and backend.pid == cached_pid():
+                return backend
+            self._retire(backend, loop)
+        if self._follows_environment:
+            self._locate(None)
+            self._follows_environment = False
+        self._open_blocks = 0  # those on an earlier event loop will never end
+        self._backend = self._new_backend()
+        return self._backend
+
+    def _new_backend(self) -> ClientTransport:
+        if self._etcd is None:
+            return Dispatcher(self.new_connector())
+        from quorate.service.client.etcd.transport import EtcdTransport  # needs the extra
+
+        return EtcdTransport(self._etcd)
+
+    def _seconds(self, timeout: Duration | None) -> float:
+        return self.timeout if timeout is None else seconds(timeout)
+
+    def _retire(self, backend: ClientTransport, loop: asyncio.AbstractEventLoop) -> None:
+        """Give up the backend of another event loop or process."""
+        if backend.pid != current_pid():
+            if backend.loop is loop:
+                why = "a forked process needs an event loop of its own"
+                raise Unavailable(why, retryable=False)
+            self._inherited.append(backend)  # keep the parent's tasks and sockets as they are
+        elif backend.loop.is_running():
+            why = "this client serves another event loop: make one for each loop"
+            raise Unavailable(why, retryable=False)
+        elif not backend.loop.is_closed():
+            backend.stop("the client went on to another event loop")
+
+    # Requests. `write` and `read` return futures, which saves each call a coroutine.
+
+    def write(
+        self, command: messages.Command, timeout: Duration | None = None
+    ) -> asyncio.Future[WriteResult]:
+        """The result of a command. Raises RequestFailed and OutcomeUnknown."""
+        backend = self._bind()
+        messages.validate(command)
+        return backend.write(command, self.timeout if timeout is None else seconds(timeout))
+
+    def read(self, request: messages.Read, timeout: Duration | None = None) -> asyncio.Future[Any]:
+        """The answer to a read, as it is on the wire. Raises RequestFailed."""
+        backend = self._bind()
+        if isinstance(request, messages.Get):
+            messages.validate_bound(len(request.key))
+        elif isinstance(request, messages.Range):
+            messages.validate(request)
+        return backend.read(request, self.timeout if timeout is None else seconds(timeout))
+
+    async def get(self, key: bytes, timeout: Duration | None = None) -> Item | None:
+        """Read a key."""
+        found = await self.read(messages.Get(key), timeout)
+        return None if found is None else Item(key, *found)
+
+    async def page(self, request: messages.Range, timeout: Duration | None = None) -> RangeResult:
+        """Read one page of a range."""
+        return msgspec.convert(await self.read(request, timeout), RangeResult)
+
+    async def compare_and_set(
+        self, key: bytes, expected: bytes | None, value: bytes, timeout: Duration | None = None
+    ) -> WriteResult:
+        """Set a key if it holds `expected`, or is absent if that is None."""
+        return await self.write(messages.compare_and_set(key, expected, value), timeout)
+
+    async def commit(
+        self, reads: Mapping[bytes, int], writes: Mapping[bytes, bytes | None], store_id: int
+    ) -> bool:
+        """Apply `writes` (None deletes) if each key in `reads` still has that `mod_revision` (0 if
+        it is absent) in the store with this id. Returns whether they were applied."""
+        compares = [
+            messages.Compare(key, messages.Target.MOD_REVISION, messages.Relation.EQUAL, revision)
+            for key, revision in reads.items()
+        ]
+        operations: list[messages.Operation] = [
+            messages.Delete(key) if value is None else messages.Put(key, value)
+            for key, value in writes.items()
+        ]
+        try:
+            return (await self.write(messages.Txn(compares, operations, [], store_id))).succeeded
+        except WrongStore:
+            return False
+
+    # Leases and queues.
+
+    def enqueue(self, prefix: bytes, value: bytes, ttl_s: float) -> asyncio.Future[WriteResult]:
+        """Create a key at the end of the queue with this prefix, and a lease that ends with it.
+
+        The result has the `lease`, the key's `position`, and the `revision` that created it.
+        After OutcomeUnknown, `outcome_of` returns the result, or None if there is no such key.
+        """
+        put = messages.Put(prefix, value, ttl_ms=int(ttl_s * 1000), sequential=True)
+        backend = self._bind()
+        messages.validate(put)
+        return backend.enqueue(put, self.timeout)
+
+    def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
+        """The key that `enqueue` has created."""
+        return self._bind().queue_key(prefix, queued)
+
+    async def read_queue(
+        self, prefix: bytes, count: int, back_from: int | None, timeout: float | None
+    ) -> RangeResult:
+        """The `count` oldest keys of a queue, oldest first. With `back_from`, the newest ones that
+        were created up to that revision, newest first."""
+        return await self._bind().read_queue(prefix, count, back_from, self._seconds(timeout))
+
+    async def keep_alive(self, lease_id: int) -> bool:
+        """Renew a lease. Returns False if it has ended."""
+        return (await self.write(messages.KeepAlive(lease_id))).succeeded
+
+    async def revoke(self, lease_id: int, timeout: float) -> None:
+        """End a lease and delete its keys. This works even after the client was closed."""
+        command = messages.Revoke(lease_id)
+        if not self.closed:
+            await self.write(command, timeout)
+            return
+        # The caller waits `self.timeout` at most, and its program may end then: be done earlier.
+        async with ClientCore(self.location(), self.timeout / 2) as temporary:
+            await temporary.write(command)
+
+    # Watches.
+
+    def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
+        """Begin a watch."""
+        backend = self._bind()
+        messages.validate_bound(max(len(spec.start), len(spec.end)))
+        return backend.begin_watch(spec)
+
+    def end_watch(self, watch: WatchBuffer) -> None:
+        """End a watch."""
+        if self._backend is not None:
+            self._backend.end_watch(watch)
+
+    @contextlib.contextmanager
+    def watching(self, start: bytes, end: bytes) -> Iterator[WatchBuffer]:
+        """A watch that begins with a snapshot, resynchronizes, and ends with the `with` block."""
+        watch = self.begin_watch(WatchSpec(start, end))
+        try:
+            yield watch
+        finally:
+            self.end_watch(watch)
+
+    async def catch_up(self, watch: WatchBuffer) -> None:
+        """Wait until a watch that began with a snapshot has received the keys as they are now, or
+        is known to lag: see its `is_catching_up`."""
+        await self._bind().catch_up(watch, self.timeout)
+
+    @contextlib.asynccontextmanager
+    async def unavailable_after(self, timeout: float | None) -> AsyncIterator[None]:
+        """Cancel the `with` block and raise Unavailable if it takes more than `timeout` seconds."""
+        require_asyncio()
+        try:
+            async with asyncio.timeout(self._seconds(timeout)):
+                yield
+        except TimeoutError:
+            raise Unavailable(self.timeout_message) from None
+
+    # The cluster.
+
+    async def readable_below(self, prefix: bytes, timeout: float | None) -> list[bytes]:
+        """The longer prefixes, beginning with this one, whose keys the client's user may read."""
+        return await self._bind().readable_below(prefix, self._seconds(timeout))
+
+    async def replica_clocks(self, timeout: float) -> list[float]:
+        """The time of day on each replica that answers, in seconds since 1970. Where replicas may
+        lie, each reading is within the range of the correct ones, or there is none."""
+        if self._etcd is not None:
+            return []  # its members do not tell
+        credentials = self._pin.credentials()
+        if credentials.operator:  # the endpoints may be only some of the replicas
+            try:
+                roster = await fetch_roster(self._endpoints, credentials)
+            except RequestFailed:
+                return []
+            answers = await survey_roster(roster, credentials, timeout)
+            readings = [time.time() + it.ahead_s for it in answers if it.report]
+            return _without_extremes(readings, roster.liars_max)
+        reports = await collect_reports(self._endpoints, timeout, credentials=credentials)
+        clocks = [report.clock for report in reports if self._pin.cluster in ("", report.cluster)]
+        return _without_extremes(clocks, self._liars_max)
+
+
+def _without_extremes(readings: list[float], count: int) -> list[float]:
+    """The readings, with the `count` lowest and highest moved to the nearest of the others."""
+    ordered = sorted(filter(math.isfinite, readings))
+    inner = ordered[count : len(ordered) - count]
+    return inner[:1] * count + inner + inner[-1:] * count

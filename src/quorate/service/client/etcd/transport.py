@@ -1,0 +1,228 @@
+"""The requests of a client on one event loop, carried out on etcd."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Coroutine
+from typing import Any, TypeVar
+
+from quorate._util.fork import cached_pid
+from quorate.service.api import messages
+from quorate.service.api.errors import (
+    Compacted,
+    InvalidArgument,
+    PermissionDenied,
+    Unavailable,
+    Unsupported,
+)
+from quorate.service.api.results import RangeResult, WriteResult
+from quorate.service.api.values import prefix_end
+from quorate.service.client.etcd import translation
+from quorate.service.client.etcd.keys import EtcdKeys
+from quorate.service.client.etcd.leases import EtcdLeases, new_lease_id
+from quorate.service.client.etcd.queues import Queues, queue_key
+from quorate.service.client.etcd.watches import Follower
+from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
+from quorate.service.etcd import schema
+from quorate.service.etcd.schema import Method
+from quorate.service.etcd_url import EtcdUrl
+
+T = TypeVar("T")
+
+NO_USERS = "etcd has users of its own: manage them with etcdctl"
+NO_LIMITS = "etcd has limits of its own: `quorate status` shows its size and revision"
+
+
+class EtcdTransport:
+    """The `rpc.backend.Backend` for an etcd cluster."""
+
+    def __init__(self, url: EtcdUrl) -> None:
+        self.loop = asyncio.get_running_loop()
+        self.pid = cached_pid()
+        self._user = url.user
+        self._keys = EtcdKeys(url)
+        self._leases = EtcdLeases(self._keys)
+        self._queues = Queues(self._keys, self._leases)
+        self._followers: dict[WatchBuffer, tuple[Follower, asyncio.Task[None]]] = {}
+        self._tasks: set[asyncio.Task[Any]] = set()
+        self._lifetime = self._spawn(self._live())
+
+    @property
+    def store_id(self) -> int:
+        """The id of the store; 0 if the client's user may not read it."""
+        return self._keys.identity.store_id
+
+    @property
+    def is_connected(self) -> bool:
+        """Whether requests are on their way, and not waiting for a connection."""
+        return self._keys.channel.connection is not None
+
+    @property
+    def timeout_message(self) -> str:
+        """The message for a call that timed out, with the reason if one is known."""
+        return self._keys.channel.timeout_message
+
+    def when_closed(self) -> asyncio.Future[None]:
+        """A future that is done after `stop`."""
+        return self._lifetime
+
+    def stop(self, why: str) -> None:
+        """End the connections, and fail everything that is pending."""
+        self._lifetime.cancel()
+        self._keys.channel.stop(why)
+        for watch in list(self._followers):
+            self.end_watch(watch)
+            watch.fail(Unavailable(why))
+
+    async def close(self) -> None:
+        """Stop, and wait until no task is left."""
+        self.stop("the client was closed")
+        await self._keys.channel.close()
+        if self._tasks:
+            await asyncio.wait(self._tasks)
+
+    async def _live(self) -> None:
+        """Close the sockets if the event loop ends before the client is closed."""
+        try:
+            await self.loop.create_future()
+        except asyncio.CancelledError:
+            self._keys.channel.disconnect()
+            raise
+
+    def _spawn(self, work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+        task = self.loop.create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+        return task
+
+    def _deadline(self, timeout_s: float) -> float:
+        return self.loop.time() + timeout_s
+
+    # Writes.
+
+    def write(self, command: messages.Command, timeout_s: float) -> asyncio.Future[WriteResult]:
+        """The result of a command."""
+        return self._spawn(self._write(command, self._deadline(timeout_s)))
+
+    async def _write(self, command: messages.Command, deadline: float) -> WriteResult:
+        leases = self._leases
+        match command:
+            case messages.Put() | messages.Delete():
+                txn = messages.Txn([], [command], [], command.store_id)
+                (result,) = (await self._transact(txn, deadline)).results
+                assert isinstance(result, WriteResult)
+                return result
+            case messages.Txn():
+                return await self._transact(command, deadline)
+            case messages.Grant():
+                lease = new_lease_id()
+                await leases.grant(lease, command.ttl_ms, deadline)
+                return self._result(lease=lease)
+            case messages.KeepAlive():
+                return self._result(await leases.keep_alive(command.lease, deadline))
+            case messages.Revoke():
+                return self._result(await leases.revoke(command.lease, deadline))
+            case messages.TimeToLive():
+                ttl_ms = await leases.time_to_live_ms(command.lease, deadline)
+                return self._result(ttl_ms is not None, ttl_ms=ttl_ms or 0)
+            case messages.Compact():
+                request = schema.CompactionRequest(revision=command.revision)
+                with contextlib.suppress(Compacted):
+                    await self._keys.call(Method.COMPACT, request, deadline)
+                return self._result()
+            case messages.RaiseTokens():
+                await self._keys.raise_tokens(command.above, deadline)
+                return self._result()
+        raise Unsupported(NO_LIMITS if isinstance(command, messages.SetLimits) else NO_USERS)
+
+    def _result(self, succeeded: bool = True, *, lease: int = 0, ttl_ms: int = 0) -> WriteResult:
+        return WriteResult(succeeded, store_id=self.store_id, lease=lease, ttl_ms=ttl_ms)
+
+    async def _transact(self, txn: messages.Txn, deadline: float) -> WriteResult:
+        """Grant a lease for each key with a time to live, and then run the transaction."""
+        parts = messages.parts_of(txn)
+        leases = {
+            put: new_lease_id() for put in parts if isinstance(put, messages.Put) and put.ttl_ms
+        }
+        request = translation.txn_request(txn, leases.__getitem__)
+        for put, lease in leases.items():
+            await self._leases.grant_for_key(lease, put.ttl_ms, deadline)
+        response = await self._keys.transact(request, txn.store_id, deadline)
+        store_id = txn.store_id or self.store_id
+        reader = translation.ResultReader(response.header.revision, store_id, leases.__getitem__)
+        return reader.read(txn, response)
+
+    # Reads.
+
+    def read(self, request: messages.Read, timeout_s: float) -> asyncio.Future[Any]:
+        """The answer to a read."""
+        return self._spawn(self._read(request, self._deadline(timeout_s)))
+
+    async def _read(self, request: messages.Read, deadline: float) -> Any:
+        match request:
+            case messages.Get():
+                item = await self._keys.get(request.key, deadline)
+                return item and item[1:]
+            case messages.Range():
+                return await self._keys.page(request, deadline)
+        raise Unsupported(NO_LIMITS if isinstance(request, messages.Info) else NO_USERS)
+
+    async def readable_below(self, prefix: bytes, timeout_s: float) -> list[bytes]:
+        """The prefixes, beginning with this one, that the roles of the client's user may read."""
+        if not self._user:  # a certificate names it
+            raise PermissionDenied(f"etcd's user needs the right to read {prefix.decode()}")
+        deadline = self._deadline(timeout_s)
+        call = self._keys.call
+        user = await call(Method.USER_GET, schema.AuthUserGetRequest(name=self._user), deadline)
+        rights: list[schema.Permission] = []
+        for role in user.roles:
+            request = schema.AuthRoleGetRequest(role=role)
+            rights += (await call(Method.ROLE_GET, request, deadline)).perm
+        return [
+            right.key
+            for right in rights
+            if right.permType != schema.PermissionType.WRITE
+            and right.key.startswith(prefix)
+            and right.range_end == prefix_end(right.key)
+        ]
+
+    # Queues.
+
+    def enqueue(self, put: messages.Put, timeout_s: float) -> asyncio.Future[WriteResult]:
+        """The result of a sequential Put with a time to live."""
+        return self._spawn(self._queues.join(put, self._deadline(timeout_s)))
+
+    def queue_key(self, prefix: bytes, queued: WriteResult) -> bytes:
+        """The key that `enqueue` has created."""
+        return queue_key(prefix, queued.lease)
+
+    async def read_queue(
+        self, prefix: bytes, count: int, back_from: int | None, timeout_s: float
+    ) -> RangeResult:
+        """Some keys of a queue, in the order of their creation or its reverse."""
+        return await self._queues.read(prefix, count, back_from, self._deadline(timeout_s))
+
+    # Watches.
+
+    def begin_watch(self, spec: WatchSpec) -> WatchBuffer:
+        """Begin a watch."""
+        if spec.end and spec.end <= max(spec.start, b"\0"):
+            raise InvalidArgument("etcd cannot watch an empty range: its end must follow its start")
+        watch = WatchBuffer(0, spec)
+        follower = Follower(self._keys, watch)
+        self._followers[watch] = follower, self._spawn(follower.run())
+        return watch
+
+    def end_watch(self, watch: WatchBuffer) -> None:
+        """End a watch, unless it has ended or belongs to another backend."""
+        if watch in self._followers:
+            _, task = self._followers.pop(watch)
+            task.cancel()
+
+    async def catch_up(self, watch: WatchBuffer, timeout_s: float) -> None:
+        """Wait until a watch that began with a snapshot shows the present."""
+        if watch not in self._followers:
+            raise Unavailable("the watch has ended", retryable=False)
+        follower, _ = self._followers[watch]
+        await follower.catch_up(self._deadline(timeout_s))

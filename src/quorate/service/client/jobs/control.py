@@ -1,0 +1,147 @@
+"""The operator's side of jobs: list, trigger, pause, resume and forget them."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import secrets
+from collections import Counter
+from collections.abc import Callable, Mapping
+
+from quorate.errors import BadMessage, UsageError
+from quorate.service.api.errors import OutcomeUnknown
+from quorate.service.api.items import Change
+from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs.repository import (
+    HISTORY_MAX,
+    NAMESPACE,
+    JobRepository,
+    decode_state,
+)
+from quorate.service.client.jobs.state import JobState, as_datetime
+from quorate.service.client.jobs.status import JobKind, JobStatus, RunRecord
+from quorate.service.client.jobs.wall_clock import WallClock
+from quorate.service.client.recipes.lock_queue import QueueEntry, list_queues
+from quorate.service.client.recipes.snapshots import snapshot, visible_snapshot
+
+log = logging.getLogger(__name__)
+
+
+class JobControl:
+    """Reads and changes the jobs of any client. `timeout` is in seconds; None is the store's."""
+
+    def __init__(self, store: ClientCore, timeout: float | None) -> None:
+        self._store = store
+        self._timeout = timeout
+
+    async def statuses(self) -> list[JobStatus]:
+        """The jobs that the user may see, sorted by name."""
+        return [status for status, _ in await self.histories(1)]
+
+    async def histories(self, limit: int) -> list[tuple[JobStatus, list[RunRecord]]]:
+        """The same, each with up to `limit` of its latest records, newest first."""
+        values = _values(await visible_snapshot(self._store, NAMESPACE.encode(), self._timeout))
+        queues = await list_queues(self._store, self._timeout)
+        holders = {entry.lock: entry for entry in queues if entry.holds}
+        folders = Counter(key[: key.rindex(b"/") + 1] for key in values)
+        histories = []
+        for key, value in values.items():
+            if key.endswith(b"/state"):
+                try:
+                    state = decode_state(value)
+                    keys = JobRepository(self._store, state.name)
+                    latest = keys.records_in(values, limit)
+                except BadMessage as error:  # one user must not hide the jobs of all others
+                    log.warning("ignoring the job at %r: %s", key, error)
+                    continue
+                histories.append((_status(state, folders[keys.workers], holders, latest), latest))
+        return sorted(histories, key=lambda history: history[0].name)
+
+    async def records(self, job: str) -> list[RunRecord]:
+        """The latest records of a job, newest first."""
+        keys = JobRepository(self._store, job)
+        values = _values(await snapshot(self._store, keys.prefix, self._timeout))
+        if keys.state not in values:
+            raise _unknown(job)
+        return keys.records_in(values, HISTORY_MAX)
+
+    async def trigger(self, job: str) -> None:
+        """Ask for a run now."""
+        trigger = f"manual-{secrets.token_hex(4)}"
+
+        def change(state: JobState, now: float) -> None:
+            if state.is_paused and state.definition.kind is JobKind.SINGLETON:
+                raise UsageError(f"singleton {job!r} is paused: resume it instead")
+            state.trigger(trigger, now)
+
+        await self._update(job, change)
+
+    async def set_paused(self, job: str, is_paused: bool) -> None:
+        """Pause or resume a job."""
+        await self._update(job, lambda state, now: state.set_paused(is_paused, now))
+
+    async def forget(self, job: str) -> None:
+        """Delete the state and the records of a job that has no worker."""
+        keys = JobRepository(self._store, job)
+        while True:
+            found = await snapshot(self._store, keys.prefix, self._timeout)
+            items = {key: item for key, item, _ in found.events if item}
+            if keys.state not in items:
+                raise _unknown(job)
+            if any(key.startswith(keys.workers) for key in items):
+                raise UsageError(f"job {job!r} still has workers: stop them first, or pause it")
+            if await keys.delete(items[keys.state].mod_revision, found.store_id):
+                return
+
+    async def _update(self, job: str, change: Callable[[JobState, float], None]) -> None:
+        keys = JobRepository(self._store, job)
+        if await self._store.get(keys.state, self._timeout) is None:
+            raise _unknown(job)
+        clock = WallClock(self._store)
+        await clock.synchronize()
+        try:
+            async with asyncio.timeout(self._timeout or self._store.timeout):
+                await keys.update(lambda state: change(state, clock.now()))
+        except TimeoutError:
+            raise OutcomeUnknown(self._store.timeout_message) from None
+
+
+def _values(found: Change) -> dict[bytes, bytes]:
+    return {key: item.value for key, item, _ in found.events if item}
+
+
+def _unknown(job: str) -> UsageError:
+    return UsageError(f"there is no job named {job!r}: `quorate jobs` lists them")
+
+
+def _status(
+    state: JobState, workers: int, holders: Mapping[str, QueueEntry], latest: list[RunRecord]
+) -> JobStatus:
+    definition = state.definition
+    entry = holders.get(state.name)
+    run = state.run_of(entry.token) if entry else None  # a dead worker's attempt does not count
+    attempt = run.attempt if run else None
+    next_time = _next_time(state, is_running=attempt is not None)
+    return JobStatus(
+        name=state.name,
+        kind=definition.kind,
+        schedule=definition.schedule_text,
+        tz=definition.tz,
+        paused=state.is_paused,
+        workers=workers,
+        holder=entry.holder if entry else None,
+        running_since=as_datetime(attempt.started) if attempt else None,
+        overdue=attempt is not None and attempt.is_overdue,
+        next_time=as_datetime(next_time) if next_time else None,
+        last_run=latest[0] if latest else None,
+        failures=state.failures,
+    )
+
+
+def _next_time(state: JobState, *, is_running: bool) -> float | None:
+    if state.is_paused:
+        return None
+    if state.retry_at or state.definition.kind is JobKind.SINGLETON:
+        return state.retry_at or None
+    waiting = state.runs[1:] if is_running else state.runs
+    return waiting[0].scheduled if waiting else state.next_scheduled()

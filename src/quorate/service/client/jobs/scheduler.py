@@ -1,0 +1,143 @@
+"""The singletons and scheduled jobs of one client, and the task that runs them.
+
+Most modules of this package are imported on demand, so that programs without jobs start
+faster.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from quorate._util.fork import current_pid
+from quorate.errors import UsageError
+from quorate.service.api.errors import RequestFailed, Unavailable
+from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs.status import JobKind
+
+if TYPE_CHECKING:
+    from quorate.service.client.jobs.invocation import Wrapper
+    from quorate.service.client.jobs.state import Definition
+    from quorate.service.client.jobs.worker import JobSpec, Worker
+
+Function = TypeVar("Function", bound=Callable[..., object])
+
+
+class Scheduler:
+    """Collects decorated functions, and runs each when it is this process's turn.
+
+    Mistakes are reported when a function is added, not when it is first due, perhaps at night.
+    """
+
+    def __init__(self, store: ClientCore) -> None:
+        self._store = store
+        self._specs: dict[str, JobSpec] = {}
+        self._wrappers: list[Wrapper] = []
+        self._workers: list[Worker] = []
+        self._stopped: asyncio.Future[None] | None = None  # while `run` is running
+        self._pid = 0  # of the process in which it is
+        self._inherited: list[Worker] = []
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether no function has been added."""
+        return not self._specs
+
+    @property
+    def wrappers(self) -> list[Wrapper]:
+        """The factories that `add_wrapper` was given."""
+        return self._wrappers
+
+    @property
+    def _is_running(self) -> bool:
+        return self._stopped is not None and self._pid == current_pid()
+
+    def decorator(
+        self,
+        name: str,
+        definition: Definition,
+        ttl_s: float,
+        on_failure: Callable[..., object] | None,
+    ) -> Callable[[Function], Function]:
+        """A decorator that adds a job. Without a `name`, the job has that of its function."""
+        from quorate.service.client.jobs.worker import JobSpec
+
+        def decorate(function: Function) -> Function:
+            self._add(JobSpec.checked(self._store, name, definition, function, ttl_s, on_failure))
+            return function
+
+        return decorate
+
+    def _add(self, spec: JobSpec) -> None:
+        if self._is_running:
+            raise UsageError(f"{spec.name!r} would never run: decorate it before `run` begins")
+        if spec.name in self._specs:
+            raise ValueError(f"there are two functions named {spec.name!r}: rename one of them")
+        self._specs[spec.name] = spec
+
+    def add_wrapper(self, factory: Wrapper) -> None:
+        """Enter `factory()` around each call of a plain `def`, in its thread."""
+        self._wrappers.append(factory)
+
+    async def run(self) -> None:
+        """Run until `stop` has ended. Cancelling it is a stop without a grace period.
+
+        Raises Unavailable when the client is closed, and Unauthenticated or PermissionDenied when
+        its user may not run one of the jobs.
+        """
+        closed = self._store.when_closed()
+        if self._is_running:
+            raise UsageError("this client's jobs are already running")
+        self._pid = current_pid()
+        self._inherited += self._workers  # after a fork, the parent's must not be cleaned up
+        stopped = self._stopped = asyncio.get_running_loop().create_future()
+        try:
+            self._workers = self._start_workers()
+            denials = [worker.denial for worker in self._workers]
+            ends: list[asyncio.Future[Any]] = [closed, stopped, *denials]
+            await asyncio.wait(ends, return_when=asyncio.FIRST_COMPLETED)
+            if not stopped.done():
+                for denial in denials:
+                    if denial.done():
+                        raise denial.result()
+                raise Unavailable("the client was closed", retryable=False)
+        except (asyncio.CancelledError, RequestFailed):
+            await self._stop_workers(0)
+            raise
+        finally:
+            self._stopped = None
+            self._workers = []
+
+    async def stop(self, grace_s: float) -> None:
+        """Start nothing new, tell running functions to stop, and let `run` return.
+
+        Coroutines are cancelled after `grace_s` seconds. Each lock is released as soon as its
+        function has really ended. A thread that is still running then is not waited for, and keeps
+        its lock. A second call may shorten the grace period.
+        """
+        await asyncio.sleep(0)  # a task for `run` may have been created, and not have started yet
+        stopped = self._stopped
+        if stopped is not None:
+            await self._stop_workers(grace_s)
+            if not stopped.done():
+                stopped.set_result(None)
+
+    def _start_workers(self) -> list[Worker]:
+        if self.is_empty:
+            return []
+        from quorate.service.client.jobs.scheduled_job import ScheduledJob
+        from quorate.service.client.jobs.singleton import Singleton
+        from quorate.service.client.jobs.wall_clock import WallClock
+        from quorate.service.client.jobs.worker import Worker
+
+        clock = WallClock(self._store)
+        workers = [Worker(spec, clock, self._wrappers) for spec in self._specs.values()]
+        for worker in workers:
+            is_singleton = worker.spec.definition.kind is JobKind.SINGLETON
+            job = Singleton(worker) if is_singleton else ScheduledJob(worker)
+            worker.start(job.take_turn)
+        return workers
+
+    async def _stop_workers(self, grace_s: float) -> None:
+        await asyncio.gather(*(worker.stop(grace_s) for worker in self._workers))

@@ -1,0 +1,79 @@
+"""The start and the orderly stop of a client's jobs."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import signal
+
+from quorate._util.tasks import TaskSet
+from quorate.errors import UsageError
+from quorate.service.api.values import Duration, seconds
+from quorate.service.client.jobs.scheduler import Scheduler
+from quorate.service.client.jobs.signals import StopSignals
+
+log = logging.getLogger("quorate")
+
+GRACE_S = 8.0
+"""The default grace period. It ends before Docker kills a container, 10 s after SIGTERM."""
+
+
+class Lifecycle:
+    """Runs jobs until it is asked to stop, and then gives them a grace period. It is used once."""
+
+    def __init__(self, runner: Scheduler, grace: Duration) -> None:
+        self._grace_s = seconds(grace)
+        if self._grace_s < 0:
+            raise UsageError(f"a grace period is at least 0 seconds, not {grace}")
+        self._runner = runner
+        self._stop_asked = asyncio.Event()
+        self._haste_asked = asyncio.Event()
+
+    def stop(self) -> None:
+        """Begin the grace period."""
+        self._stop_asked.set()
+
+    def interrupt(self) -> None:
+        """Begin the grace period, or end it if it has begun."""
+        if self._stop_asked.is_set():
+            self._haste_asked.set()
+        self.stop()
+
+    def warn_if_idle(self) -> None:
+        """Log a warning if there is no job."""
+        if self._runner.is_empty:
+            log.warning("nothing to run: this client's `singleton` and `cron` decorate no function")
+
+    async def run(self) -> None:
+        """Run until the jobs have stopped. A cancellation counts as `interrupt`, and is raised."""
+        running = asyncio.create_task(self._runner.run())
+        stoppers = TaskSet()
+        stoppers.spawn(self._stop_when(self._stop_asked, self._grace_s))
+        stoppers.spawn(self._stop_when(self._haste_asked, 0))
+        cancellation = None
+        while not running.done():
+            try:
+                await asyncio.wait({running})
+            except asyncio.CancelledError as error:
+                cancellation = error
+                self.interrupt()
+        await stoppers.cancel()
+        try:
+            running.result()
+        finally:
+            if cancellation is not None:
+                raise cancellation
+
+    async def run_until_signal(self) -> None:
+        """Like `run`, and SIGTERM and Ctrl-C count as `interrupt`."""
+        loop = asyncio.get_running_loop()
+        with StopSignals(lambda: loop.call_soon_threadsafe(self.interrupt)) as signals:
+            await self.run()
+        # If this is only one task of the program, the others would keep the process alive.
+        if signals.received and signals.main_task not in (None, asyncio.current_task()):
+            signal.raise_signal(signals.received)
+
+    async def _stop_when(self, asked: asyncio.Event, grace_s: float) -> None:
+        await asked.wait()
+        log.info("stopping: running jobs have %g s to end", grace_s)
+        await self._runner.stop(grace_s)

@@ -1,0 +1,367 @@
+"""The state of a job, and the rules by which it changes. Times are in seconds since 1970.
+
+Nothing here does I/O. A scheduled time is first beyond the `cursor`, then in the queue `runs`, and
+at last in a record. Each step is one atomic write, so each time gets exactly one outcome.
+
+Each change does nothing when it is applied a second time, so a write whose outcome is unknown can
+simply be tried again.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from itertools import groupby, islice
+
+import msgspec
+
+from quorate._util.backoff import Backoff
+from quorate.service.api.errors import LockLost
+from quorate.service.client.jobs.schedule import (
+    DAY_S,
+    IntervalSchedule,
+    Schedule,
+    latest_times,
+    parse_cron,
+    times_between,
+)
+from quorate.service.client.jobs.status import JobKind, RunOutcome, RunRecord
+
+CATCH_UP_MAX = 1000
+COUNT_MAX = 10_000
+"""Missed times are counted one by one, and that must not hold up the event loop for long."""
+BACKOFF_MAX_S = 60.0
+FUTURE_MAX_S = DAY_S
+"""A cursor that is further ahead is set back: a clock was wrong then, or is wrong now."""
+LEAP_MAX_S = 60.0
+"""The same limit if the job has missed the times before it."""
+REASON_MAX = 500
+
+MISSED = "missed: no worker was free at its time"
+PAUSED = "the job was paused"
+WORKER_LOST = "its worker died or lost the lock"
+
+
+class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
+    """The arguments of a job's decorator that all its workers must agree on."""
+
+    kind: JobKind
+    cron: str = ""
+    tz: str = "UTC"
+    interval_s: float | None = None
+    attempts: int = 1
+    backoff_s: float = 1.0
+    catch_up: int = 1
+    time_limit_s: float | None = None
+    max_delay_s: float | None = None
+
+    @property
+    def schedule(self) -> Schedule:
+        """The times of a scheduled job."""
+        if self.interval_s is not None:
+            return IntervalSchedule(self.interval_s)
+        return parse_cron(self.cron, self.tz)
+
+    @property
+    def schedule_text(self) -> str:
+        """The schedule for people to read; empty for a singleton."""
+        return f"every {self.interval_s:.12g} s" if self.interval_s else self.cron
+
+    def pause_s(self, failures: int) -> float:
+        """The backoff after so many failures in a row."""
+        longest_s = max(BACKOFF_MAX_S, self.backoff_s)
+        return Backoff(self.backoff_s, longest_s, jitter=None).pause_s(failures - 1)
+
+    def validate(self) -> None:
+        """Raise ValueError if the schedule or the options of a scheduled job make no sense."""
+        self.schedule.times_after(0)
+        if self.attempts < 1:
+            raise ValueError(f"attempts must be at least 1, not {self.attempts}")
+        if not 0 <= self.catch_up <= CATCH_UP_MAX:
+            raise ValueError(f"catch_up must be from 0 to {CATCH_UP_MAX}, not {self.catch_up}")
+        if self.backoff_s < 0:
+            raise ValueError(f"backoff must not be negative, but is {self.backoff_s}")
+        for option, limit_s in ("time_limit", self.time_limit_s), ("max_delay", self.max_delay_s):
+            if limit_s is not None and limit_s <= 0:
+                raise ValueError(f"{option} must be positive or None, not {limit_s}")
+
+
+class Attempt(msgspec.Struct, omit_defaults=True):
+    """A call of the function whose end has not been recorded.
+
+    Attributes:
+        token: The fencing token of the lock under which it runs. It identifies the attempt.
+        worker: Its process, as "host:pid".
+        started: When it started.
+        is_overdue: Whether its worker has found that it takes too long.
+    """
+
+    token: int
+    worker: str
+    started: float
+    is_overdue: bool = False
+
+
+class Run(msgspec.Struct, omit_defaults=True):
+    """A run that is due, and has no outcome yet.
+
+    Attributes:
+        scheduled: When it became due.
+        trigger: Tells a run that an operator asked for from all others; otherwise empty.
+        streak_start: That of the job when the run was queued. Runs that share it are consecutive.
+        started: When its first attempt started.
+        attempts: How many attempts it has used. One is counted before it starts.
+        attempt: The attempt that is running, or whose worker was lost.
+        is_refunded: Whether that attempt has been taken off `attempts` again.
+    """
+
+    scheduled: float
+    trigger: str = ""
+    streak_start: float = 0.0
+    started: float | None = None
+    attempts: int = 0
+    attempt: Attempt | None = None
+    is_refunded: bool = False
+
+    @property
+    def may_be_skipped(self) -> bool:
+        """Only a scheduled time that was never started can be skipped."""
+        return self.started is None and not self.trigger
+
+    def id(self, job: str) -> str:
+        """The same for each attempt, and different for each run."""
+        time = as_datetime(self.scheduled).replace(tzinfo=None)
+        precision = "milliseconds" if time.microsecond else "seconds" if time.second else "minutes"
+        suffix = f"/{self.trigger}" if self.trigger else ""
+        return f"{job}/{time.isoformat(timespec=precision)}Z{suffix}"
+
+
+class JobState(msgspec.Struct, omit_defaults=True):
+    """All that the store knows about a job, except for its workers and its older records.
+
+    Attributes:
+        name: The name of the job.
+        definition: The version of the job that is in force.
+        generation: The rank of that version; see `Roster`.
+        cursor: All scheduled times up to this one are in `runs`, or have an outcome.
+        streak_start: No scheduled time was missed from this one to the cursor.
+        covered: The first and last time of a stretch that was dealt with while clocks were wrong.
+        runs: The runs that are due, oldest first.
+        retry_at: The end of the backoff after a failure.
+        is_paused: Whether an operator has paused the job.
+        last_trigger: The latest trigger that was accepted.
+        is_restart_due: Whether a singleton was triggered, and has not started since.
+        failures: How many runs in a row have failed.
+        recorded: How many records have been written.
+        new_records: The records that are to be written with this state. Never stored in it.
+    """
+
+    name: str
+    definition: Definition
+    generation: int
+    cursor: float
+    streak_start: float
+    covered: tuple[float, float] | None = None
+    runs: list[Run] = []
+    retry_at: float = 0.0
+    is_paused: bool = False
+    last_trigger: str = ""
+    is_restart_due: bool = False
+    failures: int = 0
+    recorded: int = 0
+    new_records: list[RunRecord] = []
+
+    # Changes by operators and deployments.
+
+    def redefine(self, definition: Definition, generation: int, now: float) -> None:
+        """Put another version in force. The old schedule counts until now, the new one from now."""
+        self.collect(now)
+        if definition.kind is not self.definition.kind:
+            self.runs.clear()
+        self.definition = definition
+        self.generation = generation
+        self._start_from(now)
+
+    def _start_from(self, now: float) -> None:
+        """Keep the past times of a new schedule from looking as if they had been missed."""
+        self.cursor = max(self.cursor, now)
+
+    def set_paused(self, is_paused: bool, now: float) -> None:
+        """Pause or resume the job. Times up to now are treated as they were before."""
+        self.collect(now)
+        self.is_paused = is_paused
+
+    def trigger(self, trigger: str, now: float) -> None:
+        """Ask for a run now, unless one that was asked for is still waiting."""
+        if trigger == self.last_trigger:
+            return
+        self.last_trigger = trigger
+        self.retry_at = 0.0
+        if self.definition.kind is JobKind.SINGLETON:
+            self.is_restart_due = True
+        elif not any(run.trigger and run.started is None for run in self.runs):
+            self.runs.append(Run(float(math.floor(now)), trigger))
+
+    # From the schedule to the queue.
+
+    def next_scheduled(self) -> float:
+        """The first time beyond the cursor."""
+        return next(self.definition.schedule.times_after(self.cursor))
+
+    def collect(self, now: float) -> None:
+        """Move the cursor over the times that have come: queue each, or record it as skipped."""
+        if self.definition.kind is JobKind.SINGLETON:
+            return
+        if self.is_in_the_future(now):
+            self._rewind(now)
+        self._pass_over_covered(now)
+        self._collect_until(now, now)
+
+    def _collect_until(self, until: float, now: float) -> None:
+        schedule = self.definition.schedule
+        keep = 0 if self.is_paused else max(self.definition.catch_up, 1)
+        latest = latest_times(schedule, keep + 1, self.cursor, until)
+        if not latest:
+            return
+        if len(latest) > keep:
+            last_skipped = latest.pop(0)
+            skipped = times_between(schedule, self.cursor, last_skipped)
+            self._skip(skipped, last_skipped, PAUSED if self.is_paused else MISSED, now)
+            self.cursor = last_skipped
+            self.streak_start = latest[0] if latest else last_skipped
+        if latest:
+            self.runs += [Run(time, streak_start=self.streak_start) for time in latest]
+            self.cursor = latest[-1]
+            self._limit_backlog(keep, now)
+
+    def _limit_backlog(self, keep: int, now: float) -> None:
+        """Skip all but the latest `keep` of the times that are waiting."""
+        self._skip_runs([run for run in self.runs if run.may_be_skipped][:-keep], MISSED, now)
+
+    def skip_late_runs(self, now: float) -> None:
+        """Skip the times whose first attempt would start later than `max_delay` allows."""
+        limit_s = self.definition.max_delay_s
+        if limit_s is None:
+            return
+        late = [run for run in self.runs if run.may_be_skipped and now - run.scheduled > limit_s]
+        self._skip_runs(late, f"missed: it could not start within {limit_s:g} s", now)
+
+    def _skip_runs(self, runs: list[Run], reason: str, now: float) -> None:
+        self.runs = [run for run in self.runs if run not in runs]
+        # A record stands for consecutive times, so it must not span those that a pause has skipped.
+        for _, streak in groupby(runs, lambda run: run.streak_start):
+            times = [run.scheduled for run in streak]
+            self._skip(times, times[-1], reason, now)
+
+    def _skip(self, times: Iterable[float], last: float, reason: str, now: float) -> None:
+        counted = list(islice(times, COUNT_MAX))
+        record = RunRecord(
+            id=Run(counted[0]).id(self.name),
+            scheduled=as_datetime(counted[0]),
+            ended=as_datetime(now),
+            outcome=RunOutcome.SKIPPED,
+            reason=reason,
+            count=len(counted),
+            last_scheduled=as_datetime(last) if len(counted) > 1 else None,
+        )
+        self.new_records.append(record)
+
+    # Clocks that were wrong.
+
+    def is_in_the_future(self, now: float) -> bool:
+        """Whether the cursor is so far ahead that waiting for it would stop the job."""
+        return self.cursor > now + FUTURE_MAX_S or self.streak_start > now + LEAP_MAX_S
+
+    def _rewind(self, now: float) -> None:
+        """Begin again from now, and remember which future times must not run a second time."""
+        self.covered = self.streak_start if self.streak_start > now else self.cursor, self.cursor
+        self.cursor = now
+        self.streak_start = now
+        self.retry_at = 0.0
+
+    def _pass_over_covered(self, now: float) -> None:
+        """When those times come at last, move the cursor behind them."""
+        if self.covered is not None and self.covered[0] <= now:
+            first, last = self.covered
+            self._collect_until(math.nextafter(first, 0), now)
+            self.cursor = max(self.cursor, last)
+            self.covered = None
+
+    # From the queue to a record.
+
+    def next_run(self) -> Run | None:
+        """The run whose turn it is. While the job is paused, only triggered ones have a turn."""
+        return next((run for run in self.runs if run.trigger or not self.is_paused), None)
+
+    def run_of(self, token: int) -> Run | None:
+        """The run whose attempt has this token; None if it has ended or was taken over."""
+        return next((run for run in self.runs if run.attempt and run.attempt.token == token), None)
+
+    def refuse_former_holder(self, token: int) -> None:
+        """Raise LockLost if a later holder of the lock has started an attempt."""
+        if any(run.attempt and run.attempt.token > token for run in self.runs):
+            raise LockLost("another process has taken over the job")
+
+    def has_attempts_left(self, run: Run) -> bool:
+        """Whether `run` may start once more."""
+        return run.attempts < self.definition.attempts
+
+    def begin(self, run: Run, attempt: Attempt) -> None:
+        """Count an attempt that is about to start."""
+        if run.started is None:
+            run.started = attempt.started
+        run.attempts += 1
+        run.attempt = attempt
+        run.is_refunded = False
+        self.retry_at = 0.0
+
+    def refund(self, run: Run) -> None:
+        """Give back the attempt of a run whose worker is stopping in good order."""
+        if not run.is_refunded:
+            run.is_refunded = True
+            run.attempts -= 1
+
+    def mark_overdue(self, run: Run) -> None:
+        """Let operators see that an attempt takes too long."""
+        assert run.attempt is not None
+        run.attempt.is_overdue = True
+
+    def fail(self, run: Run, reason: str, now: float) -> None:
+        """End an attempt that has failed. Another follows after a backoff, if any is left."""
+        self._cancel_refund(run)
+        if self.has_attempts_left(run):
+            run.attempt = None
+            self.retry_at = now + self.definition.pause_s(run.attempts)
+        else:
+            self.finish(run, RunOutcome.FAILED, reason, now)
+
+    def finish(self, run: Run, outcome: RunOutcome, reason: str, now: float) -> None:
+        """Take a run that was started out of the queue, and record its outcome."""
+        assert run.started is not None
+        self._cancel_refund(run)
+        self.runs.remove(run)
+        self.failures = self.failures + 1 if outcome is RunOutcome.FAILED else 0
+        record = RunRecord(
+            id=run.id(self.name),
+            scheduled=as_datetime(run.scheduled),
+            started=as_datetime(run.started),
+            ended=as_datetime(now),
+            attempts=run.attempts,
+            worker=run.attempt.worker if run.attempt else "",
+            outcome=outcome,
+            reason=reason[:REASON_MAX].encode(errors="replace").decode(),
+            triggered=bool(run.trigger),
+        )
+        self.new_records.append(record)
+
+    def _cancel_refund(self, run: Run) -> None:
+        """An attempt that comes to its own end counts, even if its worker is stopping."""
+        if run.is_refunded:
+            run.is_refunded = False
+            run.attempts += 1
+
+
+def as_datetime(time: float) -> datetime:
+    """A time in seconds since 1970 as a datetime in UTC."""
+    return datetime.fromtimestamp(time, UTC)

@@ -1,0 +1,141 @@
+"""The workers of a job, and which of their versions of it is in force.
+
+During a deployment, workers have different definitions of one job. Each registers its own with a
+generation: that of its peers if it has any, and otherwise a higher one than all others. The highest
+generation among the live workers is in force. So an old worker that restarts beside its peers takes
+nothing back, and when the last new worker leaves, the old ones carry on.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+
+import msgspec
+
+from quorate._util.decoding import decode_json
+from quorate.service.api.values import prefix_end
+from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs.repository import JobRepository, decode_state
+from quorate.service.client.jobs.state import Definition, JobState
+from quorate.service.client.jobs.status import JobKind
+from quorate.service.client.jobs.wall_clock import WallClock
+from quorate.service.client.recipes.group import presence
+from quorate.service.client.rpc.watch import WatchBuffer
+
+log = logging.getLogger("quorate")
+
+
+class Registration(msgspec.Struct, frozen=True):
+    """A worker's version of a job."""
+
+    definition: Definition
+    generation: int
+
+
+class JobVersions:
+    """Keeps this process registered for a job, and follows the job's state and workers.
+
+    Attributes:
+        changed: Set at the next change, and then replaced.
+    """
+
+    def __init__(
+        self, store: ClientCore, job: str, definition: Definition, ttl_s: float, clock: WallClock
+    ) -> None:
+        self.changed = asyncio.Event()
+        self._store = store
+        self._job = job
+        self._definition = definition
+        self._ttl_s = ttl_s
+        self._clock = clock
+        self._keys = JobRepository(store, job)
+        self._mine: Registration | None = None
+        self._state: JobState | None = None
+        self._workers: dict[bytes, Registration] = {}
+
+    @property
+    def state(self) -> JobState | None:
+        """The latest known state, if this worker's version is in force."""
+        return self._state if self._state and self.is_in_force(self._state) else None
+
+    def is_in_force(self, state: JobState) -> bool:
+        """Whether this worker may start runs."""
+        return state.definition == self._definition
+
+    async def wait_until(self, condition: Callable[[JobState], bool]) -> None:
+        """Wait until this worker's version is in force, and the state meets `condition`."""
+        while self.state is None or not condition(self.state):
+            await self.changed.wait()
+
+    async def follow(self) -> None:
+        """Register, and put this worker's version in force when it is the newest. Never returns."""
+        try:
+            with self._store.watching(self._keys.state, prefix_end(self._keys.prefix)) as watch:
+                await self._read(watch)
+                self._mine = self._mine or Registration(self._definition, self._generation())
+                async with presence(self._store, self._keys.workers, self._mine, self._ttl_s):
+                    while True:
+                        if self.state is None and self._is_newest(self._mine):
+                            await self._install(self._mine)
+                        await self._read(watch)
+        finally:
+            self._state = None
+
+    async def _read(self, watch: WatchBuffer) -> None:
+        """Wait for a change, and take all that have arrived."""
+        changes = [await watch.next()]
+        while watch.changes:
+            changes.append(await watch.next())
+        for change in changes:
+            if change.is_snapshot:
+                self._state = None
+                self._workers.clear()
+            for key, item, _ in change.events:
+                if key == self._keys.state:
+                    self._state = None if item is None else decode_state(item.value)
+                elif item is None:
+                    self._workers.pop(key, None)
+                else:
+                    self._workers[key] = decode_json(item.value, Registration)
+        self.changed.set()
+        self.changed = asyncio.Event()
+
+    def _generation(self) -> int:
+        known = list(self._workers.values())
+        if self._state is not None:
+            known.append(Registration(self._state.definition, self._state.generation))
+        highest = max((each.generation for each in known), default=0)
+        return self._generation_of_peers(known) or highest + 1
+
+    def _generation_of_peers(self, known: list[Registration]) -> int:
+        """The generation of this worker's version; 0 if it is new."""
+        peers = [each.generation for each in known if each.definition == self._definition]
+        return max(peers, default=0)
+
+    def _is_newest(self, mine: Registration) -> bool:
+        """Whether this worker is registered, and none has a newer version."""
+        # Two versions that appear at once get the same generation: any common order will do.
+        newest = max(
+            self._workers.values(),
+            key=lambda each: (each.generation, msgspec.json.encode(each)),
+            default=None,
+        )
+        return newest is not None and newest.definition == mine.definition
+
+    async def _install(self, mine: Registration) -> None:
+        seen = self._state
+        if mine.definition.kind is JobKind.SCHEDULE:
+            await self._clock.synchronize()
+        if seen is None:
+            now = self._clock.now()
+            await self._keys.create(JobState(self._job, mine.definition, mine.generation, now, now))
+            return
+
+        def redefine(state: JobState) -> None:
+            if state.definition == seen.definition:  # otherwise the decision is out of date
+                state.redefine(mine.definition, mine.generation, self._clock.now())
+
+        log.info("job %r: changing its definition to %s", self._job, mine.definition)
+        await self._keys.update(redefine)

@@ -1,0 +1,62 @@
+"""The time of day for scheduled jobs, checked against the clocks of the replicas."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from statistics import median_low
+
+from quorate.service.client.core import ClientCore
+
+SLEEP_MAX_S = 30.0
+"""The longest sleep of a waiting process: then it checks whether its clock was set."""
+TOLERANCE_S = 1.0
+"""Clocks that differ by less count as equal."""
+ANSWER_S = 0.5
+
+
+class WallClock:
+    """This host's clock, corrected if it disagrees with most replicas."""
+
+    def __init__(self, store: ClientCore) -> None:
+        self._store = store
+        self._ahead_s = 0.0
+        self._monotonic_offset_s = 0.0  # changes only when the host's clock is set
+        self._comparison: asyncio.Task[None] | None = None
+
+    def now(self) -> float:
+        """Seconds since 1970."""
+        if self._was_set():
+            self._ahead_s = 0.0
+        return time.time() - self._ahead_s
+
+    async def synchronize(self) -> None:
+        """Compare this host's clock with those of the replicas.
+
+        Concurrent calls share one comparison, because each takes a connection to every replica.
+        """
+        loop = asyncio.get_running_loop()
+        comparison = self._comparison
+        if comparison is None or comparison.done() or comparison.get_loop() is not loop:
+            comparison = self._comparison = loop.create_task(self._compare())
+        await asyncio.shield(comparison)
+
+    async def sleep_until(self, moment: float) -> None:
+        """Return at `moment`, or earlier if this host's clock was set."""
+        while (remaining_s := moment - self.now()) > 0:
+            await asyncio.sleep(min(remaining_s, SLEEP_MAX_S))
+            if self._was_set():
+                return await self.synchronize()
+
+    def _was_set(self) -> bool:
+        """Whether this host's clock was set since the last comparison."""
+        return abs(time.time() - time.monotonic() - self._monotonic_offset_s) > TOLERANCE_S
+
+    async def _compare(self) -> None:
+        readings = await self._store.replica_clocks(ANSWER_S)
+        if not readings:
+            return  # keep the result of the last comparison
+        here = time.time()
+        ahead_s = here - median_low([here, *readings])
+        self._ahead_s = ahead_s if abs(ahead_s) > TOLERANCE_S else 0.0
+        self._monotonic_offset_s = here - time.monotonic()

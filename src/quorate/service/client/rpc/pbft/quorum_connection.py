@@ -1,0 +1,252 @@
+"""The link to a Byzantine cluster, which believes an answer only if enough replicas agree.
+
+It runs the client role of PBFT on links to all replicas. Its name is the public key of a key pair
+that it generates. It trusts only the public keys in the cluster's roster; see `ClientAuth`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import math
+import secrets
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
+
+import msgspec
+
+from quorate.errors import UsageError
+from quorate.kernel import Message, NodeId, Output
+from quorate.properties.replication import Accepted
+from quorate.protocols import pbft
+from quorate.protocols.pbft.messages import Invoke, ReadAccepted
+from quorate.runtime import Node
+from quorate.runtime.event_loop import require_assertions
+from quorate.runtime.keys import KEY_BYTES
+from quorate.service.api import messages
+from quorate.service.api.errors import TlsError, Unavailable
+from quorate.service.api.pbft.credentials import Answers, node_credentials, replica_group
+from quorate.service.api.pbft.reads import shows_revision, with_revision
+from quorate.service.api.pbft.signatures import require_cryptography
+from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.service.api.pbft.watch_messages import FeedLost, Push
+from quorate.service.client.rpc.cluster_pin import ClusterPin
+from quorate.service.client.rpc.connection import Link, Receiver
+from quorate.service.client.rpc.dispatcher import SILENCE_S
+from quorate.service.client.rpc.leader import Connector
+from quorate.service.client.rpc.pbft.client_auth import ClientAuth
+from quorate.service.client.rpc.pbft.watches import QuorumWatches
+from quorate.service.config import Members
+
+OPERATION_BYTES = 1 << 20
+"""The size at which an operation takes no more requests."""
+POLL_S = 0.002
+IDLE_S = 30.0
+"""How long an unused client stays connected: replicas have room for a thousand clients."""
+
+_answers = msgspec.msgpack.Decoder(Answers)
+_read_answers = msgspec.msgpack.Decoder(list[messages.ReadResponse])
+
+
+class _Identity:
+    """A client's key and the number of its latest operation.
+
+    Each new link takes them over, because the client's session belongs to them.
+    """
+
+    def __init__(self) -> None:
+        self.private_key = secrets.token_bytes(KEY_BYTES)
+        self.name = ""  # depends on the token, which each link reads again
+        self.operation = 0
+
+
+class QuorumConnection:
+    """A link to all replicas, which passes on an answer once enough of them have given it.
+
+    One operation is in flight at a time. Messages that are written meanwhile form the next one.
+    """
+
+    def __init__(self, passport: ClientAuth, identity: _Identity, receiver: Receiver) -> None:
+        members = passport.members
+        identity.name = passport.name(identity.private_key)
+        self.lost = asyncio.Event()
+        self.hello = messages.Hello()
+        self.hello_at = 0.0
+        self.heard_at = math.inf  # PBFT itself deals with silent replicas
+        self.cluster = members.cluster
+        self.on_pieces: Callable[[NodeId, Pieces], None] = lambda *_: None  # set by a backup
+        self._fetched_at = -math.inf
+        self._identity = identity
+        self.group = replica_group(members)
+        self._unsent: deque[Any] = deque()
+        self._queries: list[messages.Query] = []  # of the operation in flight, if it is read-only
+        self._submitted_at: float | None = None  # of the operation that is in flight
+        cluster, authenticator = node_credentials(identity.name, identity.private_key, members)
+        self._node = Node(
+            pbft.Client(identity.name, self.group, 0),
+            directory=None,
+            cluster=cluster,
+            authenticator=authenticator,
+            peers=passport.peers,
+            listen=None,
+            on_output=self._on_output,
+            on_stop=lambda _: self.lost.set(),
+            host_messages=(Push, FeedLost, Pieces),
+            on_message=self._on_message,
+            secure=passport.secure,
+        )
+        self.watches = QuorumWatches(
+            self.group, self._order, self._node.tell, partial(receiver, self)
+        )
+        passport.follow(self._node.transport, self.abort)  # the settings may have changed, too
+
+    @property
+    def is_busy(self) -> bool:
+        """Whether an operation waits for its answer."""
+        return self._submitted_at is not None
+
+    @property
+    def is_stuck(self) -> bool:
+        """Whether an operation has waited too long."""
+        return self._submitted_at is not None and time.monotonic() > self._submitted_at + SILENCE_S
+
+    async def start(self) -> None:
+        """Connect to all replicas but f: the correct ones among them are enough for an answer."""
+        await self._node.start()
+        enough = len(self.group.nodes) - self.group.strong.faults
+        while len(self._node.transport.linked) < enough and not self.lost.is_set():
+            await asyncio.sleep(POLL_S)
+        self._read_clock()
+        self._abort_if_idle(last_seen=None)
+
+    async def stop(self) -> None:
+        """Send what has been written, and disconnect."""
+        self.watches.stop()
+        await self._node.stop()
+
+    def write(self, message: Any) -> None:
+        """Send a message with the next operation."""
+        self._read_clock()
+        kind = type(message)
+        if kind is messages.Watch:
+            self.watches.begin(message)
+        elif kind is messages.Unwatch:
+            self.watches.end(message.id)
+        elif kind is not messages.Ping:  # `is_stuck` tells whether replicas answer
+            self._order(message)
+
+    def _order(self, message: Any) -> None:
+        self._unsent.append(message)
+        if not self.is_busy:
+            self._submit()
+
+    def fetch_pieces(self, replica: NodeId, request: FetchPieces) -> None:
+        """Ask one replica for pieces of the store. Its answer goes to `on_pieces`."""
+        self._fetched_at = time.monotonic()
+        self._node.tell(replica, request)
+
+    def close(self) -> None:
+        """Stop using the link. Its connector then calls `stop`."""
+        self.lost.set()
+
+    def abort(self) -> None:
+        """Disconnect at once."""
+        self.watches.stop()
+        self._node.transport.abort()
+        self.lost.set()
+
+    def _read_clock(self) -> None:
+        """Let writes expire by the time of day, which is the agreed clock of the replicas."""
+        self.hello = messages.Hello(now_ms=int(1000 * time.time()))
+        self.hello_at = asyncio.get_running_loop().time()
+
+    def _abort_if_idle(self, last_seen: int | None) -> None:
+        """Disconnect if the link was not used since the last check; otherwise check again."""
+        operation = self._identity.operation
+        is_fetching = time.monotonic() < self._fetched_at + IDLE_S
+        if operation == last_seen and not (self.is_busy or self.watches or is_fetching):
+            self.abort()
+        if not self.lost.is_set():
+            asyncio.get_running_loop().call_later(IDLE_S, self._abort_if_idle, operation)
+
+    def _submit(self) -> None:
+        requests = []
+        encoded = []
+        size = 0
+        while self._unsent and size < OPERATION_BYTES:
+            requests.append(self._unsent.popleft())
+            encoded.append(msgspec.Raw(messages.encode_body(requests[-1])))
+            size += len(encoded[-1])
+        # Beside a write, reads are ordered at no further cost.
+        read_only = all(type(request) is messages.Query for request in requests)
+        self._queries = requests if read_only else []
+        needs_version = bool(self.watches) or any(map(shows_revision, self._queries))
+        self._submitted_at = time.monotonic()
+        self._identity.operation += 1
+        op = messages.encode_body(encoded)
+        invocation = Invoke(self._identity.operation, op, read_only, needs_version)
+        self._node.submit(self._identity.name, invocation)
+
+    def _on_message(self, replica: NodeId, message: Message) -> None:
+        if type(message) is Pieces:
+            self.on_pieces(replica, message)
+        else:
+            self.watches.on_message(replica, message)
+
+    def _on_output(self, role: NodeId, output: Output) -> None:
+        if type(output) is Accepted:
+            self._pass_on(_answers.decode(output.result))
+        elif type(output) is ReadAccepted:
+            pairs = zip(self._queries, _read_answers.decode(output.result), strict=True)
+            self._pass_on([with_revision(query, it, output.version) for query, it in pairs])
+
+    def _pass_on(self, answers: Answers) -> None:
+        self._submitted_at = None
+        for answer in answers:
+            self.watches.on_answer(answer)
+        if self._unsent and not self.is_busy:  # the receiver may have submitted them
+            self._submit()
+
+
+class PbftConnector(Connector):
+    """Reaches a Byzantine cluster, in which no single replica can deceive the client."""
+
+    def __init__(
+        self, members: Members | None, endpoints: Sequence[str] = (), pin: ClusterPin | None = None
+    ) -> None:
+        self._passport = ClientAuth(members, endpoints, pin)
+        self._identity = _Identity()
+        self._link: QuorumConnection | None = None
+
+    async def connect(self, receiver: Receiver) -> Link | None:
+        await self.close()
+        try:
+            await self._passport.renew()
+        except TlsError:
+            raise
+        except (Unavailable, UsageError) as error:
+            self.problem = str(error)
+            return None
+        self.problem = None
+        self._link = QuorumConnection(self._passport, self._identity, receiver)
+        await self._link.start()
+        return self._link
+
+    def check_given_up(self) -> float:
+        if self._link is not None and self._link.is_stuck:
+            self._link.abort()  # otherwise it would repeat the write until the replicas are back
+        return SILENCE_S
+
+    async def close(self) -> None:
+        if self._link is not None:
+            await self._link.stop()
+
+
+def check_usable(members: Members | None) -> None:
+    """Raise errors such as a missing library now, and not later in the task that connects."""
+    require_assertions()
+    require_cryptography()
+    if members is not None:
+        QuorumConnection(ClientAuth(members), _Identity(), lambda *_: None)

@@ -1,0 +1,52 @@
+"""Snapshots of the store that clients read part by part, to make backups."""
+
+from __future__ import annotations
+
+from collections.abc import Generator
+
+from quorate.service.api.errors import Overloaded
+from quorate.service.api.messages import SnapshotPart
+from quorate.service.replication.replicator import Requester
+from quorate.service.store.state_machine import StateMachine, encode
+
+
+def snapshot_parts(machine: StateMachine) -> Generator[SnapshotPart, None, None]:
+    """Yield the store as it is at the first part, and then an empty part. It may keep changing."""
+    revision = machine.revision
+    keys = len(machine.keyspace)
+    with machine.snapshot() as (header, chunks):
+        yield SnapshotPart(encode(header), revision, keys)
+        keys_sent = 0
+        for chunk in chunks:
+            keys_sent += len(chunk.items)
+            yield SnapshotPart(encode(chunk), revision, keys, keys_sent)
+    yield SnapshotPart(b"", revision, keys, keys)
+
+
+class BackupStreams:
+    """The snapshot that each client is reading. A client asks for each part, so it sets the pace,
+    and other requests are served in between."""
+
+    def __init__(self, machine: StateMachine) -> None:
+        self._machine = machine
+        self._streams: dict[Requester, Generator[SnapshotPart, None, None]] = {}
+
+    def send_next(self, requester: Requester) -> None:
+        """Send a client the next part of its snapshot, or the first part of a new one.
+
+        Raises:
+            Overloaded: If the client asks without reading the earlier parts.
+        """
+        if requester.congested:
+            raise Overloaded("earlier parts of the snapshot have not been read")
+        if requester not in self._streams:
+            self._streams[requester] = snapshot_parts(self._machine)
+        part = next(self._streams[requester])
+        if not part.body:
+            self.forget(requester)
+        requester.send(part)
+
+    def forget(self, requester: Requester) -> None:
+        """Drop a client's snapshot, for which the store has been keeping replaced items."""
+        if (stream := self._streams.pop(requester, None)) is not None:
+            stream.close()

@@ -1,0 +1,187 @@
+"""The members of the cluster according to the log, their addresses, and changes to them."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import re
+import time
+from collections.abc import Callable
+
+from quorate.kernel import Message, NodeId
+from quorate.protocols import reconfigurable_paxos
+from quorate.protocols.reconfigurable_paxos import Member
+from quorate.runtime import Node
+from quorate.service.addresses import address
+from quorate.service.api.errors import InvalidArgument, OutcomeUnknown, Unavailable
+from quorate.service.api.messages import EventKind, MemberAction, MemberRole, Reconfigure
+from quorate.service.config import Config, Replica
+from quorate.service.replication.operator_events import OperatorEvents
+from quorate.service.replication.paxos.health_check import HealthCheck
+from quorate.service.replication.replicator import not_leader
+
+CHANGE_TIMEOUT_S = 20.0
+RESUBMIT_S = 0.2
+"""The interval at which a change is submitted until it is made. The protocol ignores a change while
+an earlier one is under way."""
+VALID_NAME = re.compile(r"\w([\w.-]*\w)?")
+ADDED = " added"
+"""Marks the addresses of a member that an operator has added. Configuration files may still have
+those of a former member with the same name."""
+
+
+class Membership:
+    """The latest members that this replica knows.
+
+    For the original members, the addresses in the configuration take precedence, because a node may
+    need its own way to reach the others.
+    """
+
+    def __init__(
+        self, config: Config, node: Node, roll_call: HealthCheck, events: OperatorEvents
+    ) -> None:
+        self._events = events
+        self._config = config
+        self._node = node
+        self._roll_call = roll_call
+        self._members = reconfigurable_paxos.Members()
+        self._changed = asyncio.Event()
+
+    def adopt(self, value: bytes) -> None:
+        """Use the members in a value of the log, if they are newer, and connect to them."""
+        members = reconfigurable_paxos.members_in(value)
+        if members is None or members.version <= self._members.version:
+            return
+        me = self._config.node
+        removed = self._members.get(me) is not None and members.get(me) is None
+        self._members = members
+        self._node.transport.set_peers({name: address(at) for name, at in self.peers().items()})
+        self._changed.set()
+        listed = ", ".join(f"{name} ({role.value})" for name, role in self.roles().items())
+        if removed:
+            self._events.warn(EventKind.MEMBERS, f"{me} has been removed from the cluster")
+        else:
+            self._events.record(EventKind.MEMBERS, f"the members are {listed}")
+
+    def _addresses(self, member: Member) -> Replica:
+        configured = self._config.replicas.get(member.name)
+        if configured is not None and not member.address.endswith(ADDED):
+            return configured
+        return Replica(*member.address.removesuffix(ADDED).split())
+
+    def peers(self) -> dict[NodeId, str]:
+        """The address of each member for other members."""
+        return {member.name: self._addresses(member).peer for member in self._members.all}
+
+    def endpoints(self) -> dict[NodeId, str]:
+        """The address of each member for clients; the configured ones until the log names any."""
+        known = {member.name: self._addresses(member).client for member in self._members.all}
+        return known or self._config.clients()
+
+    def roles(self) -> dict[NodeId, MemberRole]:
+        """The role of each member."""
+        return {member.name: _role_of(member) for member in self._members.all}
+
+    async def change(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
+        """Make a change as the leader, and wait until it is decided.
+
+        Args:
+            request: The change.
+            leader: Returns the name of the present leader, or "" if there is none.
+
+        Raises:
+            UsageError: If the change is impossible.
+            RequestFailed: If too few members answer, or this replica does not lead.
+            OutcomeUnknown: If this replica stops leading, or the change takes too long.
+        """
+        self._message_for(request)  # an impossible change is refused without a roll call
+        if self._is_made(request, leader()):
+            return
+        await self._require_members(request)
+        if leader() != self._config.node:
+            raise not_leader()
+        await self._submit_until_made(request, leader)
+
+    async def _require_members(self, request: Reconfigure) -> None:
+        """Raise Unavailable unless the members that a change needs are working."""
+        voters = set(self._members.voters)
+        remaining = voters - {request.node} if request.action is MemberAction.REMOVE else voters
+
+        def obstacle(present: set[NodeId]) -> str | None:
+            if request.action is MemberAction.LEAD and request.node not in present:
+                return f"{request.node} does not answer, or has no vote"
+            for group in (remaining, voters):
+                if 2 * len(group & present) <= len(group):
+                    return (
+                        f"this would leave no working majority of {', '.join(sorted(group))}: "
+                        f"there is no answer from {', '.join(sorted(group - present))}"
+                    )
+            return None
+
+        if problem := obstacle(await self._roll_call.take(lambda it: obstacle(it) is None)):
+            raise Unavailable(problem)
+
+    async def _submit_until_made(self, request: Reconfigure, leader: Callable[[], NodeId]) -> None:
+        """Hand a change to the protocol. It cannot be taken back, so no later error is definite."""
+        message = self._message_for(request)
+        deadline = time.monotonic() + CHANGE_TIMEOUT_S
+        while not self._is_made(request, leader()):
+            # During a transfer of leadership, there is no leader for a moment.
+            transferring = request.action is MemberAction.LEAD and not leader()
+            if leader() != self._config.node and not transferring:
+                raise OutcomeUnknown("the leader stepped down")
+            if time.monotonic() > deadline:
+                raise _timeout_error(request)
+            self._node.submit(self._config.node, message)
+            self._changed.clear()
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(RESUBMIT_S):
+                    await self._changed.wait()
+
+    def _message_for(self, request: Reconfigure) -> Message:
+        """The protocol's message for a change. Raises UsageError if it is impossible."""
+        name = request.node
+        if request.action is MemberAction.ADD:
+            addresses = f"{request.peer} {request.client}"
+            self._validate_addition(request, addresses)
+            return reconfigurable_paxos.AddLearner(name, addresses + ADDED)
+        if self._members.get(name) is None:
+            names = ", ".join(self._members.names)
+            raise InvalidArgument(f"there is no member {name!r}; there is: {names}")
+        if request.action is MemberAction.LEAD:
+            return reconfigurable_paxos.TransferLeadership(name)
+        if self._members.voters == (name,):
+            raise InvalidArgument(f"{name} is the only member that votes")
+        return reconfigurable_paxos.RemoveMember(name)
+
+    def _validate_addition(self, request: Reconfigure, addresses: str) -> None:
+        if (member := self._members.get(request.node)) is not None:
+            present = member.address.removesuffix(ADDED)
+            if present != addresses:
+                raise InvalidArgument(f"{request.node} is a member already, at {present}")
+            return  # the caller repeats a request that has succeeded
+        if not VALID_NAME.fullmatch(request.node):
+            raise InvalidArgument("a name has letters and digits, and between them also . and -")
+        for text in (request.peer, request.client):
+            address(text)  # raises UsageError
+        for name, endpoint in self.endpoints().items():
+            if endpoint == request.client:
+                raise InvalidArgument(f"{request.client} is the address of {name}")
+
+    def _is_made(self, request: Reconfigure, leader: NodeId) -> bool:
+        if request.action is MemberAction.LEAD:
+            return leader == request.node
+        is_member = self._members.get(request.node) is not None
+        return is_member == (request.action is MemberAction.ADD)
+
+
+def _role_of(member: Member) -> MemberRole:
+    if member.votes:
+        return MemberRole.VOTER
+    return MemberRole.LEARNER if member.disk else MemberRole.EXPECTED
+
+
+def _timeout_error(request: Reconfigure) -> OutcomeUnknown:
+    if request.action is MemberAction.LEAD:
+        return OutcomeUnknown(f"{request.node} did not take over in time")
+    return OutcomeUnknown("most members did not answer in time")

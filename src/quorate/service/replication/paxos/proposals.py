@@ -1,0 +1,216 @@
+"""The writes of a Paxos leader, from their arrival until they are answered.
+
+Writes that arrive while earlier ones are being decided become one entry of the log. So under load
+there are larger entries, not more of them.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from quorate.kernel import Message
+from quorate.protocols import multi_paxos
+from quorate.service.api.errors import (
+    Code,
+    OutcomeUnknown,
+    Overloaded,
+    RequestFailed,
+    ServiceError,
+    error_for,
+)
+from quorate.service.api.messages import ErrorResponse, Result, Write, Written
+from quorate.service.replication.paxos.batching import Batcher
+from quorate.service.replication.replicator import Requester, clock_ms, not_leader
+from quorate.service.replication.statistics import Statistics
+from quorate.service.store.log_entry import Entry, EntryKind, Stamp, encode_entry, new_origin
+from quorate.service.store.users import Caller
+
+COMMAND_BYTES = 100
+"""The time to apply a command, whatever its size, as the number of bytes sent in that time. It
+counts towards the size of an entry, because replicas do not answer while they apply one."""
+PURGE_INTERVAL_S = 1.0
+"""The least time between two proposals to drop closed sessions, or the history."""
+
+
+class _Pending(NamedTuple):
+    requester: Requester
+    write: Write
+    encoded: bytes
+    weight: int  # in bytes
+    caller: Caller | None
+
+
+class Proposals:
+    """Queues writes, and proposes them one entry at a time.
+
+    Args:
+        submit: Sends a message to the protocol's replica.
+        read_clock: The store's time for a new entry, and how it was measured.
+        is_restored_copy: Whether the store was restored from a copy, whose original may be in use.
+            It then gets a new id before anything is written.
+        statistics: Counts the writes that fail, and times the others.
+        queued_bytes_max: Beyond this, writes are refused.
+
+    Attributes:
+        batcher: Times the entries.
+        in_flight: Whether an entry is being decided.
+    """
+
+    def __init__(
+        self,
+        submit: Callable[[Message], None],
+        read_clock: Callable[[], tuple[int, Stamp]],
+        is_restored_copy: Callable[[], bool],
+        statistics: Statistics,
+        queued_bytes_max: int,
+    ) -> None:
+        self.batcher = Batcher(statistics.write_latency)
+        self.in_flight = False
+        self._submit = submit
+        self._read_clock = read_clock
+        self._is_restored_copy = is_restored_copy
+        self._statistics = statistics
+        self._queued_bytes_max = queued_bytes_max
+        self._changed_store_id = False
+        self._origin = new_origin()
+        self._number = 0  # of the latest entry of writes, or tick
+        self._queue: deque[_Pending] = deque()
+        self._queued_bytes = 0
+        self._proposed: list[_Pending] = []  # the writes in that entry
+        self._purged_s = -PURGE_INTERVAL_S
+        self._dropped_history_s = -PURGE_INTERVAL_S
+
+    @property
+    def ready(self) -> bool:
+        """Whether there are writes to propose, and no entry is in flight."""
+        return bool(self._queue) and not self.in_flight
+
+    @property
+    def pending(self) -> int:
+        """How many batches of writes are queued or in flight."""
+        return len(self._queue) + len(self._proposed)
+
+    def admit(self, write: Write) -> None:
+        """Raise RequestFailed if a write has expired, or too many are queued."""
+        if _has_expired(write):
+            raise _deadline_exceeded()
+        if self._queued_bytes > self._queued_bytes_max:
+            raise Overloaded("too many writes are waiting")
+
+    def add(
+        self, requester: Requester, write: Write, encoded: bytes, caller: Caller | None = None
+    ) -> None:
+        """Queue a write."""
+        weight = len(encoded) + COMMAND_BYTES * len(write.commands)
+        self._queue.append(_Pending(requester, write, encoded, weight, caller))
+        self._queued_bytes += weight
+
+    def delay_s(self, now: float) -> float:
+        """How long to wait for more writes before `propose_writes`."""
+        return self.batcher.delay_s(now, len(self._queue))
+
+    def propose_writes(self, entry_bytes_max: int) -> None:
+        """Propose an entry with the oldest writes, which exceeds this size by at most one."""
+        taken = []
+        size = 0
+        while self._queue and (not size or size < entry_bytes_max):
+            pending = self._queue.popleft()
+            size += pending.weight
+            if _has_expired(pending.write):
+                pending.requester.send(ErrorResponse.of(pending.write, _deadline_exceeded()))
+            else:
+                taken.append(pending)
+        self._queued_bytes -= size
+        if not taken:
+            return
+        self._begin_round(taken)
+        self.propose_store_id()  # the news that this replica leads may not have come yet
+        batches = [pending.encoded for pending in taken]
+        callers = [pending.caller for pending in taken if pending.caller is not None]
+        self._propose(EntryKind.WRITES, self._number, batches, callers)
+
+    def propose_tick(self) -> None:
+        """Propose an entry that only advances the store's time, unless another is in flight."""
+        if not (self.in_flight or self.batcher.stalled):
+            self._begin_round([])
+            self._propose(EntryKind.TICK, self._number)
+
+    def _begin_round(self, writes: list[_Pending]) -> None:
+        self.batcher.begin(time.monotonic())
+        self.in_flight = True
+        self._number += 1
+        self._proposed = writes
+
+    def propose_drop_history(self) -> None:
+        """Propose an entry that forgets the history, unless that was done a moment ago."""
+        now = time.monotonic()
+        if now > self._dropped_history_s + PURGE_INTERVAL_S:
+            self._dropped_history_s = now
+            self._propose(EntryKind.DROP_HISTORY)
+
+    def propose_store_id(self) -> None:
+        """Propose a new id for the store if it needs one."""
+        if not self._changed_store_id and self._is_restored_copy():
+            self._propose(EntryKind.NEW_STORE_ID)
+
+    def _propose(
+        self,
+        kind: EntryKind,
+        number: int = 0,
+        batches: Sequence[bytes] = (),
+        callers: Sequence[Caller] = (),
+    ) -> None:
+        now_ms, stamp = self._read_clock()
+        value = encode_entry(kind, self._origin, now_ms, stamp, number, batches, callers)
+        self._submit(multi_paxos.Propose(value))
+
+    def applied(self, entry: Entry, outcomes: Sequence[list[Result] | RequestFailed]) -> None:
+        """Answer the clients that wait for an entry, which had these outcomes."""
+        if entry.origin != self._origin:
+            return  # even its NEW_STORE_ID does not count: it may be older than the copy
+        if entry.kind is EntryKind.NEW_STORE_ID:
+            self._changed_store_id = True
+        if not entry.number or entry.number != self._number:
+            return
+        answered = self._proposed  # empty after `abort`
+        self._proposed = []
+        self.in_flight = False
+        for (requester, write, _, _, _), outcome in zip(answered, outcomes, strict=False):
+            if isinstance(outcome, RequestFailed):
+                if outcome.code is Code.OVERLOADED:
+                    self._purge_sessions()
+                requester.send(ErrorResponse.of(write, outcome))
+            else:
+                requester.send(Written(write.session, write.first, outcome))
+        self.batcher.end(time.monotonic(), len(answered), len(self._queue))
+
+    def _purge_sessions(self) -> None:
+        now = time.monotonic()
+        if now > self._purged_s + PURGE_INTERVAL_S:
+            self._purged_s = now
+            self._propose(EntryKind.PURGE_SESSIONS)
+
+    def abort(self, leader: str) -> None:
+        """Refuse all writes, and refer their clients to the address `leader`."""
+        self._statistics.failed_writes += self.pending
+        # Another leader may still decide what this one has proposed.
+        unknown = OutcomeUnknown("the leader stepped down")
+        for pending in self._proposed:
+            pending.requester.send(ErrorResponse.of(pending.write, unknown, leader))
+        for pending in self._queue:
+            pending.requester.send(ErrorResponse.of(pending.write, not_leader(), leader))
+        self._proposed = []
+        self.in_flight = False
+        self._queue.clear()
+        self._queued_bytes = 0
+
+
+def _has_expired(write: Write) -> bool:
+    return 0 < write.expires_ms < clock_ms()
+
+
+def _deadline_exceeded() -> ServiceError:
+    return error_for(Code.DEADLINE_EXCEEDED, "the write arrived too late")

@@ -1,0 +1,436 @@
+"""The backend on Multi-Paxos: the leader serves all clients, and the others refer them to it."""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from quorate.errors import DataLost, StorageError
+from quorate.kernel import Actor, Flexible, Majority, Message, NodeId, Output
+from quorate.properties.log import Decided
+from quorate.protocols import multi_paxos, reconfigurable_paxos
+from quorate.runtime import Node
+from quorate.service.api import messages
+from quorate.service.api.errors import Overloaded, ServiceError, StoreFull
+from quorate.service.api.messages import MemberRole, ReplicaRole
+from quorate.service.config import Config
+from quorate.service.replication.backup_streams import BackupStreams
+from quorate.service.replication.compaction import Compactor
+from quorate.service.replication.disk_space import DiskQuota
+from quorate.service.replication.paxos.batching import Batcher
+from quorate.service.replication.paxos.corruption import CorruptionDetector, Digest
+from quorate.service.replication.paxos.health_check import HealthCheck, HealthPing, HealthPong
+from quorate.service.replication.paxos.lease_clock import LeaseClock
+from quorate.service.replication.paxos.membership import Membership
+from quorate.service.replication.paxos.proposals import Proposals
+from quorate.service.replication.paxos.read_index import PendingReads, Read
+from quorate.service.replication.paxos.scrubbing import Scrubber
+from quorate.service.replication.paxos.state_transfer import StateTransfer
+from quorate.service.replication.read_responder import ReadResponder
+from quorate.service.replication.replicator import ProtocolStatus, Replicator, Requester, not_leader
+from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
+from quorate.service.replication.watchers import Watchers
+from quorate.service.store.log_entry import decode_entry
+from quorate.service.store.state_machine import StateMachine
+from quorate.service.store.users import Caller
+
+STALL_CHECK_S = 0.1
+"""The interval at which a running round is checked."""
+TAKEOVER_S = 0.5
+"""How long another replica has to take over from a leader whose disk is full."""
+TAKEOVER_RETRY_S = 60.0
+"""How long a leader with a full disk waits before it tries that again."""
+HISTORY_WORTH_DROPPING_BYTES = 64 << 10
+"""A larger history is forgotten before a write is refused for lack of disk space."""
+
+
+class PaxosReplicator(Replicator):
+    """Connects the parts of a Paxos replica: it routes the requests of clients and the outputs of
+    the protocol to them, and decides when the next round of writes or reads begins."""
+
+    host_messages = (FetchRecord, Record, Digest, HealthPing, HealthPong)
+
+    def __init__(self, config: Config, make_node: Callable[[Replicator], Node]) -> None:
+        super().__init__(config, make_node)
+        me = config.node
+        machine = self.machine
+        node = self.node
+        events = self.events
+
+        # Every replica needs these parts.
+        self._snapshots = SnapshotStore(Path(config.directory))
+        self._quota = DiskQuota(node, machine, self._snapshots)
+        self._compactor = Compactor(me, node, machine, self._snapshots, self._quota, events)
+        self._scrubber = Scrubber(node, self._snapshots, self._compactor)
+        self._transfer = StateTransfer(me, node, machine, self._snapshots, self._install, events)
+        self._streams = BackupStreams(machine)
+        self._corruption = CorruptionDetector(me, node)
+        self._lease_clock = LeaseClock(me, machine, lambda: self.leads, self._tick)
+        self._roll_call = HealthCheck(me, node, lambda: self.replica.ready)
+        self._membership = Membership(config, node, self._roll_call, events)
+
+        # These work only while it leads.
+        self._proposals = Proposals(
+            self.submit,
+            self._lease_clock.read,
+            self._is_restored_copy,
+            self.statistics,
+            config.limits.queued_write_bytes,
+        )
+        self._reads = PendingReads(self.submit, self.statistics.read_latency)
+        self._answers = ReadResponder(machine)
+        self._watchers = Watchers(machine)
+
+        self._disk_is_copy = False
+        self._flush_scheduled = False
+        self._delayed_flush: asyncio.TimerHandle | None = None
+        self._stall_check: asyncio.TimerHandle | None = None
+        self._offered_takeover_s = -TAKEOVER_RETRY_S
+
+    # Life cycle.
+
+    @staticmethod
+    def initial_state(config: Config) -> Actor:
+        quorum = Majority(tuple(sorted(config.replicas)))
+        me = config.replicas[config.node]
+        return reconfigurable_paxos.Replica(
+            config.node,
+            Flexible(quorum, quorum),
+            address=f"{me.peer} {me.client}",
+            configured=frozenset(config.replicas),
+            may_bootstrap=config.bootstrap,
+            heartbeat_ms=round(config.timing.heartbeat_interval * 1000),
+            election_ms=round(config.timing.election_timeout * 1000),
+            served=True,
+        )
+
+    def load(self) -> None:
+        """Read the latest snapshot. Raises StorageError."""
+        try:
+            self.machine.install(self._snapshots.load())
+        except StorageError as error:
+            raise DataLost(str(error), self.config.node) from error
+        except OSError as error:
+            raise StorageError(f"cannot read {error.filename}: {error.strerror}") from error
+        directory = Path(self.config.directory)
+        if self.machine.slot and not any(directory.glob("*.wal")):  # a new log would begin at 1
+            raise DataLost(f"{directory} has a snapshot, but its log is gone", self.config.node)
+        self._lease_clock.synchronize()
+
+    def start(self) -> None:
+        """Join the cluster. Raises DataLost if the log does not continue the snapshot."""
+        if self.replica.snapshot.slot > self.machine.slot:
+            raise self._gap_before(self.replica.snapshot.slot + 1)
+        self._disk_is_copy = self.replica.storage not in ("", self.node.storage)
+        self.submit(reconfigurable_paxos.Begin(secrets.token_hex(8), self.node.storage))
+        self._compactor.start()
+        self._scrubber.start()
+
+    async def stop(self) -> None:
+        await self._scrubber.stop()
+        await self._compactor.stop()
+        await self._transfer.stop()
+
+    def _is_restored_copy(self) -> bool:
+        # A copy that the others have admitted as a new incarnation is part of the original store.
+        return self._disk_is_copy and self.replica.disk != self.replica.incarnation
+
+    def _gap_before(self, slot: int) -> DataLost:
+        return DataLost(
+            f"the store is at slot {self.machine.slot}, but the log begins at {slot}: "
+            "a part is lost",
+            self.config.node,
+        )
+
+    # Status.
+
+    @property
+    def replica(self) -> reconfigurable_paxos.Replica:
+        """The current state of the protocol."""
+        return self.node.actor  # type: ignore[return-value]
+
+    @property
+    def leads(self) -> bool:
+        """Whether this replica may propose values."""
+        actor: Any = self.node.actor  # not `self.replica`: this runs several times for each write
+        return actor.state is multi_paxos.ReplicaState.LEADER
+
+    @property
+    def serves(self) -> bool:
+        """Whether this replica serves clients: it leads, and has not stalled."""
+        return self.leads and not (self._proposals.batcher.stalled or self._reads.batcher.stalled)
+
+    def status(self) -> ProtocolStatus:
+        replica = self.replica
+        return ProtocolStatus(
+            role=ReplicaRole(replica.state.value) if replica.ready else ReplicaRole.JOINING,
+            leader="" if self.leads and not self.serves else replica.leader,
+            ballot=repr(replica.promised),
+            decided=replica.decided,
+            snapshot=replica.snapshot.slot,
+            term=replica.promised.round,
+        )
+
+    @property
+    def warning(self) -> str | None:
+        return self._corruption.warning
+
+    @property
+    def pending_writes(self) -> int:
+        return self._proposals.pending
+
+    @property
+    def watches(self) -> int:
+        return self._watchers.count
+
+    def unready_reason(self) -> str | None:
+        if self.replica.fetching:
+            return "this replica is fetching a snapshot to catch up"
+        return super().unready_reason()
+
+    def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
+        return self._transfer.progress
+
+    def scrub_status(self) -> messages.ScrubStatus:
+        return self._scrubber.status()
+
+    def leader_address(self) -> str:
+        if self.leads:
+            return ""
+        # Other replicas may still be in contact with a leader that this one has lost.
+        leader = self.replica.leader or self.replica.promised.proposer
+        return "" if leader == self.config.node else self.endpoints().get(leader, "")
+
+    def endpoints(self) -> dict[NodeId, str]:
+        return self._membership.endpoints()
+
+    def peers(self) -> dict[NodeId, str]:
+        return self._membership.peers()
+
+    def members(self) -> dict[NodeId, MemberRole]:
+        return self._membership.roles()
+
+    # Requests of clients.
+
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
+        if not self.serves:
+            raise not_leader()
+        self._proposals.admit(write)
+        if not self._quota.admits(write, len(encoded)):
+            raise self._handle_full_disk()
+        self._proposals.add(requester, write, encoded, caller)
+        self._flush_soon()
+
+    def _handle_full_disk(self) -> ServiceError:
+        """Hand over to another replica, whose disk may have room, unless that was tried recently.
+        Returns the error for the client."""
+        self.node.recheck_free_space()
+        if self.machine.keyspace.history.size_bytes > HISTORY_WORTH_DROPPING_BYTES:
+            self._proposals.propose_drop_history()  # it holds the values that were deleted
+            return Overloaded("the leader is freeing disk space")
+        advice = "delete something, or add disk space"
+        if not self.replica.others:
+            return StoreFull(f"the disk is full: {advice}")
+        now = time.monotonic()
+        if now > self._offered_takeover_s + TAKEOVER_RETRY_S:
+            self._offered_takeover_s = now
+            self._transfer_leadership()
+        if now < self._offered_takeover_s + TAKEOVER_S:
+            return not_leader()
+        return StoreFull(f"the leader's disk is full: {advice}")
+
+    def _transfer_leadership(self) -> None:
+        self.submit(reconfigurable_paxos.TransferLeadership(secrets.choice(self.replica.others)))
+
+    def query(self, requester: Requester, query: messages.Query) -> None:
+        self._queue_read(requester, query)
+
+    def watch(self, requester: Requester, watch: messages.Watch) -> None:
+        # It waits for a read index, too. Otherwise a new leader might report an older state.
+        self._queue_read(requester, watch)
+
+    def _queue_read(self, requester: Requester, read: Read) -> None:
+        if not self.serves:
+            raise not_leader()
+        self._reads.add(requester, read)
+        self._flush_soon()
+
+    def unwatch(self, requester: Requester, id: int) -> None:
+        self._watchers.remove(requester, id)
+        self._reads.cancel_watch(requester, id)
+
+    def read_snapshot(self, requester: Requester) -> None:
+        self._streams.send_next(requester)
+
+    def forget(self, requester: Requester) -> None:
+        self._streams.forget(requester)
+        self._watchers.forget(requester)
+        self._answers.forget(requester)
+        self._reads.forget(requester)
+
+    async def reconfigure(self, request: messages.Reconfigure) -> None:
+        if not self.leads:
+            raise not_leader()
+        await self._membership.change(request, lambda: self.replica.leader)
+
+    def scrub(self) -> None:
+        self._scrubber.request()
+
+    # Rounds: at most one of reads and one of writes at a time.
+
+    def _flush_soon(self) -> None:
+        """Flush at the end of this turn of the event loop, when more requests may have arrived."""
+        if not self._flush_scheduled:
+            self._flush_scheduled = True
+            asyncio.get_running_loop().call_soon(self._flush)
+
+    def _flush(self) -> None:
+        """Begin the rounds for which requests are waiting, now or a little later."""
+        self._flush_scheduled = False
+        if not self.leads:
+            return
+        now = time.monotonic()
+        delays_s = []
+        if self._reads.ready:
+            if delay_s := self._reads.delay_s(now):
+                delays_s.append(delay_s)
+            else:
+                self._reads.request_index(now)
+        if self._proposals.ready:
+            replica = self.replica
+            if self.machine.slot < replica.decided + len(replica.in_flight):
+                # The store ignores the time of an entry that was proposed before the earlier ones
+                # were applied. If that entry had writes, the lease clock would also lose the time
+                # that it has counted. So catch up with a tick first.
+                self._proposals.propose_tick()
+            elif delay_s := self._proposals.delay_s(now):
+                delays_s.append(delay_s)
+            else:
+                self._proposals.propose_writes(self._quota.entry_bytes_max)
+                if self._proposals.ready:  # all that it took had expired
+                    self._flush_soon()
+        if self._stall_check is None:
+            self._check_for_stall()
+        if delays_s and self._delayed_flush is None:
+            loop = asyncio.get_running_loop()
+            self._delayed_flush = loop.call_later(min(delays_s), self._flush_after_delay)
+
+    def _flush_after_delay(self) -> None:
+        self._delayed_flush = None
+        self._flush()
+
+    def _check_for_stall(self) -> None:
+        """Send clients elsewhere if a round has stalled. Repeats while one is running."""
+        self._stall_check = None
+        now = time.monotonic()
+        stuck = False
+        for batcher in (self._proposals.batcher, self._reads.batcher):
+            batcher.check(now)
+            stuck |= batcher.report_stuck(now)
+        serves = self.serves
+        if not serves:  # perhaps another replica leads, and a slow disk delays the news
+            self._abort_requests()
+        if stuck and self.replica.others:  # their disks may be too full to accept entries
+            self._transfer_leadership()
+        if self.leads and (self._proposals.in_flight or self._reads.in_flight or not serves):
+            loop = asyncio.get_running_loop()
+            self._stall_check = loop.call_later(STALL_CHECK_S, self._check_for_stall)
+
+    def _abort_requests(self) -> None:
+        leader = self.leader_address()
+        self._proposals.abort(leader)
+        self._reads.abort(leader)
+        self._watchers.abort(leader)
+
+    def _tick(self) -> None:
+        self._proposals.propose_tick()
+        if self._stall_check is None:
+            self._check_for_stall()
+
+    # Outputs of the protocol.
+
+    def on_output(self, role: NodeId, output: Output) -> None:
+        match output:
+            case Decided():
+                self._apply(output.slot, output.value)
+            case multi_paxos.ReadIndexReady():
+                self._reads.confirm(output.tag, output.slot)
+                self._release_reads()
+            case multi_paxos.Leading():
+                self.note_leader(self.config.node)
+                self._lease_clock.start()
+                self._proposals.propose_store_id()
+            case multi_paxos.SteppedDown():
+                self._abort_requests()
+                # The rounds of this term will never end, and must not count as stalled later.
+                self._proposals.batcher = Batcher(self.statistics.write_latency)
+                self._reads.batcher = Batcher(self.statistics.read_latency)
+            case reconfigurable_paxos.Following():
+                self.note_leader(output.leader)
+            case reconfigurable_paxos.MembersChanged():
+                if output.slot > self.machine.slot or not self.machine.members:
+                    self.machine.members = output.members
+                self._membership.adopt(output.members)
+            case reconfigurable_paxos.SnapshotNeeded():
+                self._transfer.fetch(output.source, output.slot)
+
+    def _apply(self, slot: int, value: bytes) -> None:
+        machine = self.machine
+        if slot <= machine.slot:
+            return  # a snapshot included it
+        if slot != machine.slot + 1:
+            raise self._gap_before(slot)
+        machine.slot = slot
+        if value:  # otherwise it is a no-op, with which a new leader filled a gap
+            entry = decode_entry(value)
+            users_version = machine.users.version
+            outcomes = machine.apply(entry)
+            self._lease_clock.synchronize()
+            self._proposals.applied(entry, outcomes)
+            if machine.users.version != users_version:
+                self.on_users_changed()
+            if self._proposals.ready:
+                self._flush_soon()
+        self._watchers.notify()
+        self._lease_clock.schedule()
+        self._compactor.applied(len(value))
+        self._corruption.applied(slot, machine.digest)
+        self._release_reads()
+
+    def _release_reads(self) -> None:
+        if self._reads.in_flight and self._lease_clock.has_overdue_leases:
+            return  # a tick is about to end them
+        if self._reads.release(self.machine.slot, self._serve_read) and self._reads.ready:
+            self._flush_soon()
+
+    def _serve_read(self, requester: Requester, read: Read) -> None:
+        if isinstance(read, messages.Watch):
+            self._watchers.add(requester, read)
+        else:
+            self._answers.add(requester, read)
+
+    def _install(self, fetched: StateMachine) -> None:
+        """Continue from a newer state that was fetched from another replica."""
+        self.machine.install(fetched)
+        self._lease_clock.synchronize()
+        self._membership.adopt(fetched.members)
+        self.on_users_changed()
+        self._watchers.abort("")
+
+    def on_message(self, peer: NodeId, message: Message) -> None:
+        if isinstance(message, Digest):
+            self._corruption.compare(peer, message)
+        elif isinstance(message, HealthPing | HealthPong):
+            self._roll_call.on_message(peer, message)
+        else:
+            self._transfer.on_message(peer, message)

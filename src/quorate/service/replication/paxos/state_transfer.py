@@ -1,0 +1,122 @@
+"""Brings a snapshot, record by record, to a replica that has fallen behind the others' logs."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import time
+from collections.abc import Callable
+
+from quorate._util.progress import progress_lines
+from quorate._util.tasks import TaskSet
+from quorate.errors import QuorateError
+from quorate.kernel import Message, NodeId
+from quorate.protocols import reconfigurable_paxos
+from quorate.runtime import Node
+from quorate.service.api.messages import EventKind, SnapshotTransfer
+from quorate.service.replication.operator_events import OperatorEvents
+from quorate.service.replication.snapshots import KEEP_FETCHED_S, FetchRecord, Record, SnapshotStore
+from quorate.service.store.state_machine import StateMachine
+
+log = logging.getLogger(__name__)
+
+RETRY_S = 2.0
+"""How long to wait for a record before asking again."""
+SILENCE_S_MIN = 6.0
+SILENCE_S_MAX = KEEP_FETCHED_S
+"""How long a source may be silent before it is given up. Within these limits, the wait is as long
+as the transfer has taken so far, because it would have to start again."""
+
+
+class StateTransfer:
+    """Fetches snapshots from other replicas, and serves this one's to them.
+
+    Args:
+        me: The name of this replica.
+        node: Its node.
+        machine: Its store.
+        snapshots: Its snapshots.
+        install: Called with a fetched state that is newer than the store.
+        events: Is told of each transfer.
+
+    Attributes:
+        progress: How far the current transfer has come, or None if there is none.
+    """
+
+    def __init__(
+        self,
+        me: NodeId,
+        node: Node,
+        machine: StateMachine,
+        snapshots: SnapshotStore,
+        install: Callable[[StateMachine], None],
+        events: OperatorEvents,
+    ) -> None:
+        self._me = me
+        self._node = node
+        self._machine = machine
+        self._snapshots = snapshots
+        self._install = install
+        self._events = events
+        self._tasks = TaskSet()
+        self._awaited: dict[NodeId, tuple[FetchRecord, asyncio.Future[Record]]] = {}
+        self.progress: SnapshotTransfer | None = None
+
+    async def stop(self) -> None:
+        """Abandon a transfer."""
+        await self._tasks.cancel()
+
+    def fetch(self, source: NodeId, slot: int) -> None:
+        """Begin to fetch a snapshot of at least `slot` from another replica."""
+        self._events.record(EventKind.SNAPSHOT, f"fetching a snapshot from {source} to catch up")
+        self._tasks.spawn(self._fetch(source, slot, time.monotonic()))
+
+    async def _fetch(self, source: NodeId, slot: int, began: float) -> None:
+        log_progress = progress_lines(log.info)  # not events, which it would crowd out
+
+        async def ask(request: FetchRecord) -> Record | None:
+            record = await self._request(source, began, request)
+            if record is not None and record.slot >= slot:
+                self.progress = SnapshotTransfer(source, record.next, record.size_bytes)
+                log_progress(f"copying a snapshot from {source}", record.next, record.size_bytes)
+            return record
+
+        try:
+            fetched = await self._snapshots.fetch(ask, slot)
+            if fetched is not None and fetched.slot > self._machine.slot:
+                self._install(fetched)
+                text = f"installed a snapshot of slot {self._machine.slot} from {source}"
+                self._events.record(EventKind.SNAPSHOT, text)
+        except (OSError, QuorateError) as error:
+            text = f"cannot save the snapshot from {source}: {error}"
+            self._events.record(EventKind.DISK, text, logging.ERROR)
+            await asyncio.sleep(RETRY_S)  # otherwise it would fail again at once
+        finally:
+            self.progress = None
+            # The protocol waits for this even after a failure, and then asks again.
+            done = reconfigurable_paxos.SnapshotRestored(self._machine.slot, self._machine.members)
+            self._node.submit(self._me, done)
+
+    async def _request(self, source: NodeId, began: float, request: FetchRecord) -> Record | None:
+        """The source's answer, or None if it stays silent."""
+        asked = time.monotonic()
+        timeout_s = min(max(asked - began, SILENCE_S_MIN), SILENCE_S_MAX)
+        while time.monotonic() - asked < timeout_s:
+            answer: asyncio.Future[Record] = asyncio.get_running_loop().create_future()
+            self._awaited[source] = request, answer
+            self._node.tell(source, request)
+            try:
+                async with asyncio.timeout(RETRY_S):
+                    return await answer
+            except TimeoutError:
+                continue
+        return None
+
+    def on_message(self, peer: NodeId, message: Message) -> None:
+        """Handle a FetchRecord or a Record from another replica."""
+        if isinstance(message, FetchRecord):
+            self._node.tell(peer, self._snapshots.serve(message))
+        elif isinstance(message, Record) and peer in self._awaited:
+            request, answer = self._awaited[peer]
+            if message.answers(request) and not answer.done():
+                answer.set_result(message)

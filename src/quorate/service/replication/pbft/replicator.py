@@ -1,0 +1,192 @@
+"""Connects the replica of PBFT with the store, its checkpoints and its watches.
+
+Clients are nodes of the protocol, named by their public keys. They talk to the protocol's replicas
+and bypass the server's handler, because the answer of a single replica proves nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from msgspec.structs import replace
+
+from quorate.kernel import Actor, Map, Message, NodeId, Output
+from quorate.protocols.pbft.claims import claims_of
+from quorate.protocols.pbft.messages import Answered, Ordered, Queried, StateNeeded, Tick, ViewStart
+from quorate.protocols.pbft.replica import Replica, TimedReplica
+from quorate.protocols.pbft.state import Snapshot, digest
+from quorate.runtime import Limits, Node
+from quorate.service.api import messages
+from quorate.service.api.errors import Unsupported
+from quorate.service.api.messages import ReplicaRole
+from quorate.service.api.pbft.credentials import agreed_clock, node_credentials, replica_group
+from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
+from quorate.service.api.pbft.watch_messages import Received, Subscribe
+from quorate.service.config import Config
+from quorate.service.replication.pbft.access import AccessControl
+from quorate.service.replication.pbft.checkpoints import Checkpoints
+from quorate.service.replication.pbft.execution import Executor
+from quorate.service.replication.pbft.reads import FastReads
+from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
+from quorate.service.replication.pbft.watch_streams import Feeds
+from quorate.service.replication.replicator import (
+    NodeSecurity,
+    ProtocolStatus,
+    Replicator,
+    Requester,
+)
+from quorate.service.store.users import Caller
+
+CLIENTS_MAX = 1_000
+DIGEST_BYTES_SHOWN = 16
+
+_NO_SINGLE_REPLICA = (
+    "no single replica can be trusted here: clients need the connection string, or cluster.toml"
+)
+
+
+class PbftReplicator(Replicator):
+    """Executes the operations on which the replicas have agreed."""
+
+    host_messages = (Subscribe, Received, FetchPieces, Pieces)
+
+    def __init__(self, config: Config, make_node: Callable[[Replicator], Node]) -> None:
+        super().__init__(config, make_node)
+        self._users_version = 0  # when `on_users_changed` was last called
+        self.access = AccessControl(config.cluster, _root_hash(config), self.machine)
+        self.checkpoints = Checkpoints(
+            config, self.node, self.machine, self.events, self._on_installed
+        )
+        self.executor = Executor(
+            self.machine, self.access, self.checkpoints.offer_backup, self.statistics
+        )
+        self.ticker = Ticker(
+            agreed_clock(config), self.machine, lambda: self._replica.leads, self._tick
+        )
+        self.reads = FastReads(self.executor, self.ticker.has_due_lease)
+        self.feeds = Feeds(self.node, self.machine, self.executor.admit_watch, self._tick)
+
+    @property
+    def _replica(self) -> Replica:
+        assert isinstance(self.node.actor, Replica)
+        return self.node.actor
+
+    @staticmethod
+    def initial_state(config: Config) -> Actor:
+        first = Snapshot(service=bytes.fromhex(config.first_state))
+        clock = replace(agreed_clock(config), settings=_root_hash(config))
+        return TimedReplica(
+            config.node,
+            replace(replica_group(config), clock=clock),
+            view_start=ViewStart(0, digest(first)),
+            checkpoints=Map({0: first}),
+        )
+
+    @staticmethod
+    def security(config: Config) -> NodeSecurity:
+        cluster, authenticator = node_credentials(config.node, bytes.fromhex(config.secret), config)
+        return NodeSecurity(cluster, authenticator, Limits(guests=CLIENTS_MAX))
+
+    def load(self) -> None:
+        self.checkpoints.load()
+
+    def start(self) -> None:
+        self.node.transport.is_stranger = self.access.is_stranger
+
+    async def stop(self) -> None:
+        self.ticker.stop()
+        self.feeds.stop()
+        await self.checkpoints.stop()
+
+    def protocol_clock_ms(self) -> int:
+        return time_of_day_ms()
+
+    def status(self) -> ProtocolStatus:
+        replica = self._replica
+        if replica.leaving is not None:
+            role = ReplicaRole.CHANGING_VIEW
+            leader = ""
+        else:
+            role = ReplicaRole.PRIMARY if replica.leads else ReplicaRole.BACKUP
+            leader = replica.group.primary(replica.view)
+        return ProtocolStatus(role, leader, str(replica.view), replica.last, replica.stable_seq)
+
+    def unready_reason(self) -> str | None:
+        if self.checkpoints.is_restoring:
+            return "this replica is fetching a checkpoint to catch up"
+        transport = self.node.transport
+        if len(transport.peers - transport.linked) > self.config.liars_max:
+            return "this replica reaches too few others for a quorum"
+        return super().unready_reason()
+
+    def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
+        replica = self._replica
+        claims = dict(replica.claims.latest.items())
+        claims[replica.me] = claims_of(replica.checkpoints)
+        return {
+            node: {seq: each[:DIGEST_BYTES_SHOWN].hex() for seq, each in its}
+            for node, its in claims.items()
+        }
+
+    def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
+        return self.checkpoints.progress
+
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    def query(self, requester: Requester, query: messages.Query) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    def watch(self, requester: Requester, watch: messages.Watch) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    def read_snapshot(self, requester: Requester) -> None:
+        raise Unsupported(_NO_SINGLE_REPLICA)
+
+    @property
+    def watches(self) -> int:
+        return self.feeds.watchers.count
+
+    def on_message(self, peer: NodeId, message: Message) -> None:
+        if isinstance(message, FetchPieces | Pieces):
+            self.checkpoints.on_message(peer, message)
+        elif isinstance(message, Subscribe | Received):
+            self.feeds.on_message(peer, message)
+
+    def on_output(self, role: NodeId, output: Output) -> None:
+        if type(output) is Ordered:
+            self.note_leader(self.status().leader)
+            results = self.executor.execute_batch(output)
+            if self.machine.users.version != self._users_version:
+                self._users_version = self.machine.users.version
+                self.on_users_changed()
+            self.ticker.schedule()
+            self.machine.slot = output.seq
+            self.feeds.notify(operation.client for operation in output.operations)
+            self.checkpoints.finish_batch(output, results)
+        elif type(output) is Queried:
+            self.feeds.report_progress(output.client)
+            self.submit(Answered(output.client, self.reads.reply(output.client, output.read)))
+        elif type(output) is StateNeeded:
+            self.checkpoints.restore(output)
+
+    def _tick(self) -> None:
+        """Request an empty operation, so that the agreed time advances."""
+        self.submit(Tick())
+
+    def _on_installed(self) -> None:
+        """Update all that depends on the store, after a checkpoint was installed in it."""
+        self.feeds.reset()
+        self.ticker.schedule()
+        self.on_users_changed()
+
+
+def _root_hash(config: Config) -> str:
+    """The one setting that changes what an operation does, and so is agreed on with each batch."""
+    return "" if config.auth is None else config.auth.root_token_hash

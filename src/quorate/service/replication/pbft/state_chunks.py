@@ -1,0 +1,147 @@
+"""Serves the pieces of checkpoints: to replicas that have fallen behind, and for backups.
+
+Each peer has one request at a time, a pause after each answer, and a budget. The budget suffices to
+copy the store twice, and to follow its changes. Beyond that it grows only slowly, so a faulty
+replica cannot have the store sent again and again.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Collection
+
+from quorate.kernel import Message, NodeId
+from quorate.service.api.pbft.state_chunk_messages import PATHS_MAX, FetchPieces, Pieces
+from quorate.service.replication.pbft.archive import Archive
+from quorate.service.replication.pbft.merkle import InnerNode, node_at
+
+ANSWER_BYTES = 256 << 10
+"""An answer ends with the piece that takes it beyond this size."""
+BYTES_PER_S = 64 << 20
+PAUSE_FACTOR = 3
+PAUSE_S_MAX = 0.25
+"""The pause after an answer is its size divided by BYTES_PER_S, plus PAUSE_FACTOR times as long as
+it took to make, up to PAUSE_S_MAX."""
+REQUEST_BYTES = 4 << 10
+"""The charge for a request, in addition to the size of its answer."""
+BUDGET_STORES = 2
+BUDGET_BYTES_MIN = 16 << 20
+"""A full budget is BUDGET_STORES times the size of the store, plus BUDGET_BYTES_MIN."""
+REFILL_S = 600.0
+"""How long an empty budget takes to fill while the store does not change."""
+PATH_BYTES = 2 << 10
+"""A generous average for the size of the branches above one changed record."""
+PINNED_S = 60.0
+"""How long a checkpoint is kept for a peer after its last request."""
+BACKUPS_MAX = 4
+"""How many backups can be made at once. A further one ends the oldest."""
+
+
+class _Reader:
+    """A peer that fetches pieces."""
+
+    def __init__(self, pinned: InnerNode | None = None) -> None:
+        self.pinned = pinned  # the tree that it reads, which the archive may have dropped
+        self.spent_bytes = 0.0
+        self.asked_s = time.monotonic()
+        self.waiting: FetchPieces | None = None
+        self.pause: asyncio.TimerHandle | None = None
+
+
+class PieceServer:
+    """Answers the requests for pieces.
+
+    Args:
+        replicas: The peers that may read any checkpoint.
+        archive: The checkpoints.
+        tell: Sends a message to a peer.
+
+    Attributes:
+        sent_bytes: The size of all pieces that were sent.
+    """
+
+    def __init__(
+        self,
+        replicas: Collection[NodeId],
+        archive: Archive,
+        tell: Callable[[NodeId, Message], None],
+    ) -> None:
+        self.sent_bytes = 0
+        self._archive = archive
+        self._tell = tell
+        self._replicas = {replica: _Reader() for replica in replicas}
+        self._clients: dict[NodeId, _Reader] = {}
+
+    def stop(self) -> None:
+        """Drop the requests that wait for the end of a pause."""
+        for reader in (*self._replicas.values(), *self._clients.values()):
+            if reader.pause is not None:
+                reader.pause.cancel()
+
+    def offer(self, client: NodeId, tree: InnerNode) -> None:
+        """Let a client read one tree, for a backup."""
+        self._clients.pop(client, None)
+        self._clients[client] = _Reader(tree)
+        if len(self._clients) > BACKUPS_MAX:
+            del self._clients[next(iter(self._clients))]
+
+    def note_checkpoint(self, records: int, size_bytes: int) -> None:
+        """Add the changes of a new checkpoint to each budget, and drop trees that nobody reads."""
+        expired_s = time.monotonic() - PINNED_S
+        for reader in self._replicas.values():
+            reader.spent_bytes = max(reader.spent_bytes - size_bytes - records * PATH_BYTES, 0)
+            if reader.asked_s < expired_s:
+                reader.pinned = None
+        self._clients = {name: it for name, it in self._clients.items() if it.asked_s >= expired_s}
+
+    def on_request(self, peer: NodeId, request: FetchPieces) -> None:
+        """Answer now or after the pause, unless a later request replaces this one."""
+        reader = self._replicas.get(peer) or self._clients.get(peer)
+        if reader is None:
+            return self._tell(peer, Pieces(request.id, ()))
+        reader.waiting = request
+        if reader.pause is None:
+            self._answer(peer, reader)
+
+    def _answer(self, peer: NodeId, reader: _Reader) -> None:
+        request = reader.waiting
+        reader.waiting = None
+        reader.pause = None
+        if request is None:
+            return
+        began = time.monotonic()
+        if peer in self._replicas:
+            reader.pinned = self._archive.find(request.root) or reader.pinned
+        tree = reader.pinned
+        budget = BUDGET_STORES * (tree or self._archive.latest).size_bytes + BUDGET_BYTES_MIN
+        refilled = budget * (began - reader.asked_s) / REFILL_S
+        reader.spent_bytes = max(reader.spent_bytes - refilled, 0)
+        reader.asked_s = began
+        pieces: tuple[bytes, ...] = ()
+        if tree and tree.digest == request.root and self.may_send(reader.spent_bytes, budget):
+            pieces = self.read(tree, request.paths[:PATHS_MAX])
+            reader.spent_bytes += REQUEST_BYTES
+        self._tell(peer, Pieces(request.id, pieces))
+        size = sum(map(len, pieces))
+        reader.spent_bytes += size
+        self.sent_bytes += size
+        pause_s = (REQUEST_BYTES + size) / BYTES_PER_S + PAUSE_FACTOR * (time.monotonic() - began)
+        loop = asyncio.get_running_loop()
+        reader.pause = loop.call_later(min(pause_s, PAUSE_S_MAX), self._answer, peer, reader)
+
+    def may_send(self, spent_bytes: float, budget_bytes: int) -> bool:
+        """Whether a peer that has spent so much gets more pieces."""
+        return spent_bytes < budget_bytes
+
+    def read(self, tree: InnerNode, paths: tuple[bytes, ...]) -> tuple[bytes, ...]:
+        """The pieces at the first paths, as many as fit into an answer."""
+        pieces = []
+        size = 0
+        for path in paths:
+            node = node_at(tree, path)
+            if node is None or size > ANSWER_BYTES:
+                break
+            pieces.append(node.piece())
+            size += len(pieces[-1])
+        return tuple(pieces)

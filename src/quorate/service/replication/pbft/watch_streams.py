@@ -1,0 +1,235 @@
+"""Tells clients about the changes that they watch. Every replica does, and clients compare."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from quorate.kernel import NodeId
+from quorate.runtime import Node
+from quorate.service.api import messages
+from quorate.service.api.errors import Overloaded, RequestFailed
+from quorate.service.api.pbft.watch_messages import (
+    PUSH_BYTES,
+    WINDOW_BYTES,
+    FeedLost,
+    Push,
+    Received,
+    Subscribe,
+)
+from quorate.service.replication.watchers import Watchers
+from quorate.service.store.state_machine import StateMachine
+
+WATCHES_MAX = 100_000
+"""The most watches of one client."""
+EARLY_WATCHES_MAX = 1_000
+"""The most watches of one client that begin at a revision which this replica has not reached.
+They are all looked at again after each batch."""
+SWEEP_S = 5.0
+"""How often the feeds of clients that have gone are dropped, and expired tokens noticed."""
+
+
+class Feed:
+    """The stream of frames to one client. It is the Requester of that client's watches.
+
+    Attributes:
+        id: The client's name for it.
+        requests: How many requests have arrived.
+        sent: How many bytes were sent.
+        acknowledged: How many of them the client has received.
+        reported: The revision and store of the latest Progress that came with a reply.
+        watches: The watches that were admitted, by id.
+        early: The requests for those that begin at a revision that this replica has yet to reach.
+    """
+
+    def __init__(self, node: Node, client: NodeId, id: int) -> None:
+        self.id = id
+        self.client = client
+        self.requests = 0
+        self.sent = 0
+        self.acknowledged = 0
+        self.congested = False
+        self.reported = (messages.NO_REVISION, 0)
+        self.watches: dict[int, messages.Watch] = {}
+        self.early: dict[int, Subscribe] = {}
+        self._node = node
+
+    @property
+    def unsent_bytes(self) -> int:
+        """How many bytes the client has not acknowledged."""
+        return self.sent - self.acknowledged
+
+    def send(self, message: Any) -> None:
+        """Add a frame to the stream."""
+        if type(message) is messages.ErrorResponse:
+            self.drop(message.id)
+        frame = messages.encode(message)
+        for start in range(0, len(frame), PUSH_BYTES):
+            data = frame[start : start + PUSH_BYTES]
+            self._node.tell(self.client, Push(self.id, self.sent + start, data))
+        self.sent += len(frame)
+        self.congested = self.unsent_bytes > WINDOW_BYTES
+
+    def acknowledge(self, offset: int) -> None:
+        """Note that the client has received this many bytes."""
+        self.acknowledged = min(max(offset, self.acknowledged), self.sent)
+        self.congested = self.unsent_bytes > WINDOW_BYTES
+
+    def drop(self, id: int) -> None:
+        """Forget a watch that has ended."""
+        self.watches.pop(id, None)
+        self.early.pop(id, None)
+
+
+class Feeds:
+    """The feeds of this replica's clients, one for each.
+
+    Args:
+        node: The node, to which clients are linked.
+        machine: The store.
+        admit: Raises RequestFailed unless the client with this name may have the watch.
+        tick: Requests a tick, so that the agreed time advances.
+    """
+
+    def __init__(
+        self,
+        node: Node,
+        machine: StateMachine,
+        admit: Callable[[NodeId, messages.Watch], None],
+        tick: Callable[[], None],
+    ) -> None:
+        self.watchers = Watchers(machine)
+        self._node = node
+        self._machine = machine
+        self._admit = admit
+        self._tick = tick
+        self._feeds: dict[NodeId, Feed] = {}
+        self._with_early: dict[Feed, None] = {}
+        self._users_digest = machine.users.digest  # when all watches were last admitted
+        self._admitted_until_ms = 0.0  # when the next token expires
+        self._sweep_timer: asyncio.TimerHandle | None = None
+
+    def on_message(self, client: NodeId, message: Subscribe | Received) -> None:
+        """Handle a message from a client. If an earlier one is missing, its feed is lost."""
+        number = message.number if isinstance(message, Subscribe) else message.requests
+        if isinstance(message, Subscribe) and number == 0:
+            self._open(client, message.feed)
+        feed = self._feeds.get(client)
+        if feed is None or (feed.id, feed.requests) != (message.feed, number):
+            self._node.tell(client, FeedLost(message.feed))
+        elif isinstance(message, Subscribe):
+            feed.requests += 1
+            self._subscribe(feed, message)
+        else:
+            feed.acknowledge(message.offset)
+            if feed.unsent_bytes:
+                self._node.tell(client, Push(feed.id, feed.sent, b""))
+
+    def notify(self, clients: Iterable[NodeId]) -> None:
+        """Send the changes of a batch that has just been executed for these clients."""
+        if not self._feeds:
+            return
+        has_expiry = self._machine.now_ms >= self._admitted_until_ms
+        if has_expiry or self._users_digest != self._machine.users.digest:
+            self._admit_again()
+        self.watchers.notify()
+        waiting = self._with_early
+        self._with_early = {}
+        for feed in waiting:
+            for subscription in list(feed.early.values()):
+                self._subscribe(feed, subscription)
+        for client in clients:
+            self.report_progress(client)
+
+    def report_progress(self, client: NodeId) -> None:
+        """Tell a client at once how far its watches have come: its reads wait for that."""
+        feed = self._feeds.get(client)
+        position = self._machine.revision, self._machine.store_id
+        if feed is not None and feed.watches and feed.reported != position:
+            feed.reported = position
+            self.watchers.report_progress_to(feed)
+
+    def _admit_again(self) -> None:
+        """End the watches whose clients have lost the right to them."""
+        users = self._machine.users
+        self._users_digest = users.digest
+        self._admitted_until_ms = 1000 * users.next_expiry(self._machine.now_ms / 1000)
+        for feed in self._feeds.values():
+            for watch in list(feed.watches.values()):
+                self._admit_or_refuse(feed, watch)
+
+    def reset(self) -> None:
+        """End all feeds, because the store has skipped changes. Clients then open new ones."""
+        for client, feed in list(self._feeds.items()):
+            self._node.tell(client, FeedLost(feed.id))
+            self._close(client)
+
+    def stop(self) -> None:
+        """End all feeds, and all timers."""
+        for client in list(self._feeds):
+            self._close(client)
+        self.watchers.abort("")
+        if self._sweep_timer is not None:
+            self._sweep_timer.cancel()
+
+    def _subscribe(self, feed: Feed, subscription: Subscribe) -> None:
+        request = subscription.request
+        feed.drop(request.id)
+        self.watchers.remove(feed, request.id)
+        if isinstance(request, messages.Unwatch) or not self._admit_or_refuse(feed, request):
+            return
+        is_early = self._is_early(request)
+        is_full = len(feed.watches) + len(feed.early) >= WATCHES_MAX
+        if is_full or (is_early and len(feed.early) >= EARLY_WATCHES_MAX):
+            feed.send(
+                messages.ErrorResponse.of(request, Overloaded("the client has too many watches"))
+            )
+        elif is_early:
+            feed.early[request.id] = subscription
+            self._with_early[feed] = None
+        else:
+            feed.watches[request.id] = request
+            self.watchers.add(feed, request, snapshot=subscription.snapshot)
+
+    def _is_early(self, watch: messages.Watch) -> bool:
+        machine = self._machine
+        is_same_store = (
+            not (watch.store_id and machine.store_id) or watch.store_id == machine.store_id
+        )
+        return is_same_store and watch.since > machine.revision
+
+    def _admit_or_refuse(self, feed: Feed, watch: messages.Watch) -> bool:
+        """Return whether the client may have a watch. If not, end it and tell the client."""
+        try:
+            self._admit(feed.client, watch)
+        except RequestFailed as error:
+            self.watchers.remove(feed, watch.id)
+            feed.send(messages.ErrorResponse.of(watch, error))
+            return False
+        return True
+
+    def _open(self, client: NodeId, id: int) -> None:
+        self._close(client)
+        self._feeds[client] = Feed(self._node, client, id)
+        self._schedule_sweep()
+
+    def _close(self, client: NodeId) -> None:
+        feed = self._feeds.pop(client, None)
+        if feed is not None:
+            self.watchers.forget(feed)
+            self._with_early.pop(feed, None)
+
+    def _schedule_sweep(self) -> None:
+        if self._feeds and self._sweep_timer is None:
+            self._sweep_timer = asyncio.get_running_loop().call_later(SWEEP_S, self._sweep)
+
+    def _sweep(self) -> None:
+        self._sweep_timer = None
+        for client in sorted(self._feeds.keys() - self._node.transport.linked):
+            self._close(client)
+        expiry_s = self._machine.users.next_expiry(self._machine.now_ms / 1000)
+        if self.watchers.count and expiry_s <= time.time():
+            self._tick()  # the store's time stands still while nothing is ordered
+        self._schedule_sweep()

@@ -1,0 +1,125 @@
+"""The way from the front end to the leader's handler: a call within this process if this replica
+leads, and otherwise a native connection."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING, Any
+
+from quorate._util.net import connect_tcp, lenient_timeout
+from quorate.service.addresses import address, client_address
+from quorate.service.api import messages
+from quorate.service.client.rpc.connection import CONNECT_ERRORS, Link, Receiver, ReplicaConnection
+from quorate.service.client.rpc.leader import CONNECT_MAX_S, CONNECT_S, Connector
+from quorate.service.replication.replicator import Replicator, clock_ms
+from quorate.service.server.auth import Principal
+from quorate.service.server.handler import Handler
+
+if TYPE_CHECKING:
+    from quorate.service.server.tls import ReplicaTls
+
+
+class LocalLink:
+    """A Link to this replica's handler, and the handler's way back.
+
+    Messages are not encoded. They arrive in the next turn of the event loop, because neither side
+    expects to be called while it sends.
+    """
+
+    congested = False
+    unsent_bytes = 0
+
+    def __init__(self, handler: Handler, principal: Principal, receiver: Receiver) -> None:
+        self._handler = handler
+        self._principal = principal
+        self._receiver = receiver
+        self._loop = asyncio.get_running_loop()
+        self._answers: list[Any] = []
+        self.lost = asyncio.Event()
+        self.hello = messages.Hello(now_ms=clock_ms())
+        self.hello_at = self._loop.time()
+        self.heard_at = self.hello_at
+
+    def write(self, message: Any) -> None:
+        """Pass a request to the handler."""
+        if self.lost.is_set():
+            return
+        if type(message) is messages.Ping:
+            self.send(messages.Pong(clock_ms()))
+        else:
+            self._handler.handle(self._principal, message, self)
+
+    def send(self, message: Any) -> None:
+        """Take an answer from the handler."""
+        if not self._answers:
+            self._loop.call_soon(self._deliver)
+        self._answers.append(message)
+
+    def _deliver(self) -> None:
+        answers = self._answers
+        self._answers = []
+        self.heard_at = self._loop.time()
+        for message in answers:
+            if not self.lost.is_set():
+                self._receiver(self, message)
+
+    def close(self) -> None:
+        """End the link. Either side may call this."""
+        if not self.lost.is_set():
+            self.lost.set()
+            self._loop.call_soon(self._handler.disconnected, self)
+
+    abort = close
+
+
+class LeaderProxy(Connector):
+    """Connects one principal to the replica that this one takes for the leader."""
+
+    def __init__(
+        self, principal: Principal, handler: Handler, backend: Replicator, tls: ReplicaTls | None
+    ) -> None:
+        self._principal = principal
+        self._handler = handler
+        self._backend = backend
+        self._tls = tls
+        self._timeout_s = CONNECT_S
+
+    async def connect(self, receiver: Receiver) -> Link | None:
+        if self._handler.leads:
+            return LocalLink(self._handler, self._principal, receiver)
+        if not (leader := self._handler.leader_address()):
+            return None
+        link = ReplicaConnection(
+            receiver, voucher=self._principal.voucher(self._backend.config.secret)
+        )
+        is_usable = False
+        try:
+            async with lenient_timeout(self._timeout_s):
+                protocol = self._secured(link, leader)
+                await connect_tcp(protocol, client_address(leader), self._timeout_s)
+                is_usable = await link.greeted and self._is_our_leader(link.hello)
+            self._timeout_s = CONNECT_S
+        except TimeoutError:
+            self._timeout_s = min(2 * self._timeout_s, CONNECT_MAX_S)
+        except CONNECT_ERRORS as error:
+            self.problem = f"cannot reach the leader at {leader}: {error}"
+        finally:
+            if not is_usable:
+                link.abort()
+        return link if is_usable else None
+
+    def _is_our_leader(self, hello: messages.Hello) -> bool:
+        is_ours = hello.cluster == self._handler.cluster and hello.version == messages.VERSION
+        return is_ours and hello.leads
+
+    def _secured(self, link: ReplicaConnection, leader: str) -> asyncio.Protocol:
+        """With TLS, the leader must have the certificate that it shows to its peers."""
+        if self._tls is None:
+            return link
+        names = {endpoint: name for name, endpoint in self._backend.endpoints().items()}
+        host, _ = address(self._backend.peers()[names[leader]])
+        return self._tls.secure_peer(link, host, self._warn)
+
+    def _warn(self, why: str) -> None:
+        text = f"cannot pass on the calls of etcd's clients, because TLS has failed on {why}"
+        self._backend.events.warn(messages.EventKind.CLIENT, text)

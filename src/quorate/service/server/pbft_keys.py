@@ -1,0 +1,95 @@
+"""The keys of a replica in a Byzantine cluster: it proves its own, and follows the roster."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from pathlib import Path
+
+from quorate.errors import UsageError
+from quorate.protocols.pbft.messages import Rekeyed
+from quorate.runtime import Node
+from quorate.service.api import messages
+from quorate.service.api.pbft import signed_config
+from quorate.service.api.pbft.credentials import Keyring
+from quorate.service.config import Config, Members, load_members, save_config
+from quorate.service.replication.operator_events import OperatorEvents
+
+log = logging.getLogger(__name__)
+
+ROSTER_FILE = "roster.toml"
+"""The file in the data directory with the latest roster that the replica has learned."""
+
+
+class ReplicaKeys:
+    """Keeps the latest roster on disk, so that a restart does not bring back a replaced key.
+
+    Args:
+        config: The configuration of this replica.
+        node: Its node, on whose links rosters arrive.
+        events: Is told of new keys.
+        on_replaced: Called with an error once this replica's own key has been replaced.
+    """
+
+    def __init__(
+        self,
+        config: Config,
+        node: Node,
+        events: OperatorEvents,
+        on_replaced: Callable[[UsageError], None],
+    ) -> None:
+        self._config = config
+        self._node = node
+        self._public_keys = config.keys()
+        self._events = events
+        self._on_replaced = on_replaced
+        self._file = Path(config.directory) / ROSTER_FILE
+        self._keyring = Keyring(config.public(), node.transport, self._on_new_roster)
+
+    @property
+    def epoch(self) -> int:
+        """The epoch of the latest roster."""
+        return self._keyring.roster.epoch
+
+    def load(self) -> None:
+        """Read the roster on disk. Raises UsageError if it has replaced this replica's key."""
+        config = self._config
+        if config.operator and not signed_config.is_genuine(config, config.operator):
+            log.warning(
+                "the public settings were edited, so connection strings do not reach this replica: "
+                "edit cluster.toml instead, and run `quorate cert sign`"
+            )
+        if self._file.exists():
+            self._keyring.adopt(signed_config.encode_roster(load_members(self._file)))
+        if self._is_replaced():
+            raise self._replaced_error()
+
+    def greeting(self, hello: messages.Hello, binding: bytes) -> messages.Hello:
+        """The greeting for one connection, with the roster and this replica's proof."""
+        return signed_config.signed_greeting(hello, self._config, self._keyring.roster, binding)
+
+    def _on_new_roster(self, latest: Members) -> None:
+        self._events.record(messages.EventKind.MEMBERS, f"uses the keys of epoch {latest.epoch}")
+        former = self._public_keys
+        self._public_keys = latest.keys()
+        for node, key in self._public_keys.items():
+            if key != former.get(node) and node != self._config.node:
+                self._node.submit(self._config.node, Rekeyed(node))
+        try:
+            save_config(latest, self._file)
+        except OSError as error:  # after a restart, it learns them again from any correct replica
+            text = f"cannot save the new keys in {self._file}: {error.strerror}"
+            self._events.warn(messages.EventKind.DISK, text)
+        if self._is_replaced():
+            self._on_replaced(self._replaced_error())
+
+    def _is_replaced(self) -> bool:
+        node = self._config.node
+        latest = self._keyring.roster.replicas.get(node)
+        return latest is None or latest.key != self._config.replicas[node].key
+
+    def _replaced_error(self) -> UsageError:
+        return UsageError(
+            f"the key of {self._config.node} has been replaced: start it with the files that "
+            "`quorate recover` has written"
+        )

@@ -1,0 +1,195 @@
+"""The relay: the singleton that hands the messages of an outbox to the user's function.
+
+It reads a batch, delivers it outside any transaction, and then records the results behind the
+fence. The order of a key does not depend on there being only one relay: each relay delivers a
+message only after all earlier ones of its key were delivered, by itself or by another.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import inspect
+import logging
+import math
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from quorate._util.backoff import Backoff
+from quorate.service.client.core import ClientCore
+from quorate.service.client.fencing.database import fence
+from quorate.service.client.jobs.context import SingletonRun
+from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, describe
+from quorate.service.client.sql import resolve
+from quorate.service.sql.outbox.connection import Connect, RelayConnection
+from quorate.service.sql.outbox.schema import now_ms
+from quorate.service.sql.outbox.table import NEVER, MessageTable, OutboxMessage
+from quorate.service.sql.two_phase.status import OutboxStatus, StatusPublisher
+
+log = logging.getLogger("quorate")
+
+BATCH_MAX = 100
+BATCH_MAX_S = 1.0
+"""The time after which a batch is cut short, so that a crash repeats little work."""
+BACKOFF_MAX_S = 300.0
+STATUS_INTERVAL_S = 1.0
+ERROR_LENGTH_MAX = 1000
+
+
+@dataclass(frozen=True, kw_only=True)
+class RelaySpec:
+    """The arguments of `Outbox.relay`, after they were checked."""
+
+    name: str
+    connect: Connect
+    function: Callable[[OutboxMessage], object]
+    attempts: int
+    backoff_s: float
+    poll_s: float
+    ttl_s: float
+
+    @property
+    def is_async(self) -> bool:
+        """Whether the relay runs on the event loop, and not in a thread."""
+        return inspect.iscoroutinefunction(self.function)
+
+
+class Failure(NamedTuple):
+    """A delivery that has raised an error, and the time of the next one."""
+
+    message: OutboxMessage
+    error: str
+    due: int
+
+
+@dataclass
+class Results:
+    """The outcome of a batch."""
+
+    delivered: list[OutboxMessage] = field(default_factory=list)
+    failed: list[Failure] = field(default_factory=list)
+
+    def holds_back(self, message: OutboxMessage) -> bool:
+        """Whether an earlier message of the same key has failed."""
+        failed_keys = (failure.message.key for failure in self.failed)
+        return message.key is not None and message.key in failed_keys
+
+
+class Relay:
+    """One run of the singleton, from getting its lock to losing it.
+
+    With a blocking database and function, the coroutines below never suspend, and a thread drives
+    them.
+    """
+
+    def __init__(self, spec: RelaySpec, run: SingletonRun, wrappers: Sequence[Wrapper]) -> None:
+        self._spec = spec
+        self._run = run
+        self._wrappers = () if spec.is_async else wrappers
+        self._status: OutboxStatus | None = None
+        self._counted_s = -math.inf
+
+    async def serve(self, store: ClientCore) -> None:
+        """Deliver messages and publish the status until the singleton should stop."""
+        publishing = asyncio.create_task(self._publish(StatusPublisher(store)))
+        try:
+            if self._spec.is_async:
+                await self._work()
+            elif error := await JobInvocation(self._work_in_thread, (), ()).task:
+                raise error
+        finally:
+            publishing.cancel()
+
+    async def _publish(self, publisher: StatusPublisher) -> None:
+        while True:
+            await asyncio.sleep(STATUS_INTERVAL_S)
+            if self._status is not None:
+                await publisher.publish(self._status)
+
+    def _work_in_thread(self) -> None:
+        with contextlib.suppress(StopIteration):
+            self._work().send(None)
+
+    async def _work(self) -> None:
+        spec = self._spec
+        opening = RelayConnection.open(spec.connect, is_async=spec.is_async, idle_s=spec.ttl_s)
+        async with opening as connection:
+            table = MessageTable(connection.sql, spec.name)
+            async with connection.transaction():
+                await self._fence(connection)
+            while not self._run.should_stop:
+                async with connection.transaction():
+                    batch = await table.due(BATCH_MAX)
+                    await self._count(table, batch)
+                if not batch:
+                    await self._pause()
+                    continue
+                results = await self._deliver(batch)
+                async with connection.transaction():
+                    await self._fence(connection)
+                    await self._record(table, results)
+
+    async def _fence(self, connection: RelayConnection) -> None:
+        """Keep a former relay from postponing or giving up on its successor's messages."""
+        await connection.limit_idle_time()
+        await resolve(fence(connection.raw, self._run))
+
+    async def _count(self, table: MessageTable, batch: list[OutboxMessage]) -> None:
+        # If the function hangs, the last count must not say that nothing is waiting.
+        is_wrong = batch and self._status is not None and not self._status.backlog
+        if is_wrong or time.monotonic() >= self._counted_s + STATUS_INTERVAL_S:
+            self._status = await table.status()
+            self._counted_s = time.monotonic()
+
+    async def _pause(self) -> None:
+        if self._spec.is_async:
+            await asyncio.sleep(self._spec.poll_s)
+        else:
+            self._run.sleep(self._spec.poll_s)
+
+    async def _deliver(self, batch: list[OutboxMessage]) -> Results:
+        results = Results()
+        with contextlib.ExitStack() as stack:
+            for wrapper in self._wrappers:  # such as Django's, which closes broken connections
+                stack.enter_context(wrapper())
+            deadline = time.monotonic() + BATCH_MAX_S
+            for message in batch:
+                if self._run.should_stop or time.monotonic() > deadline:
+                    break
+                if results.holds_back(message):
+                    continue
+                try:
+                    await self._call(message)
+                except Exception as error:
+                    results.failed.append(self._failure(message, error))
+                else:
+                    results.delivered.append(message)
+        return results
+
+    async def _call(self, message: OutboxMessage) -> None:
+        result = self._spec.function(message)
+        if inspect.isawaitable(result):
+            if not self._spec.is_async:
+                raise TypeError("the function has returned an awaitable: make it an `async def`")
+            await result
+
+    def _failure(self, message: OutboxMessage, error: Exception) -> Failure:
+        name = self._spec.name
+        # PostgreSQL refuses NUL and lone surrogates.
+        text = describe(error).replace("\0", "").encode(errors="replace").decode()
+        if message.failures + 1 >= self._spec.attempts:
+            log.error("outbox %r: giving up on message %s", name, message.id, exc_info=error)
+            due = NEVER
+        else:
+            log.warning("outbox %r: message %s will be retried: %s", name, message.id, text)
+            pause_s = Backoff(self._spec.backoff_s, BACKOFF_MAX_S).pause_s(message.failures)
+            due = now_ms() + int(pause_s * 1000)
+        return Failure(message, text[:ERROR_LENGTH_MAX], due)
+
+    async def _record(self, table: MessageTable, results: Results) -> None:
+        for message in results.delivered:
+            await table.delete(message.id)
+        for failure in results.failed:
+            await table.postpone(failure.message.id, failure.error, failure.due)

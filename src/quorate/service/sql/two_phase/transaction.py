@@ -1,0 +1,223 @@
+"""The block whose changes are committed in all enlisted databases, or in none."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import logging
+from collections.abc import Callable
+from typing import Any, Protocol, Self, TypeVar, overload
+
+from quorate.errors import UsageError
+from quorate.service.client.sql import Asynchronous, Awaited
+from quorate.service.sql.two_phase.commit import Commit, Offload, Services, aborted_by
+from quorate.service.sql.two_phase.dialects import Timeouts, is_conflict
+from quorate.service.sql.two_phase.errors import Damaged, InDoubt, Refused
+from quorate.service.sql.two_phase.ids import key_id
+from quorate.service.sql.two_phase.links import wait
+from quorate.service.sql.two_phase.recovery import Outcome
+from quorate.service.sql.two_phase.resources import (
+    DriverConnection,
+    Resource,
+    is_asynchronous,
+    resource_for,
+)
+
+log = logging.getLogger("quorate")
+
+
+class _OfSqlAlchemy(Protocol):
+    @property
+    def run_sync(self) -> object: ...
+
+
+T = TypeVar("T")
+AsyncSqlAlchemy = TypeVar("AsyncSqlAlchemy", bound=_OfSqlAlchemy)
+AsyncDriver = TypeVar("AsyncDriver", bound=Asynchronous)
+
+
+class GlobalTransaction:
+    """A transaction across databases, for one `with` or `async with` block.
+
+    Created by `Coordinator.transaction`, which says what leaving the block may raise.
+    """
+
+    def __init__(self, services: Services, timeouts: Timeouts, key: str | None) -> None:
+        self._services = services
+        self._timeouts = timeouts
+        self._key_id = None if key is None else key_id(key)
+        self._commit: Commit | None = None
+        self._resources: list[Resource] = []
+        self._enlisted: list[object] = []
+        self._is_open = False
+        self._is_async = False
+
+    @property
+    def id(self) -> str | None:
+        """The id for `Coordinator.outcome`. It is None until the commit begins."""
+        return self._commit.id if self._commit else None
+
+    @property
+    def outcome(self) -> Outcome:
+        """The outcome, as far as it was known when the block ended."""
+        if self._commit is None or self._is_open or isinstance(self._commit.error, InDoubt):
+            return Outcome.UNKNOWN
+        return Outcome.COMMITTED if self.repeated else self._commit.outcome
+
+    @property
+    def repeated(self) -> bool:
+        """Whether an earlier call had committed the idempotency key, so this one did nothing."""
+        return self._commit is not None and self._commit.repeated
+
+    @property
+    def pending(self) -> list[str]:
+        """The names of databases that were down after the decision. Recovery commits there."""
+        return list(self._commit.pending) if self._commit else []
+
+    @overload
+    def enlist(self, resource: AsyncSqlAlchemy) -> AsyncSqlAlchemy: ...
+    @overload
+    def enlist(self, resource: AsyncDriver) -> Awaited[AsyncDriver]: ...
+    @overload
+    def enlist(self, resource: T) -> T: ...
+    def enlist(self, resource: Any) -> Any:
+        """Make a session or connection part of the transaction, before its first statement.
+
+        Args:
+            resource: A `Session`, `Connection`, `AsyncSession` or `AsyncConnection` of SQLAlchemy;
+                a connection of psycopg, PyMySQL or aiomysql; or the alias of a Django database.
+
+        Returns:
+            The resource. For a connection of an asynchronous driver, without SQLAlchemy, the call
+            must be awaited.
+
+        Raises:
+            Refused: If it cannot take part, or is in a transaction already.
+
+        Example:
+            >>> from sqlalchemy import text
+            >>> from sqlalchemy.orm import Session
+            >>> with Session(orders) as session, coordinator.transaction() as tx:
+            ...     tx.enlist(session).scalar(text("SELECT 1"))
+            1
+        """
+        if self._commit is None or not self._is_open:
+            raise Refused("enlist within the `with` block of the transaction")
+        if resource in self._enlisted:
+            enlisted = self._resources[self._enlisted.index(resource)]
+            return asyncio.sleep(0, resource) if self._is_awaited(enlisted) else resource
+        if is_asynchronous(resource) != self._is_async:
+            raise Refused(
+                "use `async with` for asynchronous sessions and connections, and `with` for others"
+            )
+        enlisted = resource_for(self._commit, resource)
+        self._enlisted.append(resource)
+        self._resources.append(enlisted)
+        if self._is_awaited(enlisted):
+            return _join_later(enlisted, resource)
+        enlisted.join()
+        return resource
+
+    def _is_awaited(self, enlisted: Resource) -> bool:
+        return self._is_async and isinstance(enlisted, DriverConnection)
+
+    def __enter__(self) -> Self:
+        return self._begin(lambda function, *arguments: function(*arguments))
+
+    def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> bool:
+        commit = self._commit
+        assert commit is not None
+        failure = error
+        try:
+            if error is None:
+                self._commit_within(commit, self._resources)
+        except Exception as raised:
+            failure = raised
+        finally:
+            self._leave(commit)
+        if not isinstance(failure, Exception | None):
+            return False  # a cancellation or an interrupt goes on
+        verdict = _verdict(commit, failure)
+        if verdict is None or verdict is error:
+            return verdict is None
+        raise verdict
+
+    async def __aenter__(self) -> Self:
+        self._is_async = True
+        transaction: Self = await _in_greenlet(self._begin, _in_thread)
+        return transaction
+
+    async def __aexit__(self, kind: object, error: BaseException | None, traceback: object) -> bool:
+        return bool(await _in_greenlet(self.__exit__, kind, error, traceback))
+
+    def _begin(self, offload: Offload) -> Self:
+        if self._commit is not None:
+            raise UsageError("a transaction is used once: call transaction() again")
+        self._commit = Commit(self._services, self._timeouts, self._key_id, offload)
+        self._is_open = True
+        return self
+
+    def _commit_within(self, commit: Commit, resources: list[Resource]) -> None:
+        if resources:
+            resources[0].around_commit(lambda: self._commit_within(commit, resources[1:]))
+        else:
+            commit.run()
+
+    def _leave(self, commit: Commit) -> None:
+        self._is_open = False
+        with contextlib.ExitStack() as stack:
+            for resource in self._resources:
+                stack.callback(_leave_quietly, resource, commit.outcome is Outcome.COMMITTED)
+            commit.end_branches()
+            commit.release_lane()
+
+
+def rules_out_earlier_calls(transaction: GlobalTransaction) -> bool:
+    """Whether a transaction has found that no earlier call committed its idempotency key."""
+    return transaction._commit is not None and transaction._commit.owns_key
+
+
+def _verdict(commit: Commit, failure: BaseException | None) -> BaseException | None:
+    """The error that the block raises at its end; None if the transaction is committed."""
+    if commit.repeated:
+        return None
+    if commit.outcome is Outcome.COMMITTED:
+        if isinstance(commit.error, Damaged):
+            return commit.error
+        if failure is not None:
+            log.warning("transaction %s is committed, in spite of %r", commit.id, failure)
+        return None
+    if commit.error is not None:
+        return commit.error
+    if failure is not None and is_conflict(failure):
+        aborted = aborted_by(failure)
+        aborted.__cause__ = failure
+        return aborted
+    return failure
+
+
+def _leave_quietly(resource: Resource, committed: bool) -> None:
+    """Only the framework's bookkeeping and hooks are left, which must not hide the outcome."""
+    try:
+        resource.leave(committed=committed)
+    except Exception:
+        level = logging.WARNING if committed else logging.DEBUG
+        log.log(level, "an error after the end of a transaction changes nothing", exc_info=True)
+
+
+async def _join_later(resource: Resource, connection: object) -> object:
+    await _in_greenlet(resource.join)
+    return connection
+
+
+async def _in_greenlet(function: Callable[..., Any], *arguments: object) -> Any:
+    try:
+        import greenlet  # noqa: F401
+        from sqlalchemy.util import greenlet_spawn
+    except ImportError:
+        raise UsageError("`async with` needs: pip install 'sqlalchemy[asyncio]'") from None
+    return await greenlet_spawn(function, *arguments)
+
+
+def _in_thread(function: Callable[..., Any], *arguments: object) -> Any:
+    return wait(asyncio.to_thread(function, *arguments))

@@ -1,0 +1,201 @@
+"""Which rights each request needs. A request that is not listed here is refused."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Callable, Iterable
+from typing import Any, TypeVar, cast
+
+from quorate.service.api import messages
+from quorate.service.api.errors import PermissionDenied
+from quorate.service.api.messages import LEASED_PREFIXES, NAMED_PREFIXES, RESERVED_PREFIX
+from quorate.service.api.users import Identity
+from quorate.service.api.values import prefix_end
+
+_AFTER_ALL_KEYS = b"\xff" * (messages.KEY_BYTES_MAX + 2)
+RequestT = TypeVar("RequestT", bound=messages.Request)
+_Span = tuple[bytes, bytes]
+"""The first key of a range, and the key after it."""
+
+
+def _span(prefix: bytes) -> _Span:
+    return prefix, prefix_end(prefix) or _AFTER_ALL_KEYS
+
+
+def _without_reserved(span: _Span) -> list[_Span]:
+    start, end = span
+    reserved_start, reserved_end = _span(RESERVED_PREFIX)
+    return [(start, min(end, reserved_start)), (max(start, reserved_end), end)]
+
+
+class KeySet:
+    """A union of ranges of keys."""
+
+    def __init__(self, spans: Iterable[_Span]) -> None:
+        self._starts: list[bytes] = []
+        self._ends: list[bytes] = []
+        for start, end in sorted(span for span in spans if span[0] < span[1]):
+            if self._ends and start <= self._ends[-1]:
+                self._ends[-1] = max(self._ends[-1], end)
+            else:
+                self._starts.append(start)
+                self._ends.append(end)
+
+    def covers(self, key: bytes, end: bytes | None = None) -> bool:
+        """Whether it has a key, or all keys from there up to `end` (b"": no end)."""
+        index = bisect_right(self._starts, key) - 1
+        if index < 0 or key >= self._ends[index]:
+            return False
+        return end is None or (end or _AFTER_ALL_KEYS) <= self._ends[index]
+
+
+class Permissions:
+    """The rights of one user, in a form that is quick to check."""
+
+    def __init__(self, identity: Identity) -> None:
+        self.identity = identity
+        named = [prefix for name in identity.lock for prefix in messages.lock_right_prefixes(name)]
+        queues = [prefix for prefix in named if prefix.startswith(LEASED_PREFIXES)]
+        records = [prefix for prefix in named if not prefix.startswith(LEASED_PREFIXES)]
+        plain = [part for prefix in identity.write for part in _without_reserved(_span(prefix))]
+        self._readable = KeySet(map(_span, (*identity.read, *named)))
+        self._writable = KeySet((*plain, *map(_span, records)))
+        # A queue can only be joined. A key leaves it with its lease, so that no user can take a
+        # lock away from another.
+        self._joinable = KeySet(map(_span, queues))
+
+    def check(self, request: Any) -> None:
+        """Raise PermissionDenied unless the user may make a valid request, or part of one."""
+        _RULES.get(type(request), Permissions._nobody)(self, request)
+
+    def personalize(self, request: RequestT) -> RequestT:
+        """Return the request with this user in each WhoAmI."""
+        if not isinstance(request, messages.Query) or messages.WhoAmI not in map(
+            type, request.reads
+        ):
+            return request
+        me = messages.WhoAmI(self.identity.user)
+        reads = [me if type(read) is messages.WhoAmI else read for read in request.reads]
+        return cast("RequestT", messages.Query(request.id, reads))
+
+    # Rules for whole kinds of requests.
+
+    def _anybody(self, request: Any) -> None:
+        pass
+
+    def _admins(self, request: Any) -> None:
+        if not self.identity.admin:
+            raise self._denied("do this: it needs the role admin")
+
+    def _nobody(self, request: Any) -> None:
+        raise self._denied(f"send {type(request).__name__}")
+
+    # Requests with parts.
+
+    def _write(self, write: messages.Write) -> None:
+        for command in write.commands:
+            self.check(command)
+
+    def _query(self, query: messages.Query) -> None:
+        for read in query.reads:
+            self.check(read)
+
+    def _txn(self, txn: messages.Txn) -> None:
+        for part in (*txn.compares, *txn.success, *txn.failure):
+            self.check(part)
+
+    def _status(self, status: messages.Status) -> None:
+        if status.scrub:
+            self._admins(status)
+
+    # Keys.
+
+    def _put(self, put: messages.Put) -> None:
+        if not (put.sequential and self._joinable.covers(put.key)):
+            self._require_write(put.key, None)
+        if put.previous or put.sequential:  # the position in a queue counts other keys
+            self._require_read(put.key, None)
+
+    def _delete(self, delete: messages.Delete) -> None:
+        self._require_write(delete.key, delete.end)
+        if delete.previous:
+            self._require_read(delete.key, delete.end)
+
+    def _compare(self, compare: messages.Compare) -> None:
+        self._require_read(compare.key, compare.end)
+
+    def _get(self, get: messages.Get) -> None:
+        if get.key:  # the empty key cannot exist: clients read it to wait for earlier writes
+            self._require_read(get.key, None)
+
+    def _range(self, request: messages.Range | messages.Watch) -> None:
+        self._require_read(request.start, request.end)
+
+    def _require_read(self, key: bytes, end: bytes | None) -> None:
+        if not (self.identity.admin or self._readable.covers(key, end)):
+            raise self._denied_keys("read", key, end)
+
+    def _require_write(self, key: bytes, end: bytes | None) -> None:
+        if not (self.identity.admin or self._writable.covers(key, end)):
+            raise self._denied_keys("write", key, end)
+
+    def _denied_keys(self, verb: str, key: bytes, end: bytes | None) -> PermissionDenied:
+        if end is None:
+            what = f"the key {_shown(key)}"
+        elif end == prefix_end(key):
+            what = f"all keys that begin with {_shown(key)}" if key else "all keys"
+        else:
+            what = f"all keys from {_shown(key)} to {_shown(end) if end else 'the last'}"
+        if key.startswith(NAMED_PREFIXES):
+            what += ": locks, groups and jobs need the lock right for their names"
+        return self._denied(f"{verb} {what}")
+
+    def _denied(self, action: str) -> PermissionDenied:
+        return PermissionDenied(f"user {self.identity.user} may not {action}")
+
+
+def _shown(key: bytes) -> str:
+    return repr(key[:200].decode(errors="backslashreplace"))
+
+
+_RULES: dict[type, Callable[[Permissions, Any], None]] = {
+    messages.Write: Permissions._write,
+    messages.Query: Permissions._query,
+    messages.Watch: Permissions._range,
+    messages.Unwatch: Permissions._anybody,
+    messages.Status: Permissions._status,
+    messages.Reconfigure: Permissions._admins,
+    messages.ReadSnapshot: Permissions._admins,
+    # Reads.
+    messages.Get: Permissions._get,
+    messages.Range: Permissions._range,
+    messages.Info: Permissions._anybody,
+    messages.WhoAmI: Permissions._anybody,
+    messages.ListUsers: Permissions._admins,
+    messages.ListLeases: Permissions._admins,
+    # Commands on keys.
+    messages.Put: Permissions._put,
+    messages.Delete: Permissions._delete,
+    messages.Txn: Permissions._txn,
+    messages.Compare: Permissions._compare,
+    # The store checks the owners of sessions and leases: they may not exist yet at this point.
+    messages.OpenSession: Permissions._anybody,
+    messages.CloseSession: Permissions._anybody,
+    messages.NoOp: Permissions._anybody,
+    messages.Grant: Permissions._anybody,
+    messages.KeepAlive: Permissions._anybody,
+    messages.Revoke: Permissions._anybody,
+    messages.TimeToLive: Permissions._anybody,
+    # Commands on the store as a whole.
+    messages.LeaveRevisionZero: Permissions._anybody,
+    messages.Compact: Permissions._admins,
+    messages.SetLimits: Permissions._admins,
+    messages.RaiseTokens: Permissions._admins,
+    messages.SetUser: Permissions._admins,
+    messages.RemoveUser: Permissions._admins,
+    messages.SetRole: Permissions._admins,
+    messages.RemoveRole: Permissions._admins,
+    messages.AddToken: Permissions._admins,
+    messages.RevokeToken: Permissions._admins,
+    messages.AdoptRootToken: Permissions._nobody,
+}

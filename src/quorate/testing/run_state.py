@@ -1,0 +1,125 @@
+"""The state of one run: its queue of events, network, hosts and nemesis."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import random
+import sys
+import threading
+from collections.abc import Coroutine, Iterator
+from pathlib import Path
+from typing import Any, TypeVar
+
+from quorate.testing.disk import Disk
+from quorate.testing.event_queue import EventQueue, SimulationError
+from quorate.testing.faults import Nemesis
+from quorate.testing.file_system import FileSystem, close_file
+from quorate.testing.host import Host
+from quorate.testing.host_os import Machine
+from quorate.testing.network import Link, Network
+from quorate.testing.process import Process
+
+__tracebackhide__ = True  # pytest shows the user's code only
+T = TypeVar("T")
+CLOSINGS_MAX = 100
+
+SCENARIO = "scenario"  # the host on which the test itself runs
+
+
+class Simulation:
+    """One run for one seed. `only` limits the random faults to those numbers."""
+
+    def __init__(self, seed: int, directory: Path, only: frozenset[int] | None = None) -> None:
+        self.queue = EventQueue(seed)
+        self.network = Network(self.queue)
+        self.nemesis = Nemesis(self.queue, self.host, self.link, only)
+        self.directory = directory
+        self.written_inodes: set[int] = set()  # of the hosts' files that Python has written
+        self._hosts: dict[str, Host] = {}
+        self._processes: dict[str, Process] = {}
+        self._thread = threading.get_ident()
+        self.host(SCENARIO)
+
+    def host(self, name: str) -> Host:
+        """The host with this name, which is created the first time."""
+        if name not in self._hosts:
+            machine = Machine(self.queue, name, len(self._hosts) + 1)
+            draw = random.Random(f"{self.queue.seed} {name}")  # for its clocks and its disk
+            files = FileSystem(machine, self.directory / name, draw)
+            process = Process(machine, self.network, files, draw)
+            self._processes[name] = process
+            self._hosts[name] = Host(process, Disk(machine, files, draw), self.network)
+            self.network.add(machine)
+        return self._hosts[name]
+
+    def link(self, one: str, other: str) -> Link:
+        """The link between two hosts, which are created if they do not exist yet."""
+        return self.network.link(self.host(one).name, self.host(other).name)
+
+    def caller(self) -> Process | None:
+        """The process whose program is running; None if another real thread asks."""
+        process: Process | None = self.queue.current
+        return process if threading.get_ident() == self._thread else None
+
+    def run(self, scenario: Coroutine[Any, Any, T], limit_s: float) -> T:
+        """Run a scenario to its end. Raises its error, or SimulationError."""
+        queue = self.queue
+        task = self._processes[SCENARIO].run_scenario(scenario)
+        if not queue.run_until(task.done, limit_s):
+            at = [f" {each.f_code.co_filename}:{each.f_lineno}" for each in task.get_stack()]
+            text = f"the scenario has not ended after {queue.now:.1f} s; it is waiting at"
+            raise SimulationError("".join([text, *at]))
+        result = task.result()
+        # A misspelt name creates a new host, whose faults would test nothing.
+        victims = {fault.host for fault in self.nemesis.faults if fault.at_s < queue.now}
+        idle = sorted(name for name in victims - {SCENARIO} if not self._is_used(name))
+        if idle:
+            names = ", ".join(idle)
+            raise SimulationError(f"random faults struck hosts on which no program ran: {names}")
+        return result
+
+    def bypasses(self) -> Iterator[str]:
+        """The ways in which programs have gone around the simulation."""
+        yield from self.queue.bypasses
+        for name, process in self._processes.items():
+            files = process.files
+            if files.had_fault and (paths := files.unsimulated(self.written_inodes)):
+                yield (
+                    f"the faults of the disk of {name} did not reach {', '.join(paths)}; they "
+                    "reach only what open() and os.write write below host.directory"
+                )
+
+    def _is_used(self, name: str) -> bool:
+        return name in self._processes and self._processes[name].used
+
+    def close(self) -> None:
+        """End every process, and free its resources."""
+        processes = self._processes.values()
+        for process in processes:
+            process.end()
+        self.queue.clear()
+        # Closing a coroutine runs its `finally` blocks, which must not reach real files.
+        self.queue.current = self._processes[SCENARIO]
+        hook = sys.unraisablehook
+        sys.unraisablehook = lambda _: None
+        try:
+            for loop in [loop for process in processes for loop in process.ended_loops]:
+                for task in asyncio.all_tasks(loop):
+                    task._log_destroy_pending = False  # type: ignore[attr-defined]
+                    _close(task.get_coro())
+                loop.discard()
+        finally:
+            self.queue.current = None
+            sys.unraisablehook = hook
+        for fd in self.queue.leftover_files:
+            with contextlib.suppress(OSError):  # a file object has closed it
+                close_file(fd)
+
+
+def _close(coroutine: Any) -> None:
+    """Close a coroutine, even if it awaits something in several `finally` blocks."""
+    for _ in range(CLOSINGS_MAX):
+        with contextlib.suppress(BaseException):
+            coroutine.close()
+            return

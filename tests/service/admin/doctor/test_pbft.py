@@ -1,0 +1,123 @@
+"""`doctor`, `status` and the dashboard name a replica that lies, and are not misled by it."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+from unittest import mock
+
+import pytest
+
+from quorate import AsyncClient
+from quorate.service.admin.doctor.collect import examine
+from quorate.service.api.auth_tokens import new_token
+from quorate.service.api.pbft import credentials
+from quorate.service.dashboard.cluster_view import ClusterView
+from quorate.service.server.metrics import ReplicaCollector
+from quorate.testing import World, run_seed
+from service.liars.operations import LIARS
+from service.pbft_guards import without
+from service.simulated_pbft import SimulatedCluster
+
+
+@pytest.fixture(autouse=True)
+def frequent_checkpoints() -> Iterator[None]:
+    with mock.patch.object(credentials, "CHECKPOINT_INTERVAL", 4):
+        yield
+
+
+def observed(liar: str = "", fault: Any = lambda world: None) -> tuple[list[str], dict[str, Any]]:
+    """The problems that doctor finds, and what the dashboard shows, if n3 is this liar."""
+
+    async def scenario(world: World) -> tuple[list[str], dict[str, Any]]:
+        cluster = SimulatedCluster(
+            world, {"n3": LIARS[liar]} if liar else {}, root_token=new_token()
+        )
+        where = cluster.connection()
+        async with AsyncClient(where) as client:
+            for number in range(5):
+                await client.put("key", str(number))
+            fault(world)
+            await asyncio.sleep(1)
+            findings, _ = await examine(where)
+            return [it.problem for it in findings], await ClusterView(where, client).read()
+
+    run = run_seed(scenario, 0)
+    if run.error is not None:
+        raise run.error
+    assert run.result is not None
+    return run.result
+
+
+@pytest.mark.nightly
+def test_a_healthy_cluster_has_no_problem() -> None:
+    problems, view = observed()
+    assert problems == []
+    assert view["leader"] == "n1"
+
+
+@pytest.mark.parametrize(
+    ("liar", "problem"),
+    [
+        (
+            "answers wrongly",
+            "n3 is faulty: it answers the same request differently from n1, n2, n4",
+        ),
+        ("announces wrong checkpoints", "n3 is faulty: its checkpoint 4 differs from the others'"),
+        ("reports as another", "n3 is missing: n3:7001 does not answer as n3"),
+        ("reports no status", "n3 is missing: n3:7001 has answered with something other"),
+    ],
+)
+def test_the_liar_is_named_and_nobody_else(liar: str, problem: str) -> None:
+    (found,), view = observed(liar)
+    assert found.startswith(problem)
+    assert view["leader"] == "n1"
+
+
+def test_a_report_of_nonsense_tells_only_against_its_author() -> None:
+    problems, view = observed("reports nonsense")
+    assert "n3 claims to be the primary, but the others do not follow it" in problems
+    assert {name for each in problems for name in re.findall(r"\bn\d\b", each)} == {"n3"}
+    shown = json.dumps([problems, view], allow_nan=False)
+    assert "\\u001b" not in shown
+    assert view["leader"] == "n1"
+    assert [replica["lag"] for replica in view["replicas"]] == [0, 0, 0, 0]
+    assert {event["node"] for event in view["events"]} == {"n1", "n2", "n3", "n4"}
+    with without("reports are sanitized"):
+        _, view = observed("reports nonsense")
+    assert {event["node"] for event in view["events"]} == {"n3"}
+
+
+@pytest.mark.nightly
+def test_a_clock_beyond_the_bound_is_named() -> None:
+    (found,), _ = observed(fault=lambda world: world.host("n3").clocks.jump(2.0))
+    assert re.fullmatch(r"the clock of n3 is 2.0\d s ahead of the others, .* is 0.25 s", found)
+
+
+def test_metrics_and_readiness_tell_of_the_replica_itself() -> None:
+    async def scenario(world: World) -> None:
+        cluster = SimulatedCluster(world, root_token=new_token())
+        async with AsyncClient(cluster.connection()) as client:
+            await client.put("key", "value")
+        families = ReplicaCollector(cluster.servers["n1"]).collect()
+        samples = [sample for family in families for sample in family.samples]
+        values = {(sample.name, *sample.labels.values()): sample.value for sample in samples}
+        assert values["quorate_pbft_key_epoch",] == 1
+        assert values["quorate_server_requests_total", "write"] >= 1
+        assert cluster.backend("n1").unready_reason() is None
+        for name in ("n2", "n3"):
+            world.host(name).crash()
+        await asyncio.sleep(1)
+        assert "too few" in str(cluster.backend("n1").unready_reason())
+
+    assert run_seed(scenario, 0).error is None
+
+
+def test_a_view_change_is_reported() -> None:
+    (missing, change), view = observed(fault=lambda world: world.host("n1").crash())
+    assert missing.startswith("n1 is missing")
+    assert change == "the view has just changed, from 0 to 1"
+    assert view["leader"] == "n2"

@@ -1,0 +1,260 @@
+"""Jobs that run once for each scheduled time, on simulated hosts that fail."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import itertools
+import random
+import time
+
+import pytest
+
+from quorate import AsyncClient, JobRun, RunOutcome
+from quorate.service.client.rpc import session
+from quorate.testing import World, simulate
+from service.client.helpers import times_out
+from service.client.jobs.office import PERIOD_S, TTL_S, Office, assert_one_outcome_each
+from service.simulated import ENDPOINTS, NAMES, start_replicas
+from waiting import eventually
+
+WORKERS = ("w1", "w2", "w3")
+
+
+async def forever(_: JobRun) -> None:
+    await asyncio.Event().wait()
+
+
+@simulate(seeds=1)
+async def test_a_job_runs_once_for_each_time_even_after_a_timeout_in_a_library(
+    world: World,
+) -> None:
+    async def asks(_: JobRun) -> None:
+        with contextlib.suppress(TimeoutError):
+            await times_out()
+
+    office = Office(world, asks)
+    office.hire(*WORKERS)
+    await eventually(lambda: len(office.started) == 4)
+    assert office.started == [(office.times[0] + n * PERIOD_S, 1) for n in range(4)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("attempts", [1, 1000])
+@simulate(seeds=2)
+async def test_each_time_gets_one_outcome_whatever_fails(world: World, attempts: int) -> None:
+    office = Office(world, lambda _: asyncio.sleep(random.uniform(0, 2)))
+    office.hire(*WORKERS, attempts=attempts, catch_up=100)
+    await eventually(lambda: office.started)
+    for hosts in (WORKERS, NAMES):
+        world.random_faults(hosts, 30, ["pause", "crash", "isolation"], pause_s=2.0)
+    await asyncio.sleep(30 + 4 * PERIOD_S)
+    records = await office.records()
+    assert len(records) >= 8
+    assert_one_outcome_each(records)
+    assert len(office.started) == len(set(office.started))
+    assert all(attempt <= attempts for _, attempt in office.started)
+    assert attempts == 1 or {record.outcome for record in records} == {RunOutcome.DONE}
+
+
+@simulate(seeds=1)
+async def test_a_job_that_raises_is_retried_after_a_backoff_and_then_reported(world: World) -> None:
+    starts: list[float] = []
+    reported: list[tuple[int, str]] = []
+
+    async def fails(_: JobRun) -> None:
+        starts.append(world.now)
+        raise OSError("no disk")
+
+    def on_failure(run: JobRun, error: BaseException) -> None:
+        reported.append((run.attempt, str(error)))
+
+    office = Office(world, fails)
+    office.hire("w1", "w2", period_s=10, backoff=2, on_failure=on_failure)
+    await eventually(lambda: reported)
+    assert [round(b - a) for a, b in itertools.pairwise(starts)] == [2, 4]
+    assert reported == [(3, "no disk")]
+    (record,) = await office.records()
+    assert (record.outcome, record.attempts) == (RunOutcome.FAILED, 3)
+    assert record.reason == "OSError: no disk"
+    assert (await office.status()).failures == 1
+
+
+@simulate(seeds=1)
+async def test_a_run_whose_worker_dies_in_its_last_attempt_has_failed(world: World) -> None:
+    office = Office(world, forever)
+    office.hire("w1", "w2", period_s=10, attempts=1)
+    await eventually(lambda: office.started)
+    world.host(office.hosts[0]).crash()
+    await asyncio.sleep(TTL_S + 1)
+    (record,) = await office.records()
+    assert (record.outcome, len(office.started)) == (RunOutcome.FAILED, 1)
+    assert record.worker.startswith(f"{office.hosts[0]}:")
+
+
+@pytest.mark.parametrize(
+    ("ttl_s", "busy_s", "outage_s", "known_s"),
+    [(1, 0, 3, session.FORGOTTEN_S), (1, 0, 3, 1), (6, 3.5, 9.7, session.FORGOTTEN_S)],
+)
+@simulate(seeds=1)
+async def test_a_job_that_has_returned_in_an_outage_is_not_run_again(
+    world: World,
+    monkeypatch: pytest.MonkeyPatch,
+    ttl_s: float,
+    busy_s: float,
+    outage_s: float,
+    known_s: float,
+) -> None:
+    """This holds whether or not the service still knows the outcome of a write afterwards."""
+
+    async def strikes(_: JobRun) -> None:
+        if len(office.started) == 1:
+            for name in NAMES:
+                world.host(name).pause()
+            await asyncio.sleep(busy_s)
+
+    monkeypatch.setattr(session, "FORGOTTEN_S", known_s)
+    office = Office(world, strikes)
+    office.hire(*WORKERS, ttl=ttl_s)
+    await eventually(lambda: office.started)
+    await asyncio.sleep(outage_s)
+    for name in NAMES:
+        world.host(name).resume()
+    await eventually(lambda: len(office.started) > 1)
+    assert {attempt for _, attempt in office.started} == {1}
+
+
+@pytest.mark.parametrize("catch_up", [0, 2])
+@simulate(seeds=1)
+async def test_missed_times_are_made_up_for_up_to_the_limit(world: World, catch_up: int) -> None:
+    office = Office(world)
+    office.hire("w1", catch_up=catch_up)
+    await eventually(lambda: office.started)
+    world.host("w1").crash()
+    await asyncio.sleep(4 * PERIOD_S + TTL_S + 0.3)
+    world.host("w1").restart()
+    await asyncio.sleep(1)
+    assert len(office.started) == 1 + catch_up
+    records = await office.records()
+    assert_one_outcome_each(records)
+    assert sum(each.count for each in records if each.reason.startswith("missed")) == 4 - catch_up
+
+
+@simulate(seeds=1)
+async def test_an_orderly_stop_does_not_use_up_an_attempt(world: World) -> None:
+    office = Office(world, lambda _: asyncio.sleep(3))
+    office.hire(*WORKERS, period_s=10, attempts=1, ttl=10)
+    await eventually(lambda: office.started)
+    for count in (2, 3):
+        office.stop(office.hosts[-1], grace_s=0.5)
+        await asyncio.sleep(1.2)
+        assert office.started == [office.started[0]] * count
+    office.stop(office.hosts[-1], grace_s=5)  # this one may finish
+    await asyncio.sleep(4)
+    (record,) = await office.records()
+    assert (record.outcome, record.attempts) == (RunOutcome.DONE, 1)
+
+
+@simulate(seeds=1)
+async def test_a_run_that_hangs_is_reported(world: World) -> None:
+    office = Office(world, forever)
+    office.hire("w1")
+    await eventually(lambda: office.started)
+    assert not (await office.status()).overdue
+    await asyncio.sleep(PERIOD_S + 0.5)
+    assert (await office.status()).overdue
+    assert any("'report'" in event.what and "still runs" in event.what for event in world.events)
+
+
+@simulate(seeds=1)
+async def test_a_time_limit_ends_a_run_that_hangs(world: World) -> None:
+    office = Office(world, forever)
+    office.hire("w1", time_limit=1, attempts=1)
+    await eventually(lambda: len(office.started) == 2)
+    assert [each.reason for each in await office.records()] == [
+        "TimeoutError: it took more than 1 s"
+    ]
+
+
+@simulate(seeds=1)
+async def test_the_newest_schedule_is_in_force_from_its_next_time(world: World) -> None:
+    office = Office(world)
+    office.hire("old1", "old2", period_s=4)
+    await eventually(lambda: office.started)
+    await asyncio.sleep(3.2)  # the new schedule has had a time since the last run
+    deployed = time.time()
+    office.hire("new", period_s=3)
+    await asyncio.sleep(2)
+    world.host("old1").crash()
+    world.host("old1").restart()  # this takes nothing back
+    await asyncio.sleep(7)
+    assert set(office.hosts[1:]) == {"new"}
+    assert all(each > deployed and each % 3 == 0 for each in office.times[1:])
+
+    office.stop("new")  # a rollback
+    await asyncio.sleep(0.5)
+    assert (await office.status()).schedule == "every 4 s"
+    before = len(office.started)
+    await eventually(lambda: len(office.started) > before)
+    assert office.times[-1] % 4 == 0
+    assert office.times[-1] > deployed + 9
+
+
+@simulate(seeds=1)
+async def test_a_time_that_was_missed_before_a_change_of_schedule_is_not_lost(world: World) -> None:
+    office = Office(world)
+    office.hire("old")
+    await eventually(lambda: office.started)
+    office.stop("old")
+    await asyncio.sleep(PERIOD_S + 1)
+    office.hire("new", period_s=86_400)
+    await asyncio.sleep(2)
+    assert office.times == [office.times[0], office.times[0] + PERIOD_S]
+
+
+@pytest.mark.parametrize("wrong_s", [1e6, -3600])
+@simulate(seeds=1)
+async def test_a_wrong_clock_on_the_only_worker_has_no_effect(world: World, wrong_s: float) -> None:
+    office = Office(world)
+    office.hire("w1")
+    await eventually(lambda: office.started)
+    world.host("w1").clocks.jump(wrong_s)
+    await asyncio.sleep(2.5 * PERIOD_S)
+    world.host("w1").crash()
+    world.host("w1").restart()
+    await asyncio.sleep(2 * PERIOD_S)
+    assert office.times == [office.times[0] + n * PERIOD_S for n in range(5)]
+
+
+@pytest.mark.parametrize("wrong_s", [1e6, 7200, -1e6])
+@simulate(seeds=1)
+async def test_a_job_goes_on_and_repeats_nothing_after_all_clocks_were_wrong(
+    world: World, wrong_s: float
+) -> None:
+    office = Office(world)
+    office.hire("w1", catch_up=3)
+    for seconds in (wrong_s, -wrong_s):
+        await asyncio.sleep(1.4 * PERIOD_S)
+        for name in ("w1", *NAMES):
+            world.host(name).clocks.jump(seconds)
+    before = len(office.started)
+    await eventually(lambda: len(office.started) >= before + 4)
+    assert len(office.times) == len(set(office.times))
+
+
+@simulate(seeds=1)
+async def test_a_run_has_its_scheduled_time_and_an_id(world: World) -> None:
+    start_replicas(world)
+    runs = list[JobRun]()
+
+    async def serve() -> None:
+        client = AsyncClient(ENDPOINTS)
+        client.cron("* * * * *", tz="Asia/Kolkata", name="report")(lambda run: runs.append(run))
+        async with client.lifespan():
+            await eventually(lambda: runs, 70)
+
+    await world.host("w1").run(serve)
+    (run,) = runs
+    assert f"{run.scheduled:%S %z}" == "00 +0530"
+    assert run.id == time.strftime("report/%Y-%m-%dT%H:%MZ", run.scheduled.utctimetuple())
+    assert run.name == "report"

@@ -1,0 +1,56 @@
+"""The comparison of the time of day with the clocks of the replicas."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from unittest import mock
+
+from quorate.service.api import messages
+from quorate.service.api.errors import Unavailable
+from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.core import ClientCore
+from quorate.service.client.jobs.wall_clock import WallClock
+
+
+def test_a_known_clock_error_is_kept_when_no_replica_reports_the_time() -> None:
+    clock = WallClock(store_of(AsyncClient(["host1", "host2", "host3"])))
+    report = mock.Mock(spec=messages.Report, clock=time.time() - 3600)
+    for answer in (report, Unavailable("it is busy")):
+        with mock.patch(
+            "quorate.service.client.rpc.admin.status", mock.AsyncMock(side_effect=[answer] * 3)
+        ):
+            asyncio.run(clock.synchronize())
+        assert clock.now() < time.time() - 3000
+
+
+async def idle(_: object) -> None:
+    """A job that does nothing."""
+
+
+def test_hundreds_of_jobs_do_not_exhaust_the_file_descriptors() -> None:
+    """Each request for the time needs a connection, and every job starts with one."""
+    client = AsyncClient(["host1", "host2", "host3"])
+    open_ones = 0
+    most = 0
+
+    async def status(*_: object, **__: object) -> messages.Report:
+        nonlocal open_ones, most
+        open_ones += 1
+        most = max(most, open_ones)
+        await asyncio.sleep(0)
+        open_ones -= 1
+        raise Unavailable("it does not matter")
+
+    async def body() -> None:
+        for number in range(400):
+            client.cron("0 3 * * *", name=f"job {number}")(idle)
+        watch = mock.Mock(side_effect=Unavailable("enough"))
+        with mock.patch.object(ClientCore, "begin_watch", watch):
+            async with client.lifespan(), asyncio.timeout(120):
+                while watch.call_count < 400 or not most or open_ones:
+                    await asyncio.sleep(0)
+
+    with mock.patch("quorate.service.client.rpc.admin.status", status):
+        asyncio.run(body())
+    assert most == 3

@@ -1,0 +1,125 @@
+"""The long runs of `make nightly-commit`. Each writes its figures to benchmarks/results/.
+
+    PYTHONPATH=tests python -m service.sql.two_phase.harness.campaigns [steps] [transfers] [guards]
+
+The exit code is 1 if Quorate fails a trial, or if something that should fail does not.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+import sys
+from collections.abc import Sequence
+from dataclasses import replace
+from statistics import median
+from typing import Any
+
+from benchmarks.machine import describe_machine
+from meta.source import ROOT
+from service.sql.two_phase.harness.bank import Audit
+from service.sql.two_phase.harness.faults import AT_A_STEP, AT_RANDOM, OF_THE_STORE, Fault
+from service.sql.two_phase.harness.guards import GUARDS, problems
+from service.sql.two_phase.harness.random_faults import RandomFaults
+from service.sql.two_phase.harness.site import LIMIT_S, STUCK_S, Servers, Site, start_servers
+from service.sql.two_phase.harness.step_faults import run_trial
+from service.sql.two_phase.harness.steps import COMMIT_STEPS
+from service.sql.two_phase.harness.teller import Method, Settings
+
+TRANSFERS = 10_000
+GAP = 80
+# Recovery has its default patience. Decisions are forgotten soon, so that this meets the faults.
+QUORATE = Settings(patience=1.0, retention=4.0, store_timeout=2.0)
+TWOPHASE = replace(QUORATE, method=Method.TWOPHASE)
+
+Figures = dict[str, Any]
+
+
+def open_site(servers: Servers, settings: Settings, replicas: int) -> Site:
+    limit_s = LIMIT_S if settings is QUORATE else STUCK_S
+    return Site(servers, settings, replicas=replicas, limit_s=limit_s)
+
+
+def faults_for(settings: Settings, kinds: Sequence[Fault]) -> list[Fault]:
+    return [fault for fault in kinds if settings is QUORATE or fault not in OF_THE_STORE]
+
+
+def summarize(audits: Sequence[Audit], free_s: Sequence[float | None]) -> Figures:
+    times = [seconds for seconds in free_s if seconds is not None]
+    return {
+        "halves": sum(len(audit.halves) for audit in audits),
+        "lies": sum(len(audit.lies) for audit in audits),
+        "prepared": sum(len(audit.prepared) for audit in audits),
+        "money": sum(abs(audit.money) for audit in audits),
+        "locked": free_s.count(None),
+        "free_median_s": round(median(times), 2) if times else None,
+        "free_max_s": round(max(times), 2) if times else None,
+    }
+
+
+def steps(servers: Servers) -> tuple[Figures, bool]:
+    """Each fault at each step."""
+    rows = []
+    for settings, replicas in (QUORATE, 3), (TWOPHASE, 1):
+        with open_site(servers, settings, replicas) as site:
+            for fault in faults_for(settings, AT_A_STEP):
+                trials = [run_trial(site, fault, step) for step in COMMIT_STEPS]
+                for trial in trials:
+                    print(settings.method, fault, trial.step, trial.free_s, trial.problems)
+                row = {"method": settings.method, "fault": fault, "trials": len(trials)}
+                row["failed"] = sum(bool(trial.problems) for trial in trials)
+                audits = [trial.audit for trial in trials]
+                rows.append(row | summarize(audits, [trial.free_s for trial in trials]))
+    return {"rows": rows}, only_twophase_fails(rows)
+
+
+def transfers(servers: Servers) -> tuple[Figures, bool]:
+    """Random faults. The store's wire can only be cut if the store has one replica."""
+    seed = int(os.environ.get("SEED") or random.getrandbits(32))
+    rows = []
+    for settings, replicas in (QUORATE, 3), (QUORATE, 1), (TWOPHASE, 1):
+        with open_site(servers, settings, replicas) as site:
+            faults = faults_for(settings, AT_RANDOM)
+            run = RandomFaults(site, seed).run(faults, transfers=TRANSFERS // 2, gap=GAP)
+        print(f"SEED={seed}", settings.method, run)
+        row = {"method": settings.method, "replicas": replicas, "failed": bool(run.problems)}
+        row |= {"committed": run.audit.committed, "struck": run.struck, "told": run.told}
+        rows.append(row | summarize([run.audit], run.free_s))
+    return {"seed": seed, "rows": rows}, only_twophase_fails(rows)
+
+
+def guards(servers: Servers) -> tuple[Figures, bool]:
+    """The scenario of each guard, with the guard and without."""
+    rows = []
+    for name in GUARDS:
+        row = {"rule": name, "with": problems(name, servers, is_removed=False)}
+        rows.append(row | {"without": problems(name, servers, is_removed=True)})
+        print(rows[-1])
+    return {"rows": rows}, all(row["without"] and not row["with"] for row in rows)
+
+
+def only_twophase_fails(rows: Sequence[Figures]) -> bool:
+    return {row["method"] for row in rows if row["failed"]} == {Method.TWOPHASE}
+
+
+CAMPAIGNS = {campaign.__name__: campaign for campaign in (steps, guards, transfers)}
+
+
+def main(names: Sequence[str]) -> int:
+    sys.stdout.reconfigure(line_buffering=True)
+    failed = []
+    for name in names or CAMPAIGNS:
+        with start_servers() as servers:
+            figures, has_passed = CAMPAIGNS[name](servers)
+        figures |= {"machine": describe_machine(), "load": round(os.getloadavg()[1], 1)}
+        path = ROOT / "benchmarks" / "results" / f"commit-{name}.json"
+        path.write_text(json.dumps(figures, indent=1) + "\n")
+        print(name, "passed" if has_passed else "FAILED")
+        if not has_passed:
+            failed.append(name)
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,53 @@
+"""Transfers between real databases under faults. `make nightly-commit` has the long runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from service.sql.two_phase.harness.faults import AT_RANDOM, Fault
+from service.sql.two_phase.harness.random_faults import RandomFaults
+from service.sql.two_phase.harness.site import Servers, Site, start_servers
+from service.sql.two_phase.harness.step_faults import run_trial
+from service.sql.two_phase.harness.steps import COMMIT_STEPS, Step
+from service.sql.two_phase.harness.teller import Method, Settings
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def servers() -> Iterator[Servers]:
+    with start_servers() as started:
+        yield started
+
+
+def test_the_coordinator_is_killed_at_every_step(servers: Servers) -> None:
+    with Site(servers, Settings(idle_timeout=60, store_timeout=30)) as site:
+        trials = [run_trial(site, Fault.KILL, step) for step in COMMIT_STEPS]
+    assert [trial for trial in trials if trial.problems] == []
+    # One transfer precedes each trial's own, which commits exactly if it was decided.
+    assert [trial.audit.committed - 1 for trial in trials] == [0, 0, 0, 1, 1, 1]
+
+
+def test_the_harness_catches_plain_two_phase_commit(servers: Servers) -> None:
+    with Site(servers, Settings(Method.TWOPHASE), limit_s=0.5) as site:
+        trial = run_trial(site, Fault.KILL, Step.COMMITTED_ONE)
+    assert trial.problems == [
+        "money made or lost",
+        "in one database only",
+        "stays prepared",
+        "rows stay locked",
+    ]
+
+
+def test_300_transfers_under_random_faults(servers: Servers) -> None:
+    faults = [
+        fault for fault in AT_RANDOM if fault not in (Fault.KILL_POSTGRES, Fault.KILL_MARIADB)
+    ]
+    faults.remove(Fault.KILL_LEADER)  # with one replica, this is an outage
+    with Site(servers, Settings(retention=2.0)) as site:
+        run = RandomFaults(site, seed=1).run(faults, transfers=300, gap=12)
+    assert run.problems == [], run
+    assert run.audit.committed >= 300
+    assert run.struck.keys() == set(faults)
