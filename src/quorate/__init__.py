@@ -11,6 +11,8 @@ from quorate._version import __version__ as __version__
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from quorate.errors import InvalidType as InvalidType
+    from quorate.errors import InvalidValue as InvalidValue
     from quorate.errors import QuorateError as QuorateError
     from quorate.errors import StorageError as StorageError
     from quorate.errors import UsageError as UsageError
@@ -155,7 +157,7 @@ _EXPORTS = {
     "quorate.service.sql.two_phase.errors": ("Aborted", "Damaged", "InDoubt", "Refused"),
     "quorate.service.sql.two_phase.recovery": ("Outcome", "PreparedBranch"),
     "quorate.service.sql.two_phase.transaction": ("GlobalTransaction",),
-    "quorate.errors": ("QuorateError", "StorageError", "UsageError"),
+    "quorate.errors": ("InvalidType", "InvalidValue", "QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }
 

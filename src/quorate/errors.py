@@ -1,33 +1,41 @@
-"""The kinds of errors, by what is at fault: the caller, a peer, a protocol or the disk."""
+"""The base classes of Quorate's errors, by what is at fault: caller, peer, protocol or disk."""
 
 from __future__ import annotations
 
 
 class QuorateError(Exception):
-    """Base of every error that Quorate raises on purpose."""
+    """The base class of all of Quorate's own exceptions."""
 
 
 class UsageError(QuorateError):
-    """The caller made a mistake: the message says what is wrong and what to do."""
+    """The calling program made a mistake. The message says what is wrong and how to fix it."""
+
+
+class InvalidValue(UsageError, ValueError):
+    """An argument has the right type but an invalid value, such as a `ttl` of 0."""
+
+
+class InvalidType(UsageError, TypeError):
+    """An argument has the wrong type, or a required argument is missing."""
 
 
 class BadMessage(QuorateError):
-    """A peer or client sent invalid bytes: they are dropped and counted, without a crash."""
+    """A peer or client sent a malformed message. The receiver drops it and keeps running."""
 
 
 class ProtocolBug(QuorateError):
-    """An invariant of a protocol is broken: the actor stops for good."""
+    """An invariant of a protocol was violated. The actor stops permanently."""
 
 
 class StorageError(QuorateError):
-    """The disk failed, or its contents cannot be trusted: the node stops."""
+    """The disk failed, or its contents are corrupt. The node stops."""
 
 
 class DataLost(StorageError):
-    """A node has lost data that it had on disk; other members may have copies.
+    """A node has lost data that it had written to disk. Other members may have copies.
 
     Attributes:
-        problem: What was lost, without the advice.
+        problem: The part of the message that says what was lost, without the advice.
     """
 
     def __init__(self, problem: str, node: str) -> None:

@@ -64,7 +64,8 @@ def silent_methods(path: Path, cls: type) -> list[str]:
 
 
 WORDS = re.compile(
-    r"\b(TODO|FIXME|XXX|HACK)\b|/(root|home|tmp)/\w+|\bnoqa: *$|https?://[^ ]*(pypi|proxy)"
+    r"\bTODO\b(?!\(#\d+\))"  # known debt is allowed if it names its issue, as in TODO(#12)
+    r"|\b(FIXME|XXX|HACK)\b|/(root|home|tmp)/\w+|\bnoqa: *$|https?://[^ ]*(pypi|proxy)"
 )
 
 

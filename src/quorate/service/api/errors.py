@@ -26,7 +26,7 @@ import enum
 from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING
 
-from quorate.errors import QuorateError, UsageError
+from quorate.errors import InvalidValue, QuorateError, UsageError
 
 if TYPE_CHECKING:
     from quorate.service.api.results import WriteResult
@@ -161,7 +161,7 @@ class Unsupported(RequestFailed, UsageError):
     code = Code.UNSUPPORTED
 
 
-class InvalidArgument(RequestFailed, UsageError):
+class InvalidArgument(RequestFailed, InvalidValue):
     """The request can never succeed: for example, because a key or a value is too long."""
 
     code = Code.INVALID_ARGUMENT
