@@ -197,7 +197,7 @@ def derived_values() -> dict[str, Any]:
         "roster": greeting.roster,
         "proof of a replica": greeting.proof,
         "proof of a client": signed_config.login(ROOT_TOKEN, greeting, b"binding").proof,
-        "voucher": Principal("hash", "name").voucher("secret"),
+        "voucher": Principal("hash", "name").to_forwarded("secret"),
         "name of a client": credentials.client_name(bytes(32), "pbft", ROOT_TOKEN),
         "digest of a batch": pbft_state.batch_digest(batch, pbft_state.Stamp(1, 2, "settings")),
         "digest of a checkpoint": pbft_state.digest(

@@ -129,7 +129,7 @@ def test_prometheus_scrapes_a_cluster_and_alerts_when_it_has_no_leader(
         assert fetch(f"http://{targets[survivor]}/livez").status == 200
         assert fetch(f"http://{targets[survivor]}/readyz") == (
             503,
-            "this replica knows no leader\n",
+            "this replica has no known leader\n",
         )
         log = (cluster.directory / f"{survivor}.log").read_text()
         assert re.search(rf"^\d{{4}}-\S+Z INFO {survivor}: lost the leader n\d$", log, re.MULTILINE)

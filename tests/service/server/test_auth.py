@@ -189,7 +189,12 @@ MUTANTS = [
     (ClientAuthenticator, "track", lambda *_: None, a_watch_sees_nothing_after_a_loss),
     (ClientAuthenticator, "_still_has", lambda *_: False, rotating_a_token_spares_the_others),
     (StateMachine, "is_foreign", lambda *_: False, a_lease_is_its_users),
-    (ClientAuthenticator, "confirm", refuses_at_once, a_lagging_leader_does_not_refuse_a_new_token),
+    (
+        ClientAuthenticator,
+        "confirm_denial",
+        refuses_at_once,
+        a_lagging_leader_does_not_refuse_a_new_token,
+    ),
 ]
 
 

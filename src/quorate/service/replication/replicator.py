@@ -1,7 +1,11 @@
-"""The interface between the service and the protocol that orders its commands.
+"""The interfaces between the service and the consensus protocol that orders its commands.
 
-A replica consists of a node with the protocol's actor, a state machine and a Backend. The Backend
-passes the requests of clients to the protocol, and ordered commands to the state machine.
+A replica consists of a node that runs the protocol's actor, a state machine, and a `Replicator`,
+which applies the commands that the protocol has ordered to the state machine.
+
+The protocols differ in how requests reach them. A Paxos client trusts the leader, and sends its
+requests to that one replica: the Paxos replicator is therefore also a `RequestServer`. A PBFT
+client trusts no single replica, and takes part in the protocol itself.
 """
 
 from __future__ import annotations
@@ -16,7 +20,7 @@ import msgspec
 from quorate.kernel import Actor, Message, NodeId, Output
 from quorate.runtime import Authenticator, Cluster, Limits, Node
 from quorate.service.api import messages
-from quorate.service.api.errors import Code, ServiceError, Unsupported, error_for
+from quorate.service.api.errors import Code, ServiceError, error_for
 from quorate.service.config import Config
 from quorate.service.replication.operator_events import OperatorEvents
 from quorate.service.replication.statistics import Statistics
@@ -24,21 +28,21 @@ from quorate.service.store.state_machine import StateMachine
 from quorate.service.store.users import Caller
 
 GUESTS_MAX = 8
-"""How many members that a replica does not know yet may connect to it."""
+"""The maximum number of connections from members that this replica does not know yet."""
 SLOW_FSYNC_S = 0.5
-"""An fsync that takes longer is logged."""
+"""An fsync that takes longer than this is logged as a warning."""
 
 
 class ProtocolStatus(msgspec.Struct, frozen=True):
-    """Where a replica stands in its protocol.
+    """The state of a replica in its consensus protocol.
 
     Attributes:
-        role: What it is doing.
-        leader: The leader's name, or "" if none is known.
-        ballot: The ballot or view, to be shown.
-        decided: The last slot that is decided here.
-        snapshot: The slot of the last snapshot.
-        term: The round of the ballot, as a number that never falls; 0 if the protocol has none.
+        role: The replica's current role.
+        leader: The name of the leader, or "" if no leader is known.
+        ballot: The ballot (Paxos) or view (PBFT), formatted for display.
+        decided: The last slot that this replica knows to be decided.
+        snapshot: The slot of the latest snapshot.
+        term: The round of the ballot, which never decreases; 0 if the protocol has no rounds.
     """
 
     role: messages.ReplicaRole
@@ -58,39 +62,85 @@ class NodeSecurity(msgspec.Struct, frozen=True):
 
 
 class Requester(Protocol):
-    """The way back to a client. Each wire protocol's connection is one."""
+    """A client connection to which responses can be sent. Each wire protocol implements it."""
 
     congested: bool
-    """Whether the client has fallen behind in reading what was sent."""
+    """Whether the send buffer is full, because the client is not reading fast enough."""
 
     @property
     def unsent_bytes(self) -> int:
-        """How many bytes are still to be sent."""
+        """The number of bytes in the send buffer."""
 
     def send(self, message: Any) -> None:
-        """Send a message, unless the client has gone."""
+        """Send a message. Does nothing if the client has disconnected."""
+
+
+class RequestServer(abc.ABC):
+    """Serves the requests of clients that trust a single replica.
+
+    The methods that take a request raise ServiceError if they reject it immediately. Once a
+    request has been accepted, its response, or a later error, is sent to the requester.
+    """
+
+    @abc.abstractmethod
+    def write(
+        self,
+        requester: Requester,
+        write: messages.Write,
+        encoded: bytes,
+        caller: Caller | None = None,
+    ) -> None:
+        """Accept a batch of writes that has been validated and authorized.
+
+        Args:
+            requester: Receives the response.
+            write: The batch.
+            encoded: The same batch as msgpack, which is stored in the log.
+            caller: The user who sent the batch, or None if authentication is disabled.
+        """
+
+    @abc.abstractmethod
+    def query(self, requester: Requester, query: messages.Query) -> None:
+        """Accept a batch of linearizable reads."""
+
+    @abc.abstractmethod
+    def watch(self, requester: Requester, watch: messages.Watch) -> None:
+        """Start a watch."""
+
+    @abc.abstractmethod
+    def unwatch(self, requester: Requester, id: int) -> None:
+        """Cancel a watch."""
+
+    @abc.abstractmethod
+    def read_snapshot(self, requester: Requester) -> None:
+        """Send the next part of a backup."""
+
+    @abc.abstractmethod
+    def forget(self, requester: Requester) -> None:
+        """Drop the reads and watches of a client that has disconnected."""
+
+    @abc.abstractmethod
+    async def reconfigure(self, request: messages.Reconfigure) -> None:
+        """Change the membership of the cluster, and return when the change has been decided."""
 
 
 class Replicator(abc.ABC):
-    """Orders commands together with other replicas, and applies them to this replica's store.
-
-    The methods that take a request raise ServiceError if they cannot accept it. Once they have,
-    the answer or a later refusal goes to the requester.
+    """Orders commands together with the other replicas, and applies them to the local store.
 
     Args:
         config: The configuration of this replica.
-        make_node: Creates the node that runs the protocol. It is given this backend, to which the
-            node reports.
+        make_node: Creates the node that runs the protocol. It is passed this replicator, to which
+            the node delivers its outputs.
 
     Attributes:
-        events: What operators are told.
-        statistics: What the replica has done.
-        on_users_changed: Called when the store's users have changed, before any later change is
-            sent to a client.
+        events: The recent events that are shown to operators.
+        statistics: Counters and latencies for status reports and metrics.
+        on_users_changed: Called when users, roles or tokens have changed, before any later change
+            to the store is sent to a client.
     """
 
     host_messages: tuple[type[Message], ...] = ()
-    """The messages that backends exchange outside of the protocol; see `on_message`."""
+    """The messages that replicators exchange outside of the protocol; see `on_message`."""
 
     def __init__(self, config: Config, make_node: Callable[[Replicator], Node]) -> None:
         self.config = config
@@ -106,7 +156,7 @@ class Replicator(abc.ABC):
     @staticmethod
     @abc.abstractmethod
     def initial_state(config: Config) -> Actor:
-        """The state of the protocol's replica with an empty disk."""
+        """The state of the protocol's actor on a replica with an empty disk."""
 
     @staticmethod
     def security(config: Config) -> NodeSecurity:
@@ -116,77 +166,42 @@ class Replicator(abc.ABC):
 
     @abc.abstractmethod
     def load(self) -> None:
-        """Load the store from disk. Raises StorageError."""
+        """Load the store from disk. Raises StorageError if its files cannot be read."""
 
     @abc.abstractmethod
     def start(self) -> None:
-        """Start, now that the node is running."""
+        """Start background work. Called once the node is running."""
 
     @abc.abstractmethod
     async def stop(self) -> None:
-        """Stop everything that was started in addition to the node."""
-
-    # Requests of clients.
-
-    @abc.abstractmethod
-    def write(
-        self,
-        requester: Requester,
-        write: messages.Write,
-        encoded: bytes,
-        caller: Caller | None = None,
-    ) -> None:
-        """Accept a valid batch of writes. `encoded` is the same batch, as it goes into the log,
-        together with its `caller` if authentication is on."""
-
-    @abc.abstractmethod
-    def query(self, requester: Requester, query: messages.Query) -> None:
-        """Accept linearizable reads."""
-
-    @abc.abstractmethod
-    def watch(self, requester: Requester, watch: messages.Watch) -> None:
-        """Begin a watch."""
-
-    def unwatch(self, requester: Requester, id: int) -> None:  # noqa: B027
-        """End a watch."""
-
-    @abc.abstractmethod
-    def read_snapshot(self, requester: Requester) -> None:
-        """Send the next part of a snapshot."""
-
-    def forget(self, requester: Requester) -> None:  # noqa: B027
-        """Drop the reads and watches of a client that has gone."""
-
-    async def reconfigure(self, request: messages.Reconfigure) -> None:
-        """Change the members, and return when the change is decided."""
-        raise Unsupported(f"members cannot be changed with {self.config.protocol}")
+        """Stop background work. The caller stops the node."""
 
     def scrub(self) -> None:  # noqa: B027
-        """Begin to check the files for damage, if this backend can."""
+        """Start checking the data files for corruption, if this replicator supports that."""
 
-    # The node.
+    # Callbacks of the node.
 
     def protocol_clock_ms(self) -> int:
-        """The clock that the protocol reads, if it reads one."""
+        """The time that is passed to the protocol's actor, in milliseconds."""
         return clock_ms()
 
     @abc.abstractmethod
     def on_output(self, role: NodeId, output: Output) -> None:
-        """Handle an output of the protocol, which is already safe on disk."""
+        """Handle an output of the protocol. The state that led to it is already durable."""
 
     @abc.abstractmethod
     def on_message(self, peer: NodeId, message: Message) -> None:
-        """Handle one of `host_messages`, from the backend of another replica."""
+        """Handle one of `host_messages`, sent by the replicator of another replica."""
 
     def on_sync(self, duration_s: float) -> None:
-        """Note how long a sync of the log took."""
+        """Record the duration of an fsync of the log."""
         self.statistics.fsyncs.observe(duration_s)
         if duration_s > SLOW_FSYNC_S:
             text = f"slow disk: an fsync of the log took {duration_s:.2f} s"
             self.events.warn(messages.EventKind.DISK, text)
 
     def note_leader(self, leader: NodeId) -> None:
-        """Tell operators if this is another leader than before. "" stands for none."""
+        """Record an event if the leader has changed. "" means that no leader is known."""
         if leader == self._noted_leader:
             return
         if leader:
@@ -200,60 +215,60 @@ class Replicator(abc.ABC):
         self.events.record(messages.EventKind.ELECTION, text)
 
     def submit(self, message: Message) -> None:
-        """Send a message to the protocol's replica on this node."""
+        """Send a message to the protocol's actor on this node."""
         self.node.submit(self.config.node, message)
 
     # Status.
 
     @abc.abstractmethod
     def status(self) -> ProtocolStatus:
-        """Where the replica stands in its protocol."""
+        """The state of this replica in the protocol."""
 
     @property
     def warning(self) -> str | None:
-        """An urgent warning for operators."""
+        """An urgent warning for operators, if there is one."""
         return None
 
     @property
     def pending_writes(self) -> int:
-        """How many batches of writes wait for a decision."""
+        """The number of write batches that are waiting to be decided."""
         return 0
 
     @property
     @abc.abstractmethod
     def watches(self) -> int:
-        """How many watches are open."""
+        """The number of open watches."""
 
     def unready_reason(self) -> str | None:
-        """Why the cluster cannot count on this replica at the moment, or None if it can."""
+        """Why this replica is not ready to do its part in the cluster, or None if it is ready."""
         status = self.status()
         if status.role is messages.ReplicaRole.JOINING:
-            return "this replica has no vote: it has not joined the cluster yet, or was removed"
-        return None if status.leader else "this replica knows no leader"
+            return "this replica cannot vote: it has not joined the cluster yet, or was removed"
+        return None if status.leader else "this replica has no known leader"
 
     def scrub_status(self) -> messages.ScrubStatus:
-        """What the checks of the files have found."""
+        """The results of the checks for corrupted files."""
         return messages.ScrubStatus()
 
     @abc.abstractmethod
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
-        """The snapshot that this replica is copying from another, if any."""
+        """The progress of the snapshot that this replica is downloading, if any."""
 
     def checkpoint_digests(self) -> dict[NodeId, dict[int, str]]:
         """The digests of the checkpoints that each replica has announced. Only PBFT has these."""
         return {}
 
     def leader_address(self) -> str:
-        """Where clients should go instead of here; "" if this replica leads or knows no leader."""
+        """The address to redirect clients to; "" if this replica leads or no leader is known."""
         leader = self.status().leader
         return "" if leader == self.config.node else self.endpoints().get(leader, "")
 
     def endpoints(self) -> dict[NodeId, str]:
-        """The address of each member for clients."""
+        """The client address of each member."""
         return self.config.clients()
 
     def peers(self) -> dict[NodeId, str]:
-        """The address of each member for other members."""
+        """The peer address of each member."""
         return {name: replica.peer for name, replica in self.config.replicas.items()}
 
     def members(self) -> dict[NodeId, messages.MemberRole]:
@@ -262,10 +277,10 @@ class Replicator(abc.ABC):
 
 
 def not_leader() -> ServiceError:
-    """The error that sends a client to another replica."""
+    """The error that redirects a client to another replica."""
     return error_for(Code.NOT_LEADER, "this replica is not the leader")
 
 
 def clock_ms() -> int:
-    """The clock of this replica, on which clients set the deadlines of their writes."""
+    """This replica's monotonic clock. Clients express the deadlines of their writes in it."""
     return time.monotonic_ns() // 1_000_000

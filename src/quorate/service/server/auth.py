@@ -1,7 +1,7 @@
-"""Authentication: which user a credential names, and for how long a connection stays trusted.
+"""Authentication: maps credentials to users, and disconnects clients whose permissions change.
 
-The replicated users are the only source, and each request is checked against them. So an adapter
-keeps nothing but a `Principal`, which it may build for each connection or for each request.
+The replicated user table is the only source of truth, and each request is checked against it. An
+adapter therefore keeps nothing but a `Principal`, which it may build per connection or per request.
 """
 
 from __future__ import annotations
@@ -22,23 +22,23 @@ from quorate.service.api.errors import Code, ServiceError, Unauthenticated, erro
 from quorate.service.api.pbft.signatures import require_cryptography
 from quorate.service.api.users import ROOT_USER, Identity
 from quorate.service.config import Auth
-from quorate.service.replication.replicator import Replicator, Requester
+from quorate.service.replication.replicator import Replicator, Requester, RequestServer
 from quorate.service.store.permissions import Permissions
 from quorate.service.store.users import REPLICA, Caller
 
 log = logging.getLogger(__name__)
 
 EXPIRY_CHECK_S = 1.0
-"""How long a connection may outlive its token."""
+"""The longest time that a connection stays open after its token has expired."""
 
 
 class Principal(msgspec.Struct, frozen=True):
-    """The credentials of a client. If it has both kinds, only the token counts.
+    """The credentials of a client. If it presents both kinds, only the token is used.
 
     Attributes:
-        token_hash: The hash of the token that it has presented.
-        common_name: The common name in its certificate, which the adapter has verified.
-        address: Where it connects from, for the log.
+        token_hash: The hash of the client's token.
+        common_name: The common name in the client's certificate, which the adapter has verified.
+        address: The client's network address, for log messages.
     """
 
     token_hash: str = ""
@@ -47,20 +47,26 @@ class Principal(msgspec.Struct, frozen=True):
 
     @staticmethod
     def of(*, token: str = "", common_name: str = "", address: str = "") -> Principal:
-        """The principal with these credentials. It does not keep the token."""
+        """Build a principal from credentials. Only the hash of the token is kept."""
         return Principal(token and hash_token(token), common_name, address)
 
-    def voucher(self, secret: str) -> messages.ForwardedIdentity:
-        """The voucher with which a replica, which has the cluster's secret, acts for it."""
+    def to_forwarded(self, secret: str) -> messages.ForwardedIdentity:
+        """The identity that a follower presents to the leader when it proxies for this client.
+
+        It is authenticated with the cluster's secret. Otherwise any client could connect to the
+        leader and claim to be forwarding the requests of root.
+        """
         claim = messages.encode_body(("voucher", self.token_hash, self.common_name))
         proof = hmac.digest(secret.encode(), claim, "sha256")
         return messages.ForwardedIdentity(self.token_hash, self.common_name, proof)
 
     @staticmethod
-    def vouched_for(voucher: messages.ForwardedIdentity, secret: str, address: str) -> Principal:
-        """The principal that a voucher names. If no replica has made it, one without rights."""
-        principal = Principal(voucher.token_hash, voucher.common_name, address)
-        if secret and hmac.compare_digest(principal.voucher(secret).proof, voucher.proof):
+    def from_forwarded(
+        identity: messages.ForwardedIdentity, secret: str, address: str
+    ) -> Principal:
+        """The principal in a forwarded identity, or an anonymous one if the proof is wrong."""
+        principal = Principal(identity.token_hash, identity.common_name, address)
+        if secret and hmac.compare_digest(principal.to_forwarded(secret).proof, identity.proof):
             return principal
         return Principal(address=address)
 
@@ -70,115 +76,130 @@ ANONYMOUS = Principal()
 
 
 class DisconnectableRequester(Requester, Protocol):
-    """The way back to a client, which can be cut."""
+    """A client connection that the replica can close."""
 
     def close(self) -> None:
-        """End the connection, because the client's rights have changed."""
+        """Close the connection, because the client's permissions have changed."""
 
 
 class Access(NamedTuple):
-    """What a user may do, and the caller under which its writes go into the log."""
+    """A user's permissions, and the caller that is stored in the log with the user's writes."""
 
-    rights: Permissions
+    permissions: Permissions
     caller: Caller
 
 
 class ClientAuthenticator:
-    """Finds the users of principals, and disconnects the clients whose rights change.
+    """Maps principals to users, and disconnects the clients whose permissions change.
 
-    Such a client connects again and repeats its watches, which are then checked like any request.
+    Such a client reconnects and restarts its watches, which are then authorized like any request.
+
+    Args:
+        replicator: Holds the user table, and reports changes to it.
+        auth: The authentication settings of this replica.
+        drop_requests: Drops the pending reads and the watches of a client.
     """
 
-    def __init__(self, backend: Replicator, auth: Auth) -> None:
-        require_cryptography()  # now, and not with the first token
-        self._backend = backend
-        self._machine = backend.machine
+    def __init__(
+        self, replicator: Replicator, auth: Auth, drop_requests: Callable[[Requester], None]
+    ) -> None:
+        require_cryptography()  # fail at startup, and not when the first token arrives
+        self._events = replicator.events
+        self._machine = replicator.machine
         self._root_hash = auth.root_token_hash
+        self._drop_requests = drop_requests
         self._cache: dict[str, Access] = {}  # by user
         self._clients: dict[DisconnectableRequester, tuple[Principal, Identity]] = {}
         self._expiry_check: asyncio.TimerHandle | None = None
-        backend.on_users_changed = self._on_users_changed
+        replicator.on_users_changed = self._on_users_changed
 
     def authenticate(self, principal: Principal) -> Access:
-        """The rights of a principal, as far as this replica knows. Raises Unauthenticated."""
+        """Look up a principal in the local user table. Raises Unauthenticated if it is unknown."""
         users = self._machine.users
         if principal.token_hash:
             name = users.user_of(principal.token_hash, time.time())
         elif principal.common_name:
             name = principal.common_name
             if name not in users.users:
-                raise Unauthenticated(f"the certificate is for {name!r}, but there is no such user")
+                raise Unauthenticated(f"the client certificate names an unknown user: {name!r}")
         else:
             raise Unauthenticated(
-                "this cluster needs a token or a client certificate: set QUORATE to a connection "
-                "string that has one"
+                "this cluster requires a token or a client certificate: set QUORATE to a "
+                "connection string that includes one"
             )
         if name not in self._cache:
             self._cache[name] = Access(Permissions(users.identity(name)), users.caller(name))
         return self._cache[name]
 
     def is_new_root(self, principal: Principal) -> bool:
-        """Whether a principal has the token of the configuration, which the store has not seen, or
-        root's certificate in a store that has had no users yet."""
+        """Whether a principal is root logging in for the first time: with the configured root
+        token that the store has not adopted yet, or with root's certificate in a new store."""
         if not principal.token_hash:
             return principal.common_name == ROOT_USER and not self._machine.users.root_hashes
         is_configured = principal.token_hash == self._root_hash
         return is_configured and self._root_hash not in self._machine.users.root_hashes
 
-    # Refusals.
+    # Denials.
 
-    def confirm(
-        self, principal: Principal, error: ServiceError, refuse: Callable[[ServiceError], None]
+    def confirm_denial(
+        self,
+        server: RequestServer,
+        principal: Principal,
+        error: ServiceError,
+        deny: Callable[[ServiceError], None],
     ) -> None:
-        """Call `refuse` with `error` once it is certain that the users here were up to date.
+        """Call `deny` with `error` once a linearizable read has shown the user table to be current.
 
-        A replica that lags, or has lost the lead without knowing it, may not have heard of a new
-        token or right. Then `refuse` gets an error on which clients look for the leader and ask
-        again. The same happens to the first use of root's token, which puts it into the store.
+        Clients do not retry a denied request, so a denial must not rest on stale data. Suppose that
+        an administrator creates a token at the leader, and a client presents it a moment later to
+        a follower, or to a deposed leader, that has not applied the change. That replica would
+        reject a valid token. Instead, `deny` gets a NOT_LEADER error, on which the client finds the
+        leader and retries. So does the first use of root's token, which adds it to the store.
         """
         version = self._machine.users.version
 
-        def on_answer(answer: Any) -> None:
-            if isinstance(answer, messages.ReadResponse) and self._machine.users.version == version:
-                self.log_refusal(principal, error)
-                refuse(error)
+        def on_response(response: Any) -> None:
+            is_confirmed = isinstance(response, messages.ReadResponse)
+            if is_confirmed and self._machine.users.version == version:
+                self.log_denial(principal, error)
+                deny(error)
             else:
-                refuse(error_for(Code.NOT_LEADER, "the users have changed: ask again"))
+                deny(error_for(Code.NOT_LEADER, "the users may have changed: retry the request"))
 
         try:
             if self.is_new_root(principal):
-                self._adopt_root_token(_Callback(on_answer))
+                self._adopt_root_token(server, _Callback(on_response))
             else:
-                self._backend.query(_Callback(on_answer), messages.Query(0, [messages.Get(b"")]))
+                server.query(_Callback(on_response), messages.Query(0, [messages.Get(b"")]))
         except ServiceError as failure:
-            refuse(failure)
+            deny(failure)
 
-    def _adopt_root_token(self, requester: Requester) -> None:
-        log.info("the token in this replica's configuration now names the user %s", ROOT_USER)
+    def _adopt_root_token(self, server: RequestServer, requester: Requester) -> None:
+        log.info("adding the token in this replica's configuration for user %s", ROOT_USER)
         commands: list[messages.Command] = [
             messages.OpenSession(),
             messages.AdoptRootToken(self._root_hash),
             messages.CloseSession(),
         ]
         write = messages.Write(secrets.randbits(62) + 1, 1, 1, 0, commands)
-        self._backend.write(requester, write, messages.encode_body(write), REPLICA)
+        server.write(requester, write, messages.encode_body(write), REPLICA)
 
-    def log_refusal(self, principal: Principal, error: ServiceError) -> None:
-        """Log a refused login. A user who only lacks a right is not logged."""
+    def log_denial(self, principal: Principal, error: ServiceError) -> None:
+        """Log a failed login. A known user who merely lacks a permission is not logged."""
         if isinstance(error, Unauthenticated):
-            text = f"refused a login from {principal.address or 'a client'}: {error}"
-            self._backend.events.warn(messages.EventKind.LOGIN, text)
+            text = f"rejected a login from {principal.address or 'a client'}: {error}"
+            self._events.warn(messages.EventKind.LOGIN, text)
 
     # Open connections.
 
     def track(self, client: DisconnectableRequester, principal: Principal, access: Access) -> None:
-        """Disconnect a client once its principal no longer has this access."""
+        """Register a client, to disconnect it once its principal no longer has this access."""
         if client not in self._clients:
-            self._clients[client] = principal, access.rights.identity
+            self._clients[client] = principal, access.permissions.identity
             self._schedule_expiry_check()
 
     def forget(self, client: DisconnectableRequester) -> None:
-        """Note that a client has gone."""
+        """Unregister a client that has disconnected."""
         self._clients.pop(client, None)
 
     def stop(self) -> None:
@@ -204,24 +225,28 @@ class ClientAuthenticator:
         for client, (principal, identity) in list(self._clients.items()):
             if not self._still_has(principal, identity):
                 self.forget(client)
-                self._backend.forget(client)  # at once: it must not see the next change
+                # A watch is authorized only when it starts, and closing a connection takes effect
+                # in a later iteration of the event loop. By then the replica may have applied the
+                # next entry, and sent a new secret to a watcher whose token was just revoked. So
+                # drop the watches now.
+                self._drop_requests(client)
                 client.close()
 
     def _still_has(self, principal: Principal, identity: Identity) -> bool:
         try:
-            return self.authenticate(principal).rights.identity == identity
+            return self.authenticate(principal).permissions.identity == identity
         except Unauthenticated:
             return False
 
 
 class _Callback:
-    """The requester of a replica's own request."""
+    """A requester that passes the response to a function, for the replica's own requests."""
 
     congested = False
     unsent_bytes = 0
 
-    def __init__(self, on_answer: Callable[[Any], None]) -> None:
-        self._on_answer = on_answer
+    def __init__(self, on_response: Callable[[Any], None]) -> None:
+        self._on_response = on_response
 
     def send(self, message: Any) -> None:
-        self._on_answer(message)
+        self._on_response(message)

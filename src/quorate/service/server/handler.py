@@ -1,7 +1,7 @@
-"""The one way into a replica: every request of a client is authorized, admitted and submitted here.
+"""The single entry point of a replica, which authenticates, authorizes and submits each request.
 
-The handler knows no sockets and no framing. Each wire protocol is an adapter in front of it, which
-collects the client's credentials, and turns what it sends into typed requests; see `native.py`.
+The handler knows nothing about sockets or framing. Each wire protocol is an adapter in front of it,
+which collects the client's credentials and decodes its requests; see `native.py`.
 """
 
 from __future__ import annotations
@@ -20,8 +20,9 @@ from quorate.service.api.errors import (
     InvalidArgument,
     ServiceError,
     Unauthenticated,
+    Unsupported,
 )
-from quorate.service.replication.replicator import Replicator, Requester, not_leader
+from quorate.service.replication.replicator import Replicator, Requester, RequestServer, not_leader
 from quorate.service.server.auth import ClientAuthenticator, DisconnectableRequester, Principal
 
 
@@ -29,38 +30,40 @@ class Handler:
     """Handles the requests of all clients of one replica.
 
     Args:
-        backend: Orders and executes the requests.
-        report: Returns the answer to a Status request, given whether an administrator asks.
+        replicator: Orders and executes the requests. If it is not a `RequestServer`, as under
+            PBFT, only status requests are served.
+        report: Builds the response to a Status request. Its argument says whether the client is
+            an administrator.
 
     Attributes:
         cluster: The name of the cluster.
         node: The name of this replica.
-        has_users: Whether credentials matter.
+        has_users: Whether authentication is enabled.
     """
 
-    def __init__(self, backend: Replicator, report: Callable[[bool], messages.Report]) -> None:
-        self.cluster = backend.config.cluster
-        self.node = backend.config.node
-        self._backend = backend
-        self._statistics = backend.statistics
+    def __init__(self, replicator: Replicator, report: Callable[[bool], messages.Report]) -> None:
+        self.cluster = replicator.config.cluster
+        self.node = replicator.config.node
+        self._replicator = replicator
+        self._server = replicator if isinstance(replicator, RequestServer) else None
+        self._statistics = replicator.statistics
         self._report = report
-        self._is_byzantine = backend.config.protocol == "pbft"  # clients ask several replicas
-        auth = backend.config.auth
+        auth = replicator.config.auth
         self.has_users = auth is not None
-        self._auth = None if auth is None else ClientAuthenticator(backend, auth)
+        self._auth = None if auth is None else ClientAuthenticator(replicator, auth, self._forget)
         self._tasks = TaskSet()
 
     @property
     def leads(self) -> bool:
-        """Whether clients should stay with this replica."""
-        return self._backend.status().leader == self.node
+        """Whether this replica is the leader, so that clients should stay connected to it."""
+        return self._replicator.status().leader == self.node
 
     def leader_address(self) -> str:
-        """Where clients should go instead of here; "" if this replica leads or knows no leader."""
-        return self._backend.leader_address()
+        """The address to redirect clients to; "" if this replica leads or no leader is known."""
+        return self._replicator.leader_address()
 
     def knows(self, principal: Principal) -> bool:
-        """Whether credentials are valid, as far as this replica can tell, or none are needed."""
+        """Whether the credentials are valid in the local store, or authentication is disabled."""
         if self._auth is None or self._auth.is_new_root(principal):
             return True
         try:
@@ -69,13 +72,13 @@ class Handler:
             return False
         return True
 
-    def vouched_for(self, voucher: messages.ForwardedIdentity, address: str) -> Principal:
-        """The principal for which another replica acts, if it is a replica that says so."""
-        return Principal.vouched_for(voucher, self._backend.config.secret, address)
+    def forwarded(self, identity: messages.ForwardedIdentity, address: str) -> Principal:
+        """The client on whose behalf another replica connects; anonymous if the proof is wrong."""
+        return Principal.from_forwarded(identity, self._replicator.config.secret, address)
 
     def connected(self, principal: Principal, client: DisconnectableRequester) -> None:
-        """Note a client's credentials, so that it is disconnected when they end, even if it is
-        idle. Invalid ones are refused with its requests."""
+        """Register a client, so that even an idle one is disconnected when its credentials expire
+        or are revoked. Invalid credentials are reported in the response to its first request."""
         if self._auth is not None:
             with contextlib.suppress(Unauthenticated):
                 self._auth.track(client, principal, self._auth.authenticate(principal))
@@ -87,14 +90,14 @@ class Handler:
         requester: DisconnectableRequester,
         encoded: bytes | None = None,
     ) -> None:
-        """Take a request. Its answer or refusal goes to `requester`, now or later.
+        """Handle a request. The response or error is sent to `requester`, now or later.
 
         Args:
             principal: The client's credentials. They are the same for all requests of `requester`.
             request: The request.
-            requester: The way back to the client.
-            encoded: The request as msgpack, if the adapter has that anyway. A write then goes into
-                the log without being encoded again.
+            requester: The client's connection.
+            encoded: The request as msgpack, if the adapter already has it in that form. A write is
+                then stored in the log without being encoded again.
         """
         try:
             access = None
@@ -104,45 +107,56 @@ class Handler:
             if type(request) is messages.Write or type(request) is messages.Query:
                 request.validate()
             if access is not None:
-                access.rights.check(request)
+                access.permissions.check(request)
+            server = self._server
             match request:
-                case messages.Write():
+                case messages.Write() if server is not None:
                     encoded = encoded or messages.encode_body(request)
                     caller = None if access is None else access.caller
-                    self._backend.write(requester, request, encoded, caller)
+                    server.write(requester, request, encoded, caller)
                     self._statistics.writes += len(request.commands)
-                case messages.Query():
+                case messages.Query() if server is not None:
                     if access is not None:
-                        request = access.rights.personalize(request)
-                    self._backend.query(requester, request)
+                        request = access.permissions.personalize(request)
+                    server.query(requester, request)
                     self._statistics.reads += len(request.reads)
-                case messages.Watch():
-                    self._backend.watch(requester, request)
-                case messages.Unwatch():
-                    self._backend.unwatch(requester, request.id)
                 case messages.Status():
                     if request.scrub:
-                        self._backend.scrub()
-                    requester.send(self._report(access is None or access.rights.identity.admin))
+                        self._replicator.scrub()
+                    is_admin = access is None or access.permissions.identity.admin
+                    requester.send(self._report(is_admin))
+                case _ if server is None:
+                    raise _unsupported(request)
+                case messages.Watch():
+                    server.watch(requester, request)
+                case messages.Unwatch():
+                    server.unwatch(requester, request.id)
                 case messages.ReadSnapshot():
-                    if access is not None and not (self.leads or self._is_byzantine):
-                        raise not_leader()  # it may have missed a revocation
-                    self._backend.read_snapshot(requester)
+                    # A backup contains every key. A follower that is cut off from the leader may
+                    # have missed the revocation of an administrator's token, and would go on
+                    # serving backups to its holder for as long as the partition lasts.
+                    if access is not None and not self.leads:
+                        raise not_leader()
+                    server.read_snapshot(requester)
                 case messages.Reconfigure():
-                    self._tasks.spawn(self._reconfigure(request, requester))
+                    self._tasks.spawn(self._reconfigure(server, request, requester))
         except ACCESS_ERRORS as error:
             self._deny(principal, request, requester, error)
         except ServiceError as error:
-            self._refuse(request, requester, error)
+            self._reject(request, requester, error)
 
     def disconnected(self, requester: DisconnectableRequester) -> None:
-        """Drop the reads and watches of a client that has gone. Its writes go on."""
-        self._backend.forget(requester)
+        """Drop the reads and watches of a client that has disconnected. Its writes continue."""
+        self._forget(requester)
         if self._auth is not None:
             self._auth.forget(requester)
 
+    def _forget(self, requester: Requester) -> None:
+        if self._server is not None:
+            self._server.forget(requester)
+
     async def stop(self) -> None:
-        """Stop waiting for changes of members, and for tokens to expire."""
+        """Stop waiting for membership changes, and stop checking for expired tokens."""
         if self._auth is not None:
             self._auth.stop()
         await self._tasks.cancel()
@@ -154,33 +168,46 @@ class Handler:
         client: DisconnectableRequester,
         error: ServiceError,
     ) -> None:
-        """Refuse a request for lack of rights. Under Paxos, first confirm who the users are."""
+        """Deny a request. Under Paxos, first confirm that the local user table is up to date."""
         assert self._auth is not None
-        if not isinstance(request, messages.Status) and not self._is_byzantine:
-            # While that is confirmed, keep only the refusal: the request may be large.
-            refusal = messages.ErrorResponse.of(request, error)
-            self._auth.confirm(principal, error, partial(self._send_refusal, refusal, client))
+        if not isinstance(request, messages.Status) and self._server is not None:
+            # Keep only the response while waiting for the confirmation: the request may be large.
+            denial = messages.ErrorResponse.of(request, error)
+            send = partial(self._send_denial, denial, client)
+            self._auth.confirm_denial(self._server, principal, error, send)
         elif isinstance(request, messages.Status) and self._auth.is_new_root(principal):
             client.send(self._report(True))  # a new cluster may not have a leader yet
-        else:  # each replica answers for itself, by what it knows
-            self._auth.log_refusal(principal, error)
-            self._refuse(request, client, error)
+        else:  # the request is meant for this one replica, which goes by its own user table
+            self._auth.log_denial(principal, error)
+            self._reject(request, client, error)
 
-    def _send_refusal(
-        self, refusal: messages.ErrorResponse, client: DisconnectableRequester, error: ServiceError
+    def _send_denial(
+        self, denial: messages.ErrorResponse, client: DisconnectableRequester, error: ServiceError
     ) -> None:
         leader = self.leader_address()
-        client.send(replace(refusal, code=error.code, message=str(error), leader=leader))
+        client.send(replace(denial, code=error.code, message=str(error), leader=leader))
 
-    async def _reconfigure(self, request: messages.Reconfigure, requester: Requester) -> None:
+    async def _reconfigure(
+        self, server: RequestServer, request: messages.Reconfigure, requester: Requester
+    ) -> None:
         try:
-            await self._backend.reconfigure(request)
+            await server.reconfigure(request)
         except ServiceError as error:
-            self._refuse(request, requester, error)
+            self._reject(request, requester, error)
         except UsageError as error:  # such as an address that cannot be parsed
-            self._refuse(request, requester, InvalidArgument(str(error)))
+            self._reject(request, requester, InvalidArgument(str(error)))
         else:
             requester.send(messages.Done())
 
-    def _refuse(self, request: messages.Request, requester: Requester, error: ServiceError) -> None:
+    def _reject(self, request: messages.Request, requester: Requester, error: ServiceError) -> None:
         requester.send(messages.ErrorResponse.of(request, error, self.leader_address()))
+
+
+def _unsupported(request: messages.Request) -> Unsupported:
+    """The error for a request that a PBFT replica does not serve."""
+    if isinstance(request, messages.Reconfigure):
+        return Unsupported("membership changes are not supported with protocol pbft")
+    return Unsupported(
+        "a single replica of a PBFT cluster cannot be trusted to serve requests: connect with the "
+        "cluster's connection string or cluster.toml"
+    )

@@ -94,11 +94,11 @@ async def test_only_a_replica_can_vouch_for_a_user(etcd: Etcd) -> None:
     await etcd.put(b"a")
     secret = etcd.servers[etcd.node].config.secret
     root = Principal(common_name="root")
-    assert type(await answer_to(root.voucher(secret))) is messages.ReadResponse
+    assert type(await answer_to(root.to_forwarded(secret))) is messages.ReadResponse
     borrowed = messages.ForwardedIdentity(
-        "", "root", Principal(common_name="app").voucher(secret).proof
+        "", "root", Principal(common_name="app").to_forwarded(secret).proof
     )
-    for forged in (root.voucher("a guess"), borrowed):
+    for forged in (root.to_forwarded("a guess"), borrowed):
         assert (await answer_to(forged)).code is Code.UNAUTHENTICATED
 
 

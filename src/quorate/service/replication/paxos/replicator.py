@@ -31,7 +31,13 @@ from quorate.service.replication.paxos.read_index import PendingReads, Read
 from quorate.service.replication.paxos.scrubbing import Scrubber
 from quorate.service.replication.paxos.state_transfer import StateTransfer
 from quorate.service.replication.read_responder import ReadResponder
-from quorate.service.replication.replicator import ProtocolStatus, Replicator, Requester, not_leader
+from quorate.service.replication.replicator import (
+    ProtocolStatus,
+    Replicator,
+    Requester,
+    RequestServer,
+    not_leader,
+)
 from quorate.service.replication.snapshots import FetchRecord, Record, SnapshotStore
 from quorate.service.replication.watchers import Watchers
 from quorate.service.store.log_entry import decode_entry
@@ -48,7 +54,7 @@ HISTORY_WORTH_DROPPING_BYTES = 64 << 10
 """A larger history is forgotten before a write is refused for lack of disk space."""
 
 
-class PaxosReplicator(Replicator):
+class PaxosReplicator(Replicator, RequestServer):
     """Connects the parts of a Paxos replica: it routes the requests of clients and the outputs of
     the protocol to them, and decides when the next round of writes or reads begins."""
 

@@ -17,7 +17,6 @@ from quorate.protocols.pbft.replica import Replica, TimedReplica
 from quorate.protocols.pbft.state import Snapshot, digest
 from quorate.runtime import Limits, Node
 from quorate.service.api import messages
-from quorate.service.api.errors import Unsupported
 from quorate.service.api.messages import ReplicaRole
 from quorate.service.api.pbft.credentials import agreed_clock, node_credentials, replica_group
 from quorate.service.api.pbft.state_chunk_messages import FetchPieces, Pieces
@@ -29,20 +28,10 @@ from quorate.service.replication.pbft.execution import Executor
 from quorate.service.replication.pbft.reads import FastReads
 from quorate.service.replication.pbft.ticker import Ticker, time_of_day_ms
 from quorate.service.replication.pbft.watch_streams import Feeds
-from quorate.service.replication.replicator import (
-    NodeSecurity,
-    ProtocolStatus,
-    Replicator,
-    Requester,
-)
-from quorate.service.store.users import Caller
+from quorate.service.replication.replicator import NodeSecurity, ProtocolStatus, Replicator
 
 CLIENTS_MAX = 1_000
 DIGEST_BYTES_SHOWN = 16
-
-_NO_SINGLE_REPLICA = (
-    "no single replica can be trusted here: clients need the connection string, or cluster.toml"
-)
 
 
 class PbftReplicator(Replicator):
@@ -130,24 +119,6 @@ class PbftReplicator(Replicator):
 
     def snapshot_transfer(self) -> messages.SnapshotTransfer | None:
         return self.checkpoints.progress
-
-    def write(
-        self,
-        requester: Requester,
-        write: messages.Write,
-        encoded: bytes,
-        caller: Caller | None = None,
-    ) -> None:
-        raise Unsupported(_NO_SINGLE_REPLICA)
-
-    def query(self, requester: Requester, query: messages.Query) -> None:
-        raise Unsupported(_NO_SINGLE_REPLICA)
-
-    def watch(self, requester: Requester, watch: messages.Watch) -> None:
-        raise Unsupported(_NO_SINGLE_REPLICA)
-
-    def read_snapshot(self, requester: Requester) -> None:
-        raise Unsupported(_NO_SINGLE_REPLICA)
 
     @property
     def watches(self) -> int:

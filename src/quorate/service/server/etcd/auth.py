@@ -70,6 +70,6 @@ class Logins:
         return principal
 
     def _refused(self, refusal: EtcdError) -> GrpcError:
-        text = "refused a login from a client of etcd's API: its credentials are not valid"
+        text = "rejected a login from a client of etcd's API: its credentials are not valid"
         self._backend.events.warn(messages.EventKind.LOGIN, text)
         return refusal.error()
