@@ -229,5 +229,5 @@ def test_the_guide_works_on_real_replicas(tmp_path: Path) -> None:
             assert web.users.whoami().user == "web"
     files = [file for file in cluster.directory.rglob("*") if file.is_file()]
     written = b"".join(file.read_bytes() for file in files if file.name != "connection")
-    assert b"refused a login from 127.0.0.1" in written
+    assert b"login from 127.0.0.1" in written
     assert b"qrt_" not in written

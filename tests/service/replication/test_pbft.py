@@ -309,7 +309,7 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
         async with replicas(tmp_path) as cluster:
             naive = AsyncClient(",".join(cluster.members.clients().values()))
             async with naive:
-                with pytest.raises(Unsupported, match=r"need the connection string"):
+                with pytest.raises(Unsupported, match=r"cluster\.toml"):
                     await naive.get("k")
                 with pytest.raises(Unsupported, match=r"cluster\.toml"):
                     await naive.put("k", "v")

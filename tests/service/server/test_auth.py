@@ -13,7 +13,7 @@ import pytest
 
 from quorate import Code, Role, User
 from quorate.service.api import messages as m
-from quorate.service.api.auth_tokens import token_id
+from quorate.service.api.auth_tokens import hash_token, token_id
 from quorate.service.replication import operator_events
 from quorate.service.server.auth import ANONYMOUS, ClientAuthenticator, Principal
 from quorate.service.store.state_machine import StateMachine
@@ -180,8 +180,8 @@ def test_with_all_guards(function: Check, tmp_path: Path) -> None:
     run(function, tmp_path)
 
 
-def refuses_at_once(_: Any, principal: Principal, error: Exception, refuse: Any) -> None:
-    refuse(error)
+def denies_at_once(_: Any, server: Any, principal: Principal, error: Exception, deny: Any) -> None:
+    deny(error)
 
 
 MUTANTS = [
@@ -192,7 +192,7 @@ MUTANTS = [
     (
         ClientAuthenticator,
         "confirm_denial",
-        refuses_at_once,
+        denies_at_once,
         a_lagging_leader_does_not_refuse_a_new_token,
     ),
 ]
@@ -230,5 +230,6 @@ def test_refused_logins_are_logged_at_a_bounded_rate_without_the_token(
     lines = [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
     assert len(lines) == operator_events.BURST
     line = lines[0]
-    assert line.startswith("refused a login from 10.0.0.9: this cluster has no token with the id")
+    assert "10.0.0.9" in line
+    assert token_id(hash_token("hunter2")) in line
     assert "hunter2" not in line
