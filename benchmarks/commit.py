@@ -22,6 +22,7 @@ from statistics import median
 from typing import Any, NamedTuple
 
 import quorate
+import quorate.sql
 from benchmarks.machine import describe_machine
 from servers.mariadb import MariaDB
 from servers.postgres import Postgres
@@ -78,7 +79,7 @@ def two_phase_commit(customer: Customer) -> None:
     customer.mariadb.query(f"XA COMMIT '{name}'")
 
 
-def atomic_commit(coordinator: quorate.Coordinator, customer: Customer) -> None:
+def atomic_commit(coordinator: quorate.sql.Coordinator, customer: Customer) -> None:
     with coordinator.transaction() as tx:
         tx.enlist(customer.postgres)
         tx.enlist(customer.mariadb)
@@ -147,8 +148,8 @@ def set_up(stack: contextlib.ExitStack) -> dict[str, Method]:
         cluster = enter(quorate.LocalCluster(folder / str(nodes), nodes=nodes, port=0))
         databases = {"postgres": postgres.connect, "mariadb": mariadb.connect}
         client = enter(cluster.client(timeout=30))
-        # On a busy machine, the default patience would let recovery abort a slow commit.
-        coordinator = enter(quorate.Coordinator(client, databases, patience=10))
+        # On a busy machine, the default recovery_delay would let recovery abort a slow commit.
+        coordinator = enter(quorate.sql.Coordinator(client, databases, recovery_delay=10))
         coordinator.install()
         methods[name] = Method(
             partial(atomic_commit, coordinator),

@@ -21,6 +21,7 @@ import griffe
 
 PUBLIC_MODULES = (
     "quorate",
+    "quorate.sql",
     "quorate.testing",
     "quorate.workbench",
     "quorate.workbench.adversary",

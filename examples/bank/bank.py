@@ -18,6 +18,7 @@ import psycopg
 import pymysql
 
 import quorate
+import quorate.sql
 
 WITHDRAW = "UPDATE example_account SET balance = balance - 30"
 DEPOSIT = "UPDATE example_account SET balance = balance + 30"
@@ -43,8 +44,8 @@ class Bank(NamedTuple):
             unix_socket=dict(parse_qsl(url.query)).get("unix_socket"),
         )
 
-    def coordinator(self, client: quorate.Client) -> quorate.Coordinator:
-        return quorate.Coordinator(client, {"checking": self.postgres, "savings": self.mariadb})
+    def coordinator(self, client: quorate.Client) -> quorate.sql.Coordinator:
+        return quorate.sql.Coordinator(client, {"checking": self.postgres, "savings": self.mariadb})
 
 
 def transfer_with_two_phase_commit(bank: Bank, store: str) -> None:

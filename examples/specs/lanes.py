@@ -1,4 +1,4 @@
-"""The protocol of `quorate.Coordinator`: two-phase commit, with the decision in a replicated store.
+"""The protocol of `quorate.sql.Coordinator`: two-phase commit, decided in a replicated store.
 
 A lane is a counter in the store that one coordinator advances. Transaction n of a lane is committed
 if and only if the counter reaches n. Recovery aborts a transaction by closing its lane. No step of

@@ -53,8 +53,6 @@ if TYPE_CHECKING:
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
     from quorate.service.client.async_users import NewToken as NewToken
-    from quorate.service.client.fencing.database import create_fence as create_fence
-    from quorate.service.client.fencing.database import fence as fence
     from quorate.service.client.fencing.files import fence_file as fence_file
     from quorate.service.client.fencing.middleware import FenceMiddleware as FenceMiddleware
     from quorate.service.client.fencing.tokens import Fenceable as Fenceable
@@ -81,31 +79,15 @@ if TYPE_CHECKING:
     from quorate.service.client.sync_transaction import Transaction as Transaction
     from quorate.service.client.sync_users import Users as Users
     from quorate.service.client.sync_watch import ChangeStream as ChangeStream
-    from quorate.service.sql.outbox.inbox import create_inbox as create_inbox
-    from quorate.service.sql.outbox.inbox import first_time as first_time
-    from quorate.service.sql.outbox.inbox import prune_inbox as prune_inbox
-    from quorate.service.sql.outbox.outbox import Outbox as Outbox
-    from quorate.service.sql.outbox.outbox import create_outbox as create_outbox
-    from quorate.service.sql.outbox.outbox import prune_outbox as prune_outbox
-    from quorate.service.sql.outbox.table import OutboxMessage as OutboxMessage
-    from quorate.service.sql.two_phase.coordinator import Coordinator as Coordinator
-    from quorate.service.sql.two_phase.errors import Aborted as Aborted
-    from quorate.service.sql.two_phase.errors import Damaged as Damaged
-    from quorate.service.sql.two_phase.errors import InDoubt as InDoubt
-    from quorate.service.sql.two_phase.errors import Refused as Refused
-    from quorate.service.sql.two_phase.recovery import Outcome as Outcome
-    from quorate.service.sql.two_phase.recovery import PreparedBranch as PreparedBranch
-    from quorate.service.sql.two_phase.transaction import GlobalTransaction as GlobalTransaction
+    from quorate.service.sql.fence import create_fence as create_fence
+    from quorate.service.sql.fence import fence as fence
 
 _EXPORTS = {
     "quorate.service.client.async_client": ("AsyncClient",),
-    "quorate.service.client.fencing.database": ("create_fence", "fence"),
+    "quorate.service.sql.fence": ("create_fence", "fence"),
     "quorate.service.client.fencing.files": ("fence_file",),
     "quorate.service.client.fencing.middleware": ("FenceMiddleware",),
     "quorate.service.client.fencing.tokens": ("Fenceable", "fence_headers"),
-    "quorate.service.sql.outbox.inbox": ("create_inbox", "first_time", "prune_inbox"),
-    "quorate.service.sql.outbox.outbox": ("Outbox", "create_outbox", "prune_outbox"),
-    "quorate.service.sql.outbox.table": ("OutboxMessage",),
     "quorate.service.client.recipes.transaction": ("AsyncTransaction",),
     "quorate.service.client.jobs.context": ("JobRun", "SingletonRun"),
     "quorate.service.client.jobs.status": (
@@ -153,10 +135,6 @@ _EXPORTS = {
     "quorate.service.api.users": ("Identity", "Role", "Token", "User"),
     "quorate.service.client.async_users": ("AsyncUsers", "NewToken"),
     "quorate.service.client.sync_users": ("Users",),
-    "quorate.service.sql.two_phase.coordinator": ("Coordinator",),
-    "quorate.service.sql.two_phase.errors": ("Aborted", "Damaged", "InDoubt", "Refused"),
-    "quorate.service.sql.two_phase.recovery": ("Outcome", "PreparedBranch"),
-    "quorate.service.sql.two_phase.transaction": ("GlobalTransaction",),
     "quorate.errors": ("InvalidType", "InvalidValue", "QuorateError", "StorageError", "UsageError"),
     "quorate.service.admin.local_cluster": ("LocalCluster",),
 }

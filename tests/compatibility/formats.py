@@ -36,9 +36,9 @@ from quorate.service.config import Clocks, Members, Replica
 from quorate.service.connection_string import ConnectionString
 from quorate.service.server.auth import Principal
 from quorate.service.server.replica import backend_class, initial_state
+from quorate.service.sql.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.service.sql.two_phase import decision_log
 from quorate.service.sql.two_phase.ids import TransactionId, key_id
-from quorate.service.sql.two_phase.status import InDoubtStatus, OutboxStatus, status_key
 from quorate.service.store.log_entry import Entry
 from quorate.service.store.state_machine import Header, SnapshotChunk
 
@@ -208,7 +208,7 @@ def derived_values() -> dict[str, Any]:
         "keys of a job": [job.state, job.workers, job.record(123)],
         "id of a run": Run(90.0, "trigger").id("a job"),
         "row of a lock": storage_name("a lock"),
-        "key of a lane": decision_log.PREFIX + transaction.lane_name,
+        "key of a lane": decision_log.PREFIX + transaction.counter_name,
         "name of a branch": transaction.branch_name(1),
         "id of an idempotency key": key_id("order 7"),
         "key of a status": status_key(OutboxStatus("an outbox")),

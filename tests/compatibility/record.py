@@ -33,6 +33,7 @@ from unittest import mock
 from msgspec.structs import replace
 
 import quorate
+import quorate.sql
 from compatibility import formats
 from compatibility.stores import (
     WAIT_S,
@@ -173,12 +174,12 @@ def record_cluster(target: Path, members: Members, directory: Path) -> None:
 
 def sqlite_dump() -> Iterator[str]:
     with contextlib.closing(sqlite3.connect(":memory:")) as database:
-        quorate.create_outbox(database)
-        quorate.create_inbox(database)
+        quorate.sql.create_outbox(database)
+        quorate.sql.create_inbox(database)
         quorate.fence(database, SimpleNamespace(name="invoices", token=7))
-        quorate.first_time(database, "a message")
+        quorate.sql.record_once(database, "a message")
         for state in "ordered", "paid":
-            quorate.Outbox("orders").send(database, {"state": state}, key="order 7")
+            quorate.sql.Outbox("orders").send(database, {"state": state}, key="order 7")
         database.commit()
         yield from database.iterdump()
 

@@ -10,8 +10,9 @@ from types import SimpleNamespace
 import pytest
 
 import quorate
+import quorate.sql
 from compatibility.versions import HERE, VERSIONS, recorded
-from quorate.service.client.sql import adapt
+from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.table import MessageTable
 from servers.server import Database
 from service.sql.two_phase.accounts import Accounts
@@ -23,20 +24,20 @@ ADD_COLUMN = "ALTER TABLE {} ADD COLUMN later INT"
 
 
 def test_the_fence_the_outbox_and_the_inbox_go_on(version: str) -> None:
-    outbox = quorate.Outbox("orders")
+    outbox = quorate.sql.Outbox("orders")
     with contextlib.closing(sqlite3.connect(":memory:")) as database:
         database.executescript((HERE / version / "sqlite.sql").read_text())
         tables = "SELECT name FROM sqlite_master WHERE type = 'table' AND name LIKE 'quorate%'"
         for (table,) in database.execute(tables).fetchall():
             database.execute(ADD_COLUMN.format(table))
-        quorate.create_outbox(database)
-        quorate.create_inbox(database)
+        quorate.sql.create_outbox(database)
+        quorate.sql.create_inbox(database)
 
         with pytest.raises(quorate.Fenced):
             quorate.fence(database, SimpleNamespace(name="invoices", token=6))
         quorate.fence(database, SimpleNamespace(name="invoices", token=8))
-        assert not quorate.first_time(database, "a message")
-        assert quorate.first_time(database, "another message")
+        assert not quorate.sql.record_once(database, "a message")
+        assert quorate.sql.record_once(database, "another message")
         outbox.send(database, {"state": "shipped"}, key="order 7")
         sql = adapt(database)
         due = sql.run(MessageTable(sql, "orders").due(10))

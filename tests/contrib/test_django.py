@@ -105,19 +105,20 @@ def test_connections_are_closed_when_a_job_returns_or_raises(tmp_path: Path) -> 
 OUTBOX = """
 import queue
 import quorate
+import quorate.sql
 from django.core.management import call_command
 from django.db import connection, transaction
 from quorate.contrib.django import client
 
 for target in ("0002", "0001", "0002"):
     call_command("migrate", "quorate", target, verbosity=0)
-outbox = quorate.Outbox("orders")
+outbox = quorate.sql.Outbox("orders")
 received = queue.Queue()
 
 @outbox.relay(client, "default", poll=0.01)
 def receive(message):
     with transaction.atomic():
-        is_new = quorate.first_time(connection, message.id)
+        is_new = quorate.sql.record_once(connection, message.id)
     received.put((message.payload, is_new))
 
 with transaction.atomic():
@@ -139,7 +140,7 @@ from django.core.exceptions import ImproperlyConfigured
 from quorate.contrib.django import client, conf, coordinator
 
 print(coordinator.in_doubt())  # SQLite is left out
-for settings.QUORATE_COORDINATOR in {"DATABASES": ["ledger"]}, {"PATIENCE": 0}, {"CLIENT": 1}:
+for settings.QUORATE_COORDINATOR in {"DATABASES": ["ledger"]}, {"RECOVERY_DELAY": 0}, {"CLIENT": 1}:
     try:
         conf.create_coordinator(client)
     except ImproperlyConfigured as error:
@@ -152,5 +153,5 @@ def test_the_coordinator_follows_the_settings(tmp_path: Path) -> None:
     default, alias, value, key = run_with_django(COORDINATOR, tmp_path)
     assert default == "[]"
     assert "has no alias 'ledger'" in alias
-    assert "`patience` must be positive" in value
+    assert "recovery_delay" in value
     assert "unknown key 'CLIENT'; use DATABASES, IDLE_TIMEOUT, " in key

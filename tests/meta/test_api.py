@@ -5,29 +5,31 @@ from __future__ import annotations
 import ast
 import subprocess
 import sys
+from types import ModuleType
 
 import pytest
 
 import quorate
+import quorate.sql
 from meta.source import PACKAGE, tree
 
 
-@pytest.mark.parametrize("name", quorate.__all__)
-def test_a_public_name_exists_and_is_documented(name: str) -> None:
-    assert getattr(quorate, name) is not None
-    assert name in dir(quorate)
-    assert getattr(quorate, name).__doc__
+@pytest.mark.parametrize("module", [quorate, quorate.sql])
+def test_each_public_name_exists_and_is_documented(module: ModuleType) -> None:
+    assert set(module.__all__) <= set(dir(module))
+    assert [name for name in module.__all__ if not getattr(module, name).__doc__] == []
 
 
-def test_type_checkers_see_the_names_that_programs_find() -> None:
-    block = next(node for node in tree(PACKAGE / "__init__.py").body if isinstance(node, ast.If))
+@pytest.mark.parametrize(("module", "file"), [(quorate, "__init__.py"), (quorate.sql, "sql.py")])
+def test_type_checkers_see_the_names_that_programs_find(module: ModuleType, file: str) -> None:
+    block = next(node for node in tree(PACKAGE / file).body if isinstance(node, ast.If))
     typed = {
         (node.module, alias.name, alias.asname)
         for node in block.body
         if isinstance(node, ast.ImportFrom)
         for alias in node.names
     }
-    found = {(m, name, name) for m, names in quorate._EXPORTS.items() for name in names}
+    found = {(m, name, name) for m, names in module._EXPORTS.items() for name in names}
     assert typed == found
 
 

@@ -16,7 +16,7 @@ POSITIONAL = {"acquire", "poll", "lease", "every", "sleep"}
 
 
 def parameters_of_the_service() -> Iterator[tuple[str, inspect.Parameter]]:
-    for name, thing in public_objects(["quorate"]).items():
+    for name, thing in public_objects(["quorate", "quorate.sql"]).items():
         is_created_by_users = inspect.isclass(thing) and "Created by" not in thing.__doc__
         function = vars(thing).get("__init__") if is_created_by_users else thing
         if inspect.isfunction(function):

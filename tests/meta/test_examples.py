@@ -23,6 +23,7 @@ from typing import Any
 import pytest
 
 import quorate
+import quorate.sql
 from lint_docstrings import public_objects
 from servers.server import Server
 
@@ -53,7 +54,7 @@ def ready_coordinator(client: Any, urls: dict[str, str], stack: ExitStack) -> di
     from sqlalchemy import NullPool, create_engine
 
     engines = {name: create_engine(url, poolclass=NullPool) for name, url in urls.items()}
-    coordinator = stack.enter_context(quorate.Coordinator(client, engines, recover=False))
+    coordinator = stack.enter_context(quorate.sql.Coordinator(client, engines, recover=False))
     coordinator.install()
     return {"coordinator": coordinator, **engines}
 
@@ -78,7 +79,9 @@ def test_an_example_prints_what_it_shows(
     monkeypatch.delenv("QUORATE", raising=False)
     test = doctest.DocTestParser().get_doctest(OBJECTS[name].__doc__, {}, name, None, 0)
     source = "".join(example.source for example in test.examples)
-    is_of_a_client = getattr(OBJECTS[name], "__module__", "").startswith("quorate.service.client")
+    is_of_a_client = getattr(OBJECTS[name], "__module__", "").startswith(
+        ("quorate.service.client", "quorate.service.sql.fence")
+    )
     runner = asyncio.Runner()
 
     def execute(code: CodeType, namespace: dict[str, Any]) -> None:

@@ -13,11 +13,12 @@ from sqlalchemy.ext.asyncio import AsyncConnection, AsyncSession
 from sqlalchemy.orm import Session
 
 import quorate
+import quorate.sql
 
 client = quorate.Client()
 engine = create_engine("postgresql+psycopg://db1/orders")
-outbox = quorate.Outbox("orders")
-coordinator = quorate.Coordinator(
+outbox = quorate.sql.Outbox("orders")
+coordinator = quorate.sql.Coordinator(
     client, {"orders": engine, "ledger": "mariadb://db2/ledger"}, idle_timeout=30
 )
 
@@ -26,15 +27,15 @@ def blocking(
     database: sqlite3.Connection | psycopg.Connection | Session | Connection, run: quorate.JobRun
 ) -> None:
     quorate.create_fence(database)
-    quorate.create_outbox(database)
-    quorate.create_inbox(database)
+    quorate.sql.create_outbox(database)
+    quorate.sql.create_inbox(database)
     quorate.fence(database, run)
-    assert_type(quorate.first_time(database, run.id), bool)
+    assert_type(quorate.sql.record_once(database, run.id), bool)
     id = assert_type(outbox.send(database, {"state": "paid"}, key="order-7"), str)
-    assert_type(outbox.dead(database), list[quorate.OutboxMessage])
+    assert_type(outbox.dead(database), list[quorate.sql.OutboxMessage])
     assert_type(outbox.requeue(database, id) or outbox.discard(database, id), bool)
-    assert_type(quorate.prune_inbox(database, older_than=timedelta(days=30)), int)
-    assert_type(quorate.prune_outbox(database, older_than=3600), int)
+    assert_type(quorate.sql.prune_inbox(database, older_than=timedelta(days=30)), int)
+    assert_type(quorate.sql.prune_outbox(database, older_than=3600), int)
 
 
 async def asynchronous(
@@ -42,15 +43,15 @@ async def asynchronous(
     lock: quorate.AsyncLock,
 ) -> None:
     await quorate.create_fence(database)
-    await quorate.create_outbox(database)
-    await quorate.create_inbox(database)
+    await quorate.sql.create_outbox(database)
+    await quorate.sql.create_inbox(database)
     await quorate.fence(database, lock)
-    assert_type(await quorate.first_time(database, "order-7"), bool)
+    assert_type(await quorate.sql.record_once(database, "order-7"), bool)
     id = assert_type(await outbox.send(database, {"state": "paid"}), str)
-    assert_type(await outbox.dead(database, limit=10), list[quorate.OutboxMessage])
+    assert_type(await outbox.dead(database, limit=10), list[quorate.sql.OutboxMessage])
     assert_type(await outbox.requeue(database, id) or await outbox.discard(database, id), bool)
-    assert_type(await quorate.prune_inbox(database, older_than=3600), int)
-    assert_type(await quorate.prune_outbox(database, older_than=3600), int)
+    assert_type(await quorate.sql.prune_inbox(database, older_than=3600), int)
+    assert_type(await quorate.sql.prune_outbox(database, older_than=3600), int)
 
 
 async def others(
@@ -63,19 +64,19 @@ async def others(
 
 
 @outbox.relay(client, engine, attempts=5)
-def deliver(message: quorate.OutboxMessage) -> str | None:
+def deliver(message: quorate.sql.OutboxMessage) -> str | None:
     return message.key
 
 
 @coordinator.retrying(attempts=3)
-def move(tx: quorate.GlobalTransaction, session: Session, amount: int) -> int:
+def move(tx: quorate.sql.GlobalTransaction, session: Session, amount: int) -> int:
     assert_type(tx.enlist(session), Session)
     tx.enlist("ledger")
     return amount
 
 
 @coordinator.retrying()
-async def move_async(tx: quorate.GlobalTransaction, connection: psycopg.AsyncConnection) -> int:
+async def move_async(tx: quorate.sql.GlobalTransaction, connection: psycopg.AsyncConnection) -> int:
     assert_type(await tx.enlist(connection), psycopg.AsyncConnection)
     return 1
 
@@ -85,12 +86,12 @@ def order_key(order: int) -> str:
 
 
 @coordinator.retrying(key=order_key)
-def pay(tx: quorate.GlobalTransaction, order: int) -> int:
+def pay(tx: quorate.sql.GlobalTransaction, order: int) -> int:
     return order
 
 
 @coordinator.retrying(key=order_key)
-async def pay_async(tx: quorate.GlobalTransaction, order: int) -> int:
+async def pay_async(tx: quorate.sql.GlobalTransaction, order: int) -> int:
     return order
 
 
@@ -102,14 +103,14 @@ async def commit(session: AsyncSession, connection: psycopg.AsyncConnection) -> 
     try:
         async with coordinator.transaction(key="order 7") as tx:
             assert_type(tx.enlist(session), AsyncSession)
-    except quorate.InDoubt as doubt:
-        assert_type(coordinator.outcome(doubt.id), quorate.Outcome)
-    for branch in assert_type(coordinator.in_doubt(), list[quorate.PreparedBranch]):
+    except quorate.sql.InDoubt as doubt:
+        assert_type(coordinator.outcome(doubt.id), quorate.sql.Outcome)
+    for branch in assert_type(coordinator.in_doubt(), list[quorate.sql.PreparedBranch]):
         coordinator.resolve(branch.id, adopt=branch.foreign)
 
 
 async def mistakes(
-    tx: quorate.GlobalTransaction,
+    tx: quorate.sql.GlobalTransaction,
     session: AsyncSession,
     connection: psycopg.AsyncConnection,
     lock: quorate.AsyncLock,
@@ -117,7 +118,7 @@ async def mistakes(
     quorate.fence(session, lock)  # rejected
     outbox.send(connection, "paid")  # rejected
     tx.enlist(connection)  # rejected
-    await quorate.first_time(Session(engine), "order-7")  # rejected
+    await quorate.sql.record_once(Session(engine), "order-7")  # rejected
     await quorate.fence(session, "export")  # rejected
     move(Session(engine), "5")  # rejected
     pay(tx, 7)  # rejected

@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import assert_type
 
 import quorate
+import quorate.sql
 from quorate.contrib.django import client, coordinator
 
 
 @client.cron("@daily")
 def settle(run: quorate.JobRun) -> None:
     with coordinator.transaction(key=run.id) as tx:
-        assert_type(tx, quorate.GlobalTransaction).enlist("ledger")
+        assert_type(tx, quorate.sql.GlobalTransaction).enlist("ledger")
 
 
 def mistakes() -> None:

@@ -15,7 +15,7 @@ from playwright.sync_api import Browser, Error, Page, expect
 from quorate import Client, LocalCluster
 from quorate._util.local_page import private_redirect
 from quorate.service.dashboard.server import DashboardServer
-from quorate.service.sql.two_phase.status import InDoubtStatus, OutboxStatus, Status, status_key
+from quorate.service.sql.status import InDoubtStatus, OutboxStatus, Status, status_key
 from waiting import HANG_S
 
 pytestmark = pytest.mark.slow

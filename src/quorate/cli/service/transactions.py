@@ -18,11 +18,11 @@ from quorate.cli.service.options import Endpoints, Timeout
 from quorate.errors import UsageError
 from quorate.service.api.messages import STATUS_PREFIX
 from quorate.service.config import DEFAULT_FOLDER
+from quorate.service.sql.status import InDoubtStatus, decode_statuses
 from quorate.service.sql.two_phase.coordinator import Coordinator
-from quorate.service.sql.two_phase.errors import Refused
+from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch
-from quorate.service.sql.two_phase.status import InDoubtStatus, decode_statuses
 
 REFUSED = 1
 
@@ -106,7 +106,7 @@ def resolve_command(
     with _coordinator(_required(databases), endpoints, timeout) as coordinator:
         try:
             outcome = coordinator.resolve(id, adopt=adopt)
-        except Refused as refusal:
+        except DatabaseUnsuitable as refusal:
             return fail(str(refusal), REFUSED)
     if json:
         terminal.print_json({"id": id, "outcome": outcome.value})
@@ -126,7 +126,7 @@ def _coordinator(urls: Mapping[str, str], endpoints: str, timeout: float) -> Ite
     with exit_on_database_error(urls.values()), connect(endpoints, timeout) as client:
         try:
             coordinator = Coordinator(client, urls, recover=False)
-        except Refused as refusal:
+        except DatabaseUnsuitable as refusal:
             raise UsageError(str(refusal)) from None
         with coordinator:
             yield coordinator

@@ -16,7 +16,7 @@ from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.jobs.control import JobControl
 from quorate.service.client.recipes.lock_queue import QueueEntry
-from quorate.service.sql.two_phase.status import Status, read_statuses
+from quorate.service.sql.status import Status, read_statuses
 
 RUNS_SHOWN = 20
 KEYS_PER_PAGE = 50

@@ -23,7 +23,7 @@ from quorate._util.histogram import BOUNDS_S, Histogram
 from quorate.service.api.messages import STATUS_PREFIX, EventKind, MemberRole, Report
 from quorate.service.api.values import prefix_end
 from quorate.service.server.replica import Server
-from quorate.service.sql.two_phase.status import InDoubtStatus, OutboxStatus, decode_statuses
+from quorate.service.sql.status import InDoubtStatus, OutboxStatus, decode_statuses
 
 PREFIX = "quorate_"
 

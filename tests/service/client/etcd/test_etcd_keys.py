@@ -9,6 +9,7 @@ from unittest import mock
 import pytest
 
 import quorate
+import quorate.sql
 from quorate import Key, KeyRange
 from quorate.service.client.etcd import keys
 from quorate.service.client.rpc import watch
@@ -80,7 +81,7 @@ async def test_calls_that_etcd_cannot_carry_out_are_refused(etcd: Etcd) -> None:
         with pytest.raises(quorate.WrongStore):
             await client.txn(Key("a").version == 9, otherwise=[Key("a").put("")], store_id=7)
         with pytest.raises(quorate.Unsupported):
-            quorate.Coordinator(client, {})
+            quorate.sql.Coordinator(client, {})
         assert await client.get("a") is None
 
 

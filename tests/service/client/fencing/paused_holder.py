@@ -14,7 +14,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from quorate import Client, Fenced, fence
-from quorate.service.client.sql import adapt, resolve
+from quorate.service.sql.connection import adapt, resolve
 from servers.drivers import DRIVERS, Driver
 
 TTL_S = 1.0

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from quorate import Client, LocalCluster, create_fence
-from quorate.service.client.sql import adapt, resolve
+from quorate.service.sql.connection import adapt, resolve
 from servers.drivers import DRIVERS
 from service.client.fencing import paused_holder
 from service.client.fencing.paused_holder import REFUSED, Pause, post

@@ -8,7 +8,7 @@ import json
 import signal
 import sqlite3
 
-from quorate import Outbox, OutboxMessage, create_outbox
+from quorate.sql import Outbox, OutboxMessage, create_outbox
 from service.client.ledger import new_ledger
 from service.conformance import holders
 from service.conformance.stage import Stage

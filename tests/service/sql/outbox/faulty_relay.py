@@ -17,9 +17,10 @@ from typing import Any
 from unittest import mock
 from urllib.parse import urlsplit
 
-from quorate import Client, Outbox, OutboxMessage, first_time
-from quorate.service.client.sql import adapt
+from quorate import Client
+from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.relay import Relay
+from quorate.sql import Outbox, OutboxMessage, record_once
 from servers.process import ProcessFault
 from service.patches import patched
 from service.sql.outbox.promises import MUTANTS
@@ -80,7 +81,7 @@ class Receiver:
         if random.random() < FAILURE_SHARE:
             raise ConnectionError("the receiver is busy")
         connection, self._connection = self._connection or connect(self._url), None
-        if first_time(connection, message.id):
+        if record_once(connection, message.id):
             execute(connection, "INSERT INTO effects (id) VALUES (?)", message.id)
         connection.commit()
         self._connection = connection

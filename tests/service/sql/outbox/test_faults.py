@@ -19,9 +19,9 @@ from typing import Any
 
 import pytest
 
-from quorate import Outbox, create_inbox, create_outbox
-from quorate.service.client.sql import adapt
+from quorate.service.sql.connection import adapt
 from quorate.service.sql.outbox.schema import _SERIAL
+from quorate.sql import Outbox, create_inbox, create_outbox
 from servers.drivers import DRIVERS
 from servers.process import ProcessFault
 from service.patches import patched

@@ -15,20 +15,18 @@ from typing import Any
 
 import pytest
 
-from quorate import (
-    AsyncClient,
-    Client,
+from quorate import AsyncClient, Client, UsageError
+from quorate.service.sql.connection import adapt, resolve
+from quorate.service.sql.outbox.table import NEVER, MessageTable
+from quorate.sql import (
     Outbox,
     OutboxMessage,
-    UsageError,
     create_inbox,
     create_outbox,
-    first_time,
     prune_inbox,
     prune_outbox,
+    record_once,
 )
-from quorate.service.client.sql import adapt, resolve
-from quorate.service.sql.outbox.table import NEVER, MessageTable
 from servers.drivers import DRIVERS
 from servers.server import Database
 from service.patches import patched
@@ -54,14 +52,14 @@ async def prepare(connection: Any) -> None:
 
 
 @pytest.mark.parametrize("name", DRIVERS)
-def test_messages_and_receipts_belong_to_the_transaction(
+def test_messages_and_inbox_ids_belong_to_the_transaction(
     name: str, request: pytest.FixtureRequest
 ) -> None:
     async def send(connection: Any) -> str:
         return await resolve(OUTBOX.send(connection, {"note": AWKWARD}, key=AWKWARD))
 
     async def receive(connection: Any) -> bool:
-        return await resolve(first_time(connection, AWKWARD))
+        return await resolve(record_once(connection, AWKWARD))
 
     async def fail(connection: Any) -> None:
         await send(connection)
@@ -149,8 +147,8 @@ def test_a_second_receiver_waits_for_the_outcome_of_the_first(
     with database.connect() as one, database.connect() as other, ThreadPoolExecutor() as pool:
         create_inbox(one)
         one.commit()
-        assert first_time(one, "id")
-        second = pool.submit(first_time, other, "id")
+        assert record_once(one, "id")
+        second = pool.submit(record_once, other, "id")
         wait_until_done_or_blocked(second, database, kind)
         getattr(one, end)()
         assert second.result() is is_new
@@ -252,7 +250,7 @@ def test_mistakes_are_explained() -> None:
         with pytest.raises(TypeError, match="a key is text, not int"):
             OUTBOX.send(database, {}, key=7)
         with pytest.raises(TypeError, match="an id is text"):
-            first_time(database, None)
+            record_once(database, None)
     with pytest.raises(UsageError, match="attempts >= 1"):
         OUTBOX.relay(client, "default", attempts=0)
     with pytest.raises(TypeError, match="must take one argument"):

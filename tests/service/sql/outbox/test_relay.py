@@ -14,18 +14,11 @@ from unittest import mock
 
 import pytest
 
-from quorate import (
-    AsyncClient,
-    Outbox,
-    OutboxMessage,
-    create_inbox,
-    create_outbox,
-    fence,
-    first_time,
-)
+from quorate import AsyncClient, fence
 from quorate.service.client.async_client import store_of
 from quorate.service.sql.outbox.relay import Relay
-from quorate.service.sql.two_phase.status import OutboxStatus, read_statuses
+from quorate.service.sql.status import OutboxStatus, read_statuses
+from quorate.sql import Outbox, OutboxMessage, create_inbox, create_outbox, record_once
 from quorate.testing import World, run_seed, start_service
 from service.patches import patched
 from service.sql.outbox.promises import MUTANTS, Promise, always, broken_promises
@@ -104,7 +97,7 @@ async def under_faults(world: World, shop: Shop) -> set[Promise]:
         if world.draw.random() < 0.1:
             raise ConnectionError("the request was lost")
         with shop.database:
-            if first_time(shop.database, message.id):
+            if record_once(shop.database, message.id):
                 effects.append(message.id)
         await asyncio.sleep(0.02)
         if world.draw.random() < 0.1:

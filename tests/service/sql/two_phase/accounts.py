@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 import quorate
+import quorate.sql
 from quorate.service.sql.two_phase.commit import Commit
 from servers.server import Database
 from waiting import HANG_S
@@ -39,11 +40,11 @@ class Accounts:
             for database in postgres, mariadb:
                 database.sql("DELETE FROM quorate_receipts", "DELETE FROM quorate_keys")
 
-    def coordinator(self, client: Any = None, **options: Any) -> quorate.Coordinator:
+    def coordinator(self, client: Any = None, **options: Any) -> quorate.sql.Coordinator:
         """By default it does not recover, so that a slow machine aborts nothing."""
         databases = {"orders": self.postgres.url(), "ledger": self.mariadb.connect}
         options = {"recover": False, "idle_timeout": HANG_S} | options
-        coordinator = quorate.Coordinator(client or self.client, databases, **options)
+        coordinator = quorate.sql.Coordinator(client or self.client, databases, **options)
         self.stack.enter_context(coordinator).install()
         return coordinator
 

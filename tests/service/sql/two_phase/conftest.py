@@ -8,6 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 import quorate
+import quorate.sql
 from servers.server import Database, Server
 from service.sql.two_phase.accounts import Accounts
 from waiting import HANG_S
@@ -46,5 +47,5 @@ def accounts(
 
 
 @pytest.fixture
-def coordinator(accounts: Accounts) -> quorate.Coordinator:
+def coordinator(accounts: Accounts) -> quorate.sql.Coordinator:
     return accounts.coordinator()

@@ -14,10 +14,11 @@ import pymysql
 import pytest
 
 import quorate
-from quorate import Aborted, Coordinator, Damaged, InDoubt, Outcome
+import quorate.sql
 from quorate.service.sql.two_phase.databases import Databases
 from quorate.service.sql.two_phase.decision_log import PREFIX, DecisionLog
 from quorate.service.sql.two_phase.dialects import PostgreSql
+from quorate.sql import Aborted, Coordinator, HeuristicMixed, InDoubt, Outcome
 from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 from waiting import wait_until
 
@@ -38,8 +39,8 @@ def test_each_commit_is_one_write_and_leaves_the_connections_as_they_were(
             accounts.move(tx, one, other)
     assert accounts.moved() == (8, 8)
     assert tx.outcome is coordinator.outcome(tx.id) is Outcome.COMMITTED
-    [lane] = accounts.client.range(prefix=PREFIX)
-    assert lane.version == 1 + 8
+    [counter] = accounts.client.range(prefix=PREFIX)
+    assert counter.version == 1 + 8
     cursor = other.cursor()
     cursor.execute("SELECT @@innodb_lock_wait_timeout, @@idle_transaction_timeout")
     assert cursor.fetchone() == (50, 0)
@@ -75,7 +76,7 @@ def test_a_swallowed_error_votes_no(accounts: Accounts, coordinator: Coordinator
     assert accounts.moved() == (0, 0)
 
 
-def test_a_no_vote_keeps_its_reason_and_connection_and_retires_the_lane(
+def test_a_no_vote_keeps_its_reason_and_connection_and_retires_the_counter(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
     accounts.postgres.sql("CREATE TABLE late (x INT UNIQUE DEFERRABLE INITIALLY DEFERRED)")
@@ -105,9 +106,9 @@ def test_a_single_writer_leaves_the_store_alone(
 def test_a_lost_answer_in_one_phase_is_in_doubt_unless_there_is_a_key(
     accounts: Accounts, coordinator: Coordinator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorate.service.sql.two_phase.commit.RECEIPT_WAIT_S", 60)
+    monkeypatch.setattr("quorate.service.sql.two_phase.commit.MARKER_WAIT_S", 60)
 
-    def withdraw(key: str | None) -> quorate.GlobalTransaction:
+    def withdraw(key: str | None) -> quorate.sql.GlobalTransaction:
         lose_answer = after("end_unprepared", fail(psycopg.OperationalError()), PostgreSql)
         with lose_answer, coordinator.transaction(key=key) as tx:
             tx.enlist(accounts.connect(accounts.postgres)).execute(WITHDRAW.format(0))
@@ -151,16 +152,16 @@ def test_a_store_that_is_silent_at_the_decision_leaves_it_in_doubt(
     accounts: Accounts, store: quorate.LocalCluster
 ) -> None:
     client = accounts.stack.enter_context(quorate.Client(store.endpoints, timeout=1))
-    impatient = accounts.coordinator(client)
+    with_short_lock_timeout = accounts.coordinator(client)
     with (
         contextlib.ExitStack() as paused,
         after("_prepare", lambda: paused.enter_context(store.pause("n1"))),
         pytest.raises(InDoubt) as doubt,
-        impatient.transaction() as tx,
+        with_short_lock_timeout.transaction() as tx,
     ):
         accounts.move(tx)
     assert (tx.outcome, len(accounts.prepared())) == (Outcome.UNKNOWN, 2)
-    survivor = accounts.coordinator(recover=True, patience=0.1)
+    survivor = accounts.coordinator(recover=True, recovery_delay=0.1)
     wait_until(lambda: not accounts.prepared())
     expected = {Outcome.COMMITTED: (1, 1), Outcome.ABORTED: (0, 0)}
     assert accounts.moved() == expected[survivor.outcome(doubt.value.id)]
@@ -175,7 +176,7 @@ def test_a_branch_that_was_rolled_back_by_hand_is_reported(
 
     with (
         after("_decide", meddle),
-        pytest.raises(Damaged) as damage,
+        pytest.raises(HeuristicMixed) as damage,
         coordinator.transaction() as tx,
     ):
         accounts.move(tx)
@@ -183,7 +184,7 @@ def test_a_branch_that_was_rolled_back_by_hand_is_reported(
     assert accounts.moved() == (0, 1)
 
 
-def test_serializable_transactions_do_not_collide_on_receipts(
+def test_serializable_transactions_do_not_collide_on_commit_markers(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
     def transfer(account: int) -> None:
@@ -246,7 +247,7 @@ def test_a_block_that_pauses_loses_its_locks(accounts: Accounts) -> None:
 
 
 @pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
-def test_a_forked_child_has_its_own_lane(accounts: Accounts, coordinator: Coordinator) -> None:
+def test_a_forked_child_has_its_own_counter(accounts: Accounts, coordinator: Coordinator) -> None:
     def transfer() -> None:
         with coordinator.transaction() as tx:
             accounts.move(tx)

@@ -18,7 +18,8 @@ from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column
 
 import quorate
-from quorate import Coordinator, Outcome, Refused
+import quorate.sql
+from quorate.sql import Coordinator, DatabaseUnsuitable, Outcome
 from service.sql.two_phase.accounts import DEPOSIT, WITHDRAW, Accounts, after
 
 
@@ -72,7 +73,10 @@ def test_a_session_may_fail_to_flush_and_use_savepoints(
     with pytest.raises(sa.exc.IntegrityError), coordinator.transaction() as tx:
         move(tx.enlist(session))
         session.add(There(id=1, balance=0))
-    with pytest.raises(Refused, match="do not commit here"), coordinator.transaction() as tx:
+    with (
+        pytest.raises(DatabaseUnsuitable, match="do not commit here"),
+        coordinator.transaction() as tx,
+    ):
         move(tx.enlist(session))
         session.commit()
     with coordinator.transaction() as tx:
@@ -98,7 +102,11 @@ def test_two_sessions_and_two_connections(accounts: Accounts, coordinator: Coord
 def test_a_session_that_is_closed_with_unflushed_changes_votes_no(
     accounts: Accounts, coordinator: Coordinator, session: Session
 ) -> None:
-    with pytest.raises(quorate.Aborted, match="closed"), coordinator.transaction() as tx, session:
+    with (
+        pytest.raises(quorate.sql.Aborted, match="closed"),
+        coordinator.transaction() as tx,
+        session,
+    ):
         tx.enlist(accounts.connect(accounts.postgres)).execute(WITHDRAW.format(0))
         tx.enlist(session).add(There(id=100, balance=1))
     assert accounts.moved() == (0, 0)
@@ -204,9 +212,12 @@ def test_connections_of_asynchronous_drivers(accounts: Accounts, coordinator: Co
                 await (await tx.enlist(one)).execute(WITHDRAW.format(0))
                 await (await tx.enlist(other)).query(DEPOSIT.format(0))
                 assert await tx.enlist(one) is one
-            with pytest.raises(Refused, match="async with"), coordinator.transaction() as tx:
+            with (
+                pytest.raises(DatabaseUnsuitable, match="async with"),
+                coordinator.transaction() as tx,
+            ):
                 tx.enlist(one)
-            with pytest.raises(Refused, match="await"):
+            with pytest.raises(DatabaseUnsuitable, match="await"):
                 async with coordinator.transaction() as tx:
                     tx.enlist(other).close()  # never awaited
                     await other.query(DEPOSIT.format(0))
@@ -290,11 +301,11 @@ def test_django_aliases(accounts: Accounts, coordinator: Coordinator, aliases: A
         transaction.on_commit(lambda: seen.append(accounts.moved()), "orders")
         transaction.on_commit(lambda: 1 / 0, "orders")
 
-    with pytest.raises(quorate.Aborted, match="marked"), coordinator.transaction() as tx:
+    with pytest.raises(quorate.sql.Aborted, match="marked"), coordinator.transaction() as tx:
         transfer(tx)
         transaction.set_rollback(True, "ledger")
     with (
-        pytest.raises(Refused, match="ATOMIC_REQUESTS"),
+        pytest.raises(DatabaseUnsuitable, match="ATOMIC_REQUESTS"),
         transaction.atomic("ledger"),
         coordinator.transaction() as tx,
     ):

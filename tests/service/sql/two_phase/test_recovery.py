@@ -1,4 +1,4 @@
-"""Other processes finish what a dead or paused one began, and forget it only on receipts."""
+"""Other processes finish what a dead or paused one began, and delete only finished decisions."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ import psycopg
 import pytest
 
 import quorate
-from quorate import Aborted, Coordinator, Outcome, Refused
 from quorate.cli import run
 from quorate.service.api.messages import STATUS_PREFIX
-from quorate.service.sql.two_phase.collector import Collector
+from quorate.service.sql.status import decode_statuses
 from quorate.service.sql.two_phase.decision_log import PREFIX
-from quorate.service.sql.two_phase.status import decode_statuses
+from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, Outcome
 from servers.server import Database
 from service.sql.two_phase.accounts import Accounts, after
 from waiting import HANG_S, wait_until
@@ -29,7 +29,7 @@ def other_store(accounts: Accounts, folder: Path) -> quorate.Client:
 def collect(coordinator: Coordinator) -> None:
     """Do what the background does in two periods of retention."""
     services = coordinator._services()
-    collector = Collector(services.lanes, services.databases, retention_s=0)
+    collector = GarbageCollector(services.decisions, services.databases, retention_s=0)
     collector.collect()
     collector.collect()
 
@@ -48,7 +48,7 @@ def test_a_survivor_finishes_the_transaction(
 ) -> None:
     id = accounts.leave_behind(step)
     assert accounts.prepared()
-    survivor = accounts.coordinator(recover=True, patience=0.1)
+    survivor = accounts.coordinator(recover=True, recovery_delay=0.1)
     wait_until(lambda: not accounts.prepared())
     assert survivor.outcome(id) is outcome
     assert accounts.moved() == ((1, 1) if outcome is Outcome.COMMITTED else (0, 0))
@@ -91,14 +91,14 @@ def test_a_paused_coordinator_raises_no_alarm_about_what_was_committed_and_forgo
         survivor.resolve(tx.id)
         collect(survivor)
 
-    with after("_decide", pause), accounts.coordinator(patience=0.1).transaction() as tx:
+    with after("_decide", pause), accounts.coordinator(recovery_delay=0.1).transaction() as tx:
         accounts.move(tx)
     assert accounts.moved() == (1, 1)
     assert survivor.outcome(tx.id) is Outcome.UNKNOWN
     assert accounts.postgres.sql("SELECT * FROM quorate_receipts") == []
 
 
-def test_a_decision_is_kept_until_all_databases_show_their_receipts(
+def test_a_decision_is_kept_until_all_databases_show_their_commit_markers(
     accounts: Accounts, coordinator: Coordinator, caplog: pytest.LogCaptureFixture
 ) -> None:
     id = accounts.leave_behind("_commit_branch")
@@ -117,7 +117,7 @@ def test_a_decision_is_kept_until_all_databases_show_their_receipts(
     assert accounts.client.range(prefix=PREFIX)
 
 
-def test_the_background_forgets_lanes_and_keys(
+def test_the_background_forgets_counters_and_keys(
     accounts: Accounts, coordinator: Coordinator
 ) -> None:
     for key in "old", "new":
@@ -136,7 +136,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
     postgres.sql("BEGIN", "PREPARE TRANSACTION 'q1.1.2.3.0'")  # in another database
     accounts.postgres.sql("BEGIN", "PREPARE TRANSACTION '_sa_1'")
     id = accounts.leave_behind("_decide", client=other_store)
-    survivor = accounts.coordinator(recover=True, patience=0.1)
+    survivor = accounts.coordinator(recover=True, recovery_delay=0.1)
 
     def published() -> list[tuple[str, ...]]:
         items = accounts.client.range(prefix=STATUS_PREFIX)
@@ -145,7 +145,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
     wait_until(lambda: published() == [(id,), (id,)])
     assert [branch.foreign for branch in survivor.in_doubt()] == [True, True]
     assert survivor.outcome(id) is Outcome.UNKNOWN
-    with pytest.raises(Refused, match="another store"):
+    with pytest.raises(DatabaseUnsuitable, match="another store"):
         survivor.resolve(id)
     assert len(accounts.prepared()) == 3
 
@@ -158,7 +158,7 @@ def test_branches_of_strangers_and_other_stores_are_left_alone(
 
 @pytest.mark.nightly
 @pytest.mark.parametrize("step", ["_decide", "_commit_branch"])
-def test_an_older_copy_of_the_store_follows_a_receipt_and_does_not_guess(
+def test_an_older_copy_of_the_store_follows_a_commit_marker_and_does_not_guess(
     accounts: Accounts, folder: Path, step: str
 ) -> None:
     with quorate.Client(folder, timeout=HANG_S) as original:
@@ -167,7 +167,7 @@ def test_an_older_copy_of_the_store_follows_a_receipt_and_does_not_guess(
         shutil.copytree(folder, folder.with_name("copy"), ignore=skip)
         id = accounts.leave_behind(step, client=original)
     with quorate.Client(folder.with_name("copy"), timeout=HANG_S) as copy:
-        survivor = accounts.coordinator(copy, recover=True, patience=0.1)
+        survivor = accounts.coordinator(copy, recover=True, recovery_delay=0.1)
         if step == "_decide":
             assert survivor.outcome(id) is Outcome.UNKNOWN
             assert survivor.resolve(id, adopt=True) is Outcome.ABORTED
@@ -196,7 +196,7 @@ def test_a_database_that_hangs_delays_no_other(accounts: Accounts) -> None:
     with contextlib.ExitStack() as paused:
         accounts.mariadb.server.pause()
         paused.callback(accounts.mariadb.server.resume)
-        accounts.stack.enter_context(Coordinator(accounts.client, sources, patience=0.1))
+        accounts.stack.enter_context(Coordinator(accounts.client, sources, recovery_delay=0.1))
         query = "SELECT 1 FROM pg_prepared_xacts WHERE database = current_database()"
         wait_until(lambda: not accounts.postgres.sql(query))
     wait_until(lambda: not accounts.prepared())

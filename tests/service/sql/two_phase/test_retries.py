@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorate import Aborted, Coordinator, InDoubt, Outcome, Refused
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable, InDoubt, Outcome
 from service.sql.two_phase.accounts import DEPOSIT, Accounts
 
 
@@ -53,11 +53,11 @@ def test_with_a_key_in_doubt_means_call_again(accounts: Accounts, step: str) -> 
     ("errors", "key", "told"),
     [
         ([Aborted(), Aborted(), Aborted()], None, Aborted),
-        ([Aborted(), Refused()], None, Refused),
+        ([Aborted(), DatabaseUnsuitable()], None, DatabaseUnsuitable),
         ([KeyError()], None, KeyError),
         ([InDoubt("id", "")], None, InDoubt),
         ([InDoubt("id", ""), Aborted(), ConnectionError()], lambda: "key", InDoubt),
-        ([InDoubt("id", ""), Refused()], lambda: "key", InDoubt),
+        ([InDoubt("id", ""), DatabaseUnsuitable()], lambda: "key", InDoubt),
     ],
 )
 def test_only_what_is_safe_is_retried_and_a_doubt_is_never_hidden(

@@ -2,7 +2,7 @@
 
 from django.db import migrations
 
-from quorate.service.client.fencing.database import CREATE_TABLE, TABLE
+from quorate.service.sql.fence import CREATE_TABLE, TABLE
 
 
 class Migration(migrations.Migration):

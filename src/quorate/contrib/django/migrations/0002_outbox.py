@@ -1,4 +1,4 @@
-"""Creates the tables that `quorate.Outbox` and `quorate.first_time` need."""
+"""Creates the tables that `quorate.sql.Outbox` and `quorate.sql.record_once` need."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django.db import migrations
 
 from quorate.service.sql.outbox.inbox import create_inbox
 from quorate.service.sql.outbox.outbox import create_outbox
-from quorate.service.sql.outbox.schema import KEYS, MESSAGES, RECEIPTS
+from quorate.service.sql.outbox.schema import INBOX, KEYS, MESSAGES
 
 
 def _create(_: Any, editor: Any) -> None:
@@ -15,7 +15,7 @@ def _create(_: Any, editor: Any) -> None:
 
 
 def _drop(_: Any, editor: Any) -> None:
-    for table in (MESSAGES, KEYS, RECEIPTS):
+    for table in (MESSAGES, KEYS, INBOX):
         editor.execute(f"DROP TABLE {table}")
 
 

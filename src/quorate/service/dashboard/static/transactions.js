@@ -24,7 +24,7 @@ export class Transactions extends Panel {
 
   content(statuses) {
     if (!statuses.length) {
-      return empty("Nothing to show. See ", code("quorate.Outbox"), " and ", code("quorate.Coordinator"), ".");
+      return empty("Nothing to show. See ", code("quorate.sql.Outbox"), " and ", code("quorate.sql.Coordinator"), ".");
     }
     return table(HEADINGS, statuses.map((status) => (status.type === "outbox" ? outbox : database)(status)));
   }

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from quorate.errors import UsageError
-from quorate.service.client.sql import Dialect, adapt, resolve
+from quorate.service.sql.connection import Dialect, adapt, resolve
 
 Connect = Callable[[], Any]
 

@@ -6,7 +6,7 @@ from typing import Any, overload
 
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.client.sql import (
+from quorate.service.sql.connection import (
     Asynchronous,
     Awaited,
     Blocking,
@@ -15,7 +15,7 @@ from quorate.service.client.sql import (
     adapt,
 )
 from quorate.service.sql.outbox.schema import (
-    RECEIPTS,
+    INBOX,
     create_table,
     now_ms,
     require_transaction,
@@ -29,7 +29,7 @@ def create_inbox(connection: Asynchronous) -> Awaited[None]: ...
 @overload
 def create_inbox(connection: Any) -> Any: ...
 def create_inbox(connection: Any) -> Any:
-    """Create the table that `first_time` needs, unless it exists. Commit afterwards.
+    """Create the table that `record_once` needs, unless it exists. Commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.
@@ -41,16 +41,16 @@ def create_inbox(connection: Any) -> Any:
         TypeError: If the driver or the database is not supported.
     """
     sql = adapt(connection)
-    return sql.run(create_table(sql, RECEIPTS))
+    return sql.run(create_table(sql, INBOX))
 
 
 @overload
-def first_time(connection: Blocking, id: str) -> bool: ...
+def record_once(connection: Blocking, id: str) -> bool: ...
 @overload
-def first_time(connection: Asynchronous, id: str) -> Awaited[bool]: ...
+def record_once(connection: Asynchronous, id: str) -> Awaited[bool]: ...
 @overload
-def first_time(connection: Any, id: str) -> Any: ...
-def first_time(connection: Any, id: str) -> Any:
+def record_once(connection: Any, id: str) -> Any: ...
+def record_once(connection: Any, id: str) -> Any:
     """Record an id in this transaction, and tell whether it is new.
 
     Make your changes in the same transaction, and only if it is. Then they are committed once,
@@ -72,12 +72,12 @@ def first_time(connection: Any, id: str) -> Any:
         TypeError: If `id` is not text or is empty, or the driver is not supported.
 
     Example:
-        >>> import sqlite3, quorate
+        >>> import sqlite3, quorate.sql
         >>> database = sqlite3.connect("ledger.db")
-        >>> quorate.create_inbox(database)
+        >>> quorate.sql.create_inbox(database)
         >>> for attempt in range(2):
         ...     with database:
-        ...         if quorate.first_time(database, "interest/2026-05-01T03:00Z"):
+        ...         if quorate.sql.record_once(database, "interest/2026-05-01T03:00Z"):
         ...             print("paying interest")
         paying interest
         >>> database.close()
@@ -95,7 +95,7 @@ def prune_inbox(connection: Asynchronous, *, older_than: Duration) -> Awaited[in
 @overload
 def prune_inbox(connection: Any, *, older_than: Duration) -> Any: ...
 def prune_inbox(connection: Any, *, older_than: Duration) -> Any:
-    """Forget old ids, so that `first_time` takes them for new. Commit afterwards.
+    """Forget old ids, so that `record_once` takes them for new. Commit afterwards.
 
     Args:
         connection: Any connection that `fence` accepts.
@@ -111,12 +111,12 @@ def prune_inbox(connection: Any, *, older_than: Duration) -> Any:
     """
     limit = now_ms() - int(seconds(older_than) * 1000)
     sql = adapt(connection)
-    return sql.run(sql.execute(f"DELETE FROM {RECEIPTS} WHERE received < ?", limit))
+    return sql.run(sql.execute(f"DELETE FROM {INBOX} WHERE received < ?", limit))
 
 
 async def _record(sql: SqlConnection, name: str) -> bool:
-    await require_transaction(sql, RECEIPTS, "first_time")
-    insert = f"INSERT INTO {RECEIPTS} (name, received) VALUES (?, ?)"
+    await require_transaction(sql, INBOX, "record_once")
+    insert = f"INSERT INTO {INBOX} (name, received) VALUES (?, ?)"
     if sql.dialect is Dialect.MYSQL:
         # A changed row counts as 2, whatever the connection's flags. IGNORE would cause a warning.
         insert += " ON DUPLICATE KEY UPDATE received = received + 1"

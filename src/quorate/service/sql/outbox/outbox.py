@@ -9,8 +9,7 @@ import msgspec
 
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration, seconds
-from quorate.service.client.fencing.database import create_fence
-from quorate.service.client.sql import (
+from quorate.service.sql.connection import (
     Asynchronous,
     Awaited,
     Blocking,
@@ -18,6 +17,7 @@ from quorate.service.client.sql import (
     adapt,
     resolve,
 )
+from quorate.service.sql.fence import create_fence
 from quorate.service.sql.outbox.schema import KEYS, MESSAGES, create_table, now_ms
 from quorate.service.sql.outbox.table import MessageTable, OutboxMessage
 
@@ -47,10 +47,10 @@ class Outbox:
         TypeError: If the name is not text, or is empty.
 
     Example:
-        >>> import sqlite3, quorate
+        >>> import sqlite3, quorate.sql
         >>> database = sqlite3.connect("shop.db")
-        >>> quorate.create_outbox(database)
-        >>> outbox = quorate.Outbox("orders")
+        >>> quorate.sql.create_outbox(database)
+        >>> outbox = quorate.sql.Outbox("orders")
         >>> with database:
         ...     id = outbox.send(database, {"state": "paid"}, key="order-7")
         >>> database.close()
@@ -111,7 +111,7 @@ class Outbox:
         The relay is a singleton of the client, and runs with its other jobs. A message counts as
         delivered when the function returns. It is passed to the function at least once, and only
         after all earlier messages of its key were delivered or discarded. After a crash or a pause
-        it may come again, even after later ones; `first_time` makes that harmless.
+        it may come again, even after later ones; `record_once` makes that harmless.
 
         Args:
             client: The client whose `run`, `start` or `lifespan` runs the relay.

@@ -19,14 +19,14 @@ from typing import NamedTuple
 
 from quorate._util.backoff import Backoff
 from quorate.service.client.core import ClientCore
-from quorate.service.client.fencing.database import fence
 from quorate.service.client.jobs.context import SingletonRun
 from quorate.service.client.jobs.invocation import JobInvocation, Wrapper, describe
-from quorate.service.client.sql import resolve
+from quorate.service.sql.connection import resolve
+from quorate.service.sql.fence import fence
 from quorate.service.sql.outbox.connection import Connect, RelayConnection
 from quorate.service.sql.outbox.schema import now_ms
 from quorate.service.sql.outbox.table import NEVER, MessageTable, OutboxMessage
-from quorate.service.sql.two_phase.status import OutboxStatus, StatusPublisher
+from quorate.service.sql.status import OutboxStatus, StatusPublisher
 
 log = logging.getLogger("quorate")
 

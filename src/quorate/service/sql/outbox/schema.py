@@ -5,11 +5,11 @@ from __future__ import annotations
 import time
 
 from quorate.errors import UsageError
-from quorate.service.client.sql import Dialect, SqlConnection
+from quorate.service.sql.connection import Dialect, SqlConnection
 
 MESSAGES = "quorate_outbox"
 KEYS = "quorate_outbox_key"
-RECEIPTS = "quorate_inbox"
+INBOX = "quorate_inbox"
 
 _SERIAL = {
     Dialect.POSTGRESQL: "BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY",
@@ -33,7 +33,7 @@ _COLUMNS = {
         UNIQUE (outbox, due, number)
     """,
     KEYS: "name VARCHAR(250) PRIMARY KEY, used BIGINT NOT NULL",
-    RECEIPTS: "name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL",
+    INBOX: "name VARCHAR(250) PRIMARY KEY, received BIGINT NOT NULL",
 }
 
 

@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 
 from quorate._util.decoding import decode_json
 from quorate.service.client.fencing.tokens import storage_name
-from quorate.service.client.sql import Dialect, Row, SqlConnection
+from quorate.service.sql.connection import Dialect, Row, SqlConnection
 from quorate.service.sql.outbox.schema import KEYS, MESSAGES, now_ms, require_transaction
-from quorate.service.sql.two_phase.status import OutboxStatus
+from quorate.service.sql.status import OutboxStatus
 
 NEVER = 2**62
 """The time at which a dead message is due."""

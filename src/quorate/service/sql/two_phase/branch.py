@@ -7,7 +7,7 @@ import enum
 
 from quorate.service.sql.two_phase.databases import NOT_INSTALLED
 from quorate.service.sql.two_phase.dialects import Timeouts, dialect_of, error_code
-from quorate.service.sql.two_phase.errors import Aborted, Refused
+from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.service.sql.two_phase.links import Link
 
@@ -40,7 +40,7 @@ class Branch:
         """Begin the branch. A connection that is refused stays as it was."""
         try:
             self.dialect.begin(self.name, timeouts)
-        except Refused:
+        except DatabaseUnsuitable:
             self.state = State.ENDED
             raise
         except BaseException:
@@ -66,7 +66,9 @@ class Branch:
     def examine(self) -> tuple[str, bool]:
         """The id of the database, and whether the branch may have written."""
         if self.state is State.NEW:
-            raise Refused("a connection of an asynchronous driver needs `await tx.enlist(…)`")
+            raise DatabaseUnsuitable(
+                "a connection of an asynchronous driver needs `await tx.enlist(…)`"
+            )
         if self.state is not State.ACTIVE:
             raise Aborted("nothing was committed: a connection was rolled back within the block")
         try:
@@ -84,7 +86,7 @@ class Branch:
             if self.dialect.has_rolled_back(error):
                 self.state = State.ACTIVE
             if error_code(error) == FEATURE_NOT_SUPPORTED:
-                raise Refused(
+                raise DatabaseUnsuitable(
                     f"{error}: do that outside of the block, or use the outbox"
                 ) from error
             raise
@@ -124,4 +126,4 @@ class Branch:
 
     def _require_tables(self, error: Exception) -> None:
         if error_code(error) == self.dialect.missing_table:
-            raise Refused(f"an enlisted database {NOT_INSTALLED}") from error
+            raise DatabaseUnsuitable(f"an enlisted database {NOT_INSTALLED}") from error

@@ -15,9 +15,14 @@ from quorate.service.sql.two_phase.branch import Branch, State
 from quorate.service.sql.two_phase.databases import Database, Databases, in_background
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
 from quorate.service.sql.two_phase.dialects import Timeouts
-from quorate.service.sql.two_phase.errors import Aborted, Damaged, InDoubt, Refused
+from quorate.service.sql.two_phase.errors import (
+    Aborted,
+    DatabaseUnsuitable,
+    HeuristicMixed,
+    InDoubt,
+)
 from quorate.service.sql.two_phase.links import Link
-from quorate.service.sql.two_phase.recovery import RECEIPT_WAIT_S, RETRY_S, Outcome, Recovery
+from quorate.service.sql.two_phase.recovery import MARKER_WAIT_S, RETRY_S, Outcome, Recovery
 from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S
 
 log = logging.getLogger("quorate")
@@ -30,7 +35,7 @@ Offload = Callable[..., Any]
 class Services:
     """The parts of a coordinator that its transactions use."""
 
-    lanes: DecisionLog
+    decisions: DecisionLog
     databases: Databases
     recovery: Recovery
 
@@ -60,7 +65,7 @@ class Commit:
         self.repeated = False
         self.owns_key = False
         self.pending: list[str] = []
-        self._lanes = services.lanes
+        self._decisions = services.decisions
         self._databases = services.databases
         self._recovery = services.recovery
         self._timeouts = timeouts
@@ -69,10 +74,10 @@ class Commit:
         self._branches: list[Branch] = []
         self._has_prepared = False
         try:
-            self._lane = offload(self._lanes.take)
+            self._counter = offload(self._decisions.take)
         except ServiceError as error:
             raise aborted_by(error) from error
-        self._transaction = self._lane.next_id
+        self._transaction = self._counter.next_id
 
     # While the block runs.
 
@@ -86,7 +91,7 @@ class Commit:
         """Begin a branch. Raises Repeated if its database has committed the idempotency key."""
         try:
             branch.begin(self._timeouts)
-        except Refused:
+        except DatabaseUnsuitable:
             raise
         except Exception as error:  # most often a pooled connection that has broken
             raise aborted_by(error) from error
@@ -96,7 +101,7 @@ class Commit:
     def _claim(self, branch: Branch, key_id: str) -> None:
         try:
             is_first = branch.claim(key_id)
-        except Refused:
+        except DatabaseUnsuitable:
             raise
         except Exception as error:
             self.error = InDoubt(key_id, f"another call with its key may be under way: {error}")
@@ -117,7 +122,7 @@ class Commit:
                 raise Repeated
             self._commit()
         except Exception as error:
-            states_outcome = isinstance(error, Aborted | InDoubt | Damaged | Repeated)
+            states_outcome = isinstance(error, Aborted | InDoubt | HeuristicMixed | Repeated)
             if states_outcome or self.outcome is not Outcome.ABORTED:
                 self.error = error
                 raise
@@ -145,7 +150,7 @@ class Commit:
             if not has_written:
                 continue
             if database in writers.values():
-                raise Refused(
+                raise DatabaseUnsuitable(
                     f"two connections write to {database.name}, or to copies of it: use only one"
                 )
             writers[branch] = database
@@ -154,7 +159,7 @@ class Commit:
     def _prepare(self, writers: list[Branch]) -> None:
         self._has_prepared = True
         if self._transaction.number == 1:
-            self._offload(self._lanes.create, self._lane)
+            self._offload(self._decisions.create, self._counter)
         self.id = str(self._transaction)
         for branch in writers:
             self._prepare_branch(branch)
@@ -165,12 +170,14 @@ class Commit:
     def _decide(self, databases: list[Database]) -> None:
         self.outcome = Outcome.UNKNOWN  # from here on, only the store's answer allows a rollback
         try:
-            is_committed = self._offload(self._lanes.decide, self._lane, [d.id for d in databases])
+            is_committed = self._offload(
+                self._decisions.decide, self._counter, [d.id for d in databases]
+            )
         except RequestFailed:
             self.outcome = Outcome.ABORTED
             raise
         except Exception:
-            self.outcome = self._outcome_of_unanswered_decision()
+            self.outcome = self._resolve_unconfirmed_decision()
         else:
             self.outcome = Outcome.COMMITTED if is_committed else Outcome.ABORTED
         if self.outcome is Outcome.UNKNOWN:
@@ -178,7 +185,7 @@ class Commit:
         if self.outcome is Outcome.ABORTED:
             raise Aborted("nothing was committed: the decision came too late")
 
-    def _outcome_of_unanswered_decision(self) -> Outcome:
+    def _resolve_unconfirmed_decision(self) -> Outcome:
         """The write may have arrived, or may still arrive: close the lane, and then read it."""
         try:
             outcome: Outcome = self._offload(self._recovery.outcome, self._transaction)
@@ -198,19 +205,19 @@ class Commit:
         """Use the coordinator's connection, but do not wait long for a database that is down."""
         attempt = in_background(self._take_over, branch, database)
         try:
-            if attempt.result(self._recovery.patience_s + NETWORK_TIMEOUT_S / 2):
+            if attempt.result(self._recovery.delay_s + NETWORK_TIMEOUT_S / 2):
                 return
-        except Damaged:
+        except HeuristicMixed:
             raise
         except Exception as error:
             log.info("%s is left to recovery: %s", branch.name, error)
         self.pending.append(database.name)
 
     def _take_over(self, branch: Branch, database: Database) -> bool:
-        deadline = time.monotonic() + self._recovery.patience_s
+        deadline = time.monotonic() + self._recovery.delay_s
         while True:
             is_listed = branch.name in database.prepared()
-            if database.has_receipt(self._transaction):
+            if database.has_commit_marker(self._transaction):
                 return True
             if time.monotonic() > deadline:
                 break
@@ -220,13 +227,13 @@ class Commit:
         if is_listed:
             return False
         if self._is_remembered():
-            raise Damaged(str(self._transaction), database.name)
+            raise HeuristicMixed(str(self._transaction), database.name)
         return True
 
     def _is_remembered(self) -> bool:
         """Whether the lane still exists. It is deleted only after every database has committed,
         and their receipts are deleted with it."""
-        return self._lanes.read(self._transaction) is not Decision.FORGOTTEN
+        return self._decisions.read(self._transaction) is not Decision.FORGOTTEN
 
     def _commit_in_one_phase(self, writers: list[Branch]) -> None:
         """Let the only database that was written to decide. If its answer is lost, only an
@@ -249,7 +256,7 @@ class Commit:
         key_id = self._key_id
         try:
             return key_id is not None and self._offload(
-                self._databases.any_confirms, lambda each: each.has_key(key_id), RECEIPT_WAIT_S
+                self._databases.any_confirms, lambda each: each.has_key(key_id), MARKER_WAIT_S
             )
         except Exception:  # any error but InDoubt would tell the caller that nothing is committed
             return False
@@ -269,18 +276,21 @@ class Commit:
         else:
             branch.roll_back()
 
-    def release_lane(self) -> None:
+    def release_counter(self) -> None:
         """Let the lane serve another transaction if that is safe. Otherwise it is collected."""
-        if all(branch.state is State.ENDED for branch in self._branches) and self._is_lane_clean():
-            self._lanes.give_back(self._lane)
+        if (
+            all(branch.state is State.ENDED for branch in self._branches)
+            and self._is_counter_reusable()
+        ):
+            self._decisions.release(self._counter)
 
-    def _is_lane_clean(self) -> bool:
+    def _is_counter_reusable(self) -> bool:
         """Whether no branch of an aborted transaction can be prepared. Such a PREPARE may still be
         on its way, and the lane's next decision would commit it."""
-        return not self._has_prepared or self._lane.record.count == self._transaction.number
+        return not self._has_prepared or self._counter.record.count == self._transaction.number
 
 
 def aborted_by(error: BaseException) -> Aborted:
     """The error for a transaction that another error has aborted."""
-    kind = Refused if isinstance(error, ACCESS_ERRORS) else Aborted
+    kind = DatabaseUnsuitable if isinstance(error, ACCESS_ERRORS) else Aborted
     return kind(f"nothing was committed: {error}")

@@ -14,18 +14,18 @@ from quorate.service.api.errors import Unsupported
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.async_client import AsyncClient, store_of
 from quorate.service.client.sync_client import Client, async_client_of, loop_of
-from quorate.service.sql.two_phase.background import Background
-from quorate.service.sql.two_phase.collector import Collector
+from quorate.service.sql.status import StatusPublisher
+from quorate.service.sql.two_phase.background_threads import BackgroundThreads
 from quorate.service.sql.two_phase.commit import Services
 from quorate.service.sql.two_phase.databases import Database, Databases
 from quorate.service.sql.two_phase.decision_log import DecisionLog
 from quorate.service.sql.two_phase.dialects import Timeouts
+from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
+from quorate.service.sql.two_phase.global_transaction import GlobalTransaction
 from quorate.service.sql.two_phase.ids import TransactionId, is_key_id
 from quorate.service.sql.two_phase.recovery import Outcome, PreparedBranch, Recovery
 from quorate.service.sql.two_phase.retries import with_retries
 from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S, Source
-from quorate.service.sql.two_phase.status import StatusPublisher
-from quorate.service.sql.two_phase.transaction import GlobalTransaction
 
 UPKEEP_S = 60.0
 """The longest time between two checks of a database's settings."""
@@ -62,24 +62,24 @@ class Coordinator:
             prepared.
         lock_timeout: Seconds, roughly, that a statement waits for a lock. This ends deadlocks that
             span databases, which none of them can see.
-        patience: Seconds for which a prepared branch is left to its own process.
+        recovery_delay: Seconds for which a prepared branch is left to its own process.
         retention: Seconds, at least, for which the store remembers an outcome. Use the same value
             in all processes.
         key_retention: Seconds, at least, for which the databases remember an idempotency key.
         recover: Whether to run recovery in this process.
 
     Raises:
-        Refused: If a database is SQLite.
+        DatabaseUnsuitable: If a database is SQLite.
         UsageError: If a duration is not positive, or a database is given in another way.
         Unsupported: If the client uses etcd.
 
     Example:
-        >>> import os, quorate
+        >>> import os, quorate.sql
         >>> from sqlalchemy import create_engine, text
         >>> orders = create_engine(os.environ["ORDERS_URL"])
         >>> ledger = create_engine(os.environ["LEDGER_URL"])
         >>> databases = {"orders": orders, "ledger": ledger}
-        >>> coordinator = quorate.Coordinator(client, databases, patience=30)
+        >>> coordinator = quorate.sql.Coordinator(client, databases, recovery_delay=30)
         >>> coordinator.install()
         >>> with orders.connect() as one, ledger.connect() as other:
         ...     with coordinator.transaction() as tx:
@@ -99,7 +99,7 @@ class Coordinator:
         *,
         idle_timeout: Duration = 10.0,
         lock_timeout: Duration = 2.0,
-        patience: Duration = 1.0,
+        recovery_delay: Duration = 1.0,
         retention: Duration = 3600.0,
         key_retention: Duration = timedelta(days=7),
         recover: bool = True,
@@ -113,7 +113,7 @@ class Coordinator:
         self._timeouts = Timeouts(
             _positive("lock_timeout", lock_timeout), _positive("idle_timeout", idle_timeout)
         )
-        self._patience_s = _positive("patience", patience)
+        self._recovery_delay_s = _positive("recovery_delay", recovery_delay)
         self._retention_s = _positive("retention", retention)
         self._key_retention_s = _positive("key_retention", key_retention)
         self._sources = dict(databases)
@@ -121,7 +121,7 @@ class Coordinator:
         self._owns_client = isinstance(client, AsyncClient)
         self._client = _blocking_twin(client) if isinstance(client, AsyncClient) else client
         self._is_closed = False
-        self._background = Background()
+        self._background = BackgroundThreads()
         # A child keeps its parent's entry: collecting it would close the parent's connections.
         self._by_process: dict[int, Services] = {}
         self._services()
@@ -136,7 +136,7 @@ class Coordinator:
         """Check each database, and create three small tables in it. Calling it again is harmless.
 
         Raises:
-            Refused: If a database cannot keep the promise. The message has the setting to change.
+            DatabaseUnsuitable: If a database cannot take part. The message says why.
         """
         self._services().databases.install()
 
@@ -149,7 +149,7 @@ class Coordinator:
 
         If leaving the block raises nothing, the transaction is committed. `Aborted`, or an error of
         the block's own, means that nothing is. `InDoubt` means that it is not known yet, and
-        `Damaged` that it is committed, but a database has lost its part. Deadlocks, lock timeouts
+        `HeuristicMixed` that it is committed, but a database lost its part. Deadlocks, timeouts
         and serialization failures are raised as `Aborted`.
 
         Args:
@@ -243,14 +243,14 @@ class Coordinator:
             ServiceError: If the store cannot be reached, and no database shows a commit.
 
         Example:
-            >>> import quorate
+            >>> import quorate.sql
             >>> from sqlalchemy import text
             >>> with orders.connect() as one, ledger.connect() as other:
             ...     try:
             ...         with coordinator.transaction() as tx:
             ...             _ = tx.enlist(one).execute(text("INSERT INTO entries VALUES (-5)"))
             ...             _ = tx.enlist(other).execute(text("INSERT INTO entries VALUES (5)"))
-            ...     except quorate.InDoubt as doubt:
+            ...     except quorate.sql.InDoubt as doubt:
             ...         print("ask later about", doubt.id)
             >>> coordinator.outcome(tx.id).value
             'committed'
@@ -289,7 +289,7 @@ class Coordinator:
             The outcome.
 
         Raises:
-            Refused: If it began with another store and `adopt` is false.
+            DatabaseUnsuitable: If it began with another store and `adopt` is false.
             UsageError: If `id` is not the id of a transaction that can be prepared.
 
         Example:
@@ -320,11 +320,13 @@ class Coordinator:
             raise UsageError("the coordinator is closed: make a new one")
         pid = current_pid()
         if pid not in self._by_process:
-            lanes = DecisionLog(self._client, self._retention_s / 2)
+            decisions = DecisionLog(self._client, self._retention_s / 2)
             databases = Databases(self._sources)
-            services = Services(lanes, databases, Recovery(lanes, databases, self._patience_s))
+            services = Services(
+                decisions, databases, Recovery(decisions, databases, self._recovery_delay_s)
+            )
             if self._by_process.setdefault(pid, services) is services:
-                self._background = Background()
+                self._background = BackgroundThreads()
                 if self._recover:
                     self._start_recovery(services)
         return self._by_process[pid]
@@ -334,14 +336,14 @@ class Coordinator:
         upkeep_s = min(UPKEEP_S, self._retention_s / 4)
         for database in services.databases:
             sweep = functools.partial(services.recovery.sweep, database)
-            repeat(f"recovery of {database.name}", self._patience_s / 4, sweep)
+            repeat(f"recovery of {database.name}", self._recovery_delay_s / 4, sweep)
             upkeep = functools.partial(self._maintain, database)
             repeat(f"upkeep of {database.name}", upkeep_s, upkeep)
-        collector = Collector(services.lanes, services.databases, self._retention_s)
+        collector = GarbageCollector(services.decisions, services.databases, self._retention_s)
         repeat("collection of lanes", self._retention_s / 4, collector.collect)
         publisher = StatusPublisher(store_of(async_client_of(self._client)))
         publish = functools.partial(self._publish, publisher, services.recovery)
-        repeat("publishing the status", self._patience_s, publish)
+        repeat("publishing the status", self._recovery_delay_s, publish)
 
     def _publish(self, publisher: StatusPublisher, recovery: Recovery) -> None:
         for status in list(recovery.statuses.values()):

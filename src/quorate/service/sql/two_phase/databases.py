@@ -10,10 +10,10 @@ from collections.abc import Callable, Iterator, Mapping
 from concurrent import futures
 from typing import TypeVar
 
-from quorate.service.client.sql import Row
+from quorate.service.sql.connection import Row
 from quorate.service.sql.two_phase import requirements
 from quorate.service.sql.two_phase.dialects import TwoPhaseDialect, dialect_of, error_code
-from quorate.service.sql.two_phase.errors import Aborted, Refused
+from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId, is_key_id
 from quorate.service.sql.two_phase.links import Link
 from quorate.service.sql.two_phase.requirements import Problem
@@ -50,10 +50,10 @@ class Database:
         self._lock = threading.RLock()
 
     def install(self) -> None:
-        """Create the tables. Raises Refused if the database cannot take part."""
+        """Create the tables. Raises DatabaseUnsuitable if the database cannot take part."""
         with self._connection() as dialect:
             self.problems = dialect.problems()
-            self.require_fitness()
+            self.require_suitable()
             create_tables(dialect)
         self.inspect()
 
@@ -65,13 +65,15 @@ class Database:
                 [(self.id,)] = dialect.link.run("SELECT id FROM quorate_database")
             except Exception as error:
                 if error_code(error) == dialect.missing_table:
-                    raise Refused(f"{self.name} {NOT_INSTALLED}") from error
+                    raise DatabaseUnsuitable(f"{self.name} {NOT_INSTALLED}") from error
                 raise
 
-    def require_fitness(self) -> None:
-        """Raise Refused if there are problems."""
+    def require_suitable(self) -> None:
+        """Raise DatabaseUnsuitable if there are problems."""
         if self.problems:
-            raise Refused(f"{self.name} cannot take part: {'; '.join(map(str, self.problems))}")
+            raise DatabaseUnsuitable(
+                f"{self.name} cannot take part: {'; '.join(map(str, self.problems))}"
+            )
 
     def prepared(self) -> dict[str, tuple[TransactionId, float | None]]:
         """Quorate's prepared branches by name, with transaction and age. Others are left out."""
@@ -79,9 +81,9 @@ class Database:
             ages = dialect.prepared()
         return {name: (id, age) for name, age in ages.items() if (id := TransactionId.parse(name))}
 
-    def has_receipt(self, id: TransactionId) -> bool:
+    def has_commit_marker(self, id: TransactionId) -> bool:
         """Whether the database has committed its branch of a transaction, or a later one."""
-        where = f"lane = '{id.lane_name}' AND number >= {id.number}"
+        where = f"lane = '{id.counter_name}' AND number >= {id.number}"
         return bool(self._run(f"SELECT 1 FROM quorate_receipts WHERE {where}"))
 
     def has_key(self, key_id: str) -> bool:
@@ -97,11 +99,11 @@ class Database:
                 except Exception as error:  # as when another process has been faster
                     log.info("could not finish %s in %s: %s", name, self.name, error)
 
-    def delete_receipt(self, id: TransactionId) -> None:
+    def delete_commit_marker(self, id: TransactionId) -> None:
         """Delete the receipt of a lane that has been forgotten."""
         with self._connection() as dialect:
-            delete = f"DELETE FROM quorate_receipts WHERE lane = '{id.lane_name}'"
-            dialect.link.run(dialect.impatient(delete))
+            delete = f"DELETE FROM quorate_receipts WHERE lane = '{id.counter_name}'"
+            dialect.link.run(dialect.with_short_lock_timeout(delete))
 
     def delete_old_keys(self, age_s: float) -> bool:
         """Delete some idempotency keys that are older than this. Returns whether there were any."""
@@ -111,7 +113,7 @@ class Database:
             ids = ", ".join(f"'{id}'" for (id,) in rows if is_key_id(id))
             if ids:
                 delete = f"DELETE FROM quorate_keys WHERE id IN ({ids}) AND {old}"
-                dialect.link.run(dialect.impatient(delete))
+                dialect.link.run(dialect.with_short_lock_timeout(delete))
             return bool(ids)
 
     def close(self) -> None:
@@ -155,13 +157,13 @@ class Databases:
         return iter(self._all)
 
     def install(self) -> None:
-        """Create the tables in each. Raises Refused if one cannot take part."""
+        """Create the tables in each. Raises DatabaseUnsuitable if one cannot take part."""
         names: dict[str, str] = {}
         for database in self:
             database.install()
             other = names.setdefault(database.id, database.name)
             if other != database.name:
-                raise Refused(
+                raise DatabaseUnsuitable(
                     f"{other} and {database.name} are one database, or copies of one: name it "
                     "once; or, in a copy, empty the tables quorate_database and quorate_receipts"
                 )
@@ -171,20 +173,20 @@ class Databases:
         return next((each for each in self if each.id == id and not each.problems), None)
 
     def find(self, id: str) -> Database:
-        """The database with this id. Raises Aborted or Refused unless it can take part."""
+        """The database with this id. Raises Aborted unless it can take part."""
         inspections = {in_background(each.inspect): each for each in self}
         silent = {each.name for each in self}
         with contextlib.suppress(TimeoutError):
             for inspection in futures.as_completed(inspections, NETWORK_TIMEOUT_S):
                 database = inspections[inspection]
                 if database.id == id:
-                    database.require_fitness()
+                    database.require_suitable()
                     return database
-                if isinstance(inspection.exception(), Refused | None):
+                if isinstance(inspection.exception(), DatabaseUnsuitable | None):
                     silent.discard(database.name)
         if silent:
             raise Aborted(f"nothing was committed: cannot reach {', '.join(sorted(silent))}")
-        raise Refused(
+        raise DatabaseUnsuitable(
             "an enlisted database is not among the coordinator's `databases`, so nobody would "
             "recover it: add it there"
         )
@@ -234,7 +236,7 @@ def check_database(source: Source) -> list[Problem]:
     """
     try:
         dialect = _open(connector(source))
-    except Refused as refusal:
+    except DatabaseUnsuitable as refusal:
         if refusal.args == (str(requirements.SQLITE),):
             return [requirements.SQLITE]
         raise

@@ -95,35 +95,38 @@ class DecisionLog:
         store_id = self._store_id or self._learn_store_id()
         while True:
             try:
-                lane = self._idle.pop()
+                counter = self._idle.pop()
             except IndexError:
                 return DecisionCounter(store_id)
-            if lane.store_id == store_id and time.monotonic() - lane.changed_at < self._reuse_s:
-                return lane
+            if (
+                counter.store_id == store_id
+                and time.monotonic() - counter.changed_at < self._reuse_s
+            ):
+                return counter
 
-    def give_back(self, lane: DecisionCounter) -> None:
+    def release(self, counter: DecisionCounter) -> None:
         """Let a lane serve another transaction."""
-        self._idle.append(lane)
+        self._idle.append(counter)
 
-    def create(self, lane: DecisionCounter) -> None:
+    def create(self, counter: DecisionCounter) -> None:
         """Put a new lane into the store. This must precede its first PREPARE."""
-        key = _key(lane.next_id)
-        self._write(key.version == 0, key, lane.record, lane.store_id)
+        key = _key(counter.next_id)
+        self._write(key.version == 0, key, counter.record, counter.store_id)
 
-    def decide(self, lane: DecisionCounter, database_ids: Iterable[str]) -> bool:
+    def decide(self, counter: DecisionCounter, database_ids: Iterable[str]) -> bool:
         """Commit the lane's next transaction, unless the lane was closed or deleted."""
-        id = lane.next_id
+        id = counter.next_id
         key = _key(id)
-        owed = lane.record.owed | dict.fromkeys(database_ids, id.number)
+        owed = counter.record.owed | dict.fromkeys(database_ids, id.number)
         record = CounterRecord(id.number, owed=owed)
-        if not self._write(self._is_open(key, lane), key, record, lane.store_id):
+        if not self._write(self._is_open(key, counter), key, record, counter.store_id):
             return False
-        lane.record = record
-        lane.changed_at = time.monotonic()
+        counter.record = record
+        counter.changed_at = time.monotonic()
         return True
 
-    def _is_open(self, key: Key, lane: DecisionCounter) -> Condition:
-        return key.value == msgspec.json.encode(lane.record)
+    def _is_open(self, key: Key, counter: DecisionCounter) -> Condition:
+        return key.value == msgspec.json.encode(counter.record)
 
     # For anybody.
 
@@ -154,7 +157,7 @@ class DecisionLog:
         self._client.delete(item.key, store_id=store_id)
 
     def _read(self, id: TransactionId) -> tuple[Decision, Item | None]:
-        key = PREFIX + id.lane_name
+        key = PREFIX + id.counter_name
         items = self._client.range(key, key + "\0")  # unlike `get`, this names the store
         item = items[0] if items else None
         record = CounterRecord.of(item) if item else None
@@ -186,9 +189,9 @@ class DecisionLog:
 
 def transaction_of(item: Item, number: int) -> TransactionId:
     """The transaction with this number in the lane that an item holds."""
-    store, lane = item.key.decode().removeprefix(PREFIX).split(".")
-    return TransactionId(int(store, 16), lane, number)
+    store, counter = item.key.decode().removeprefix(PREFIX).split(".")
+    return TransactionId(int(store, 16), counter, number)
 
 
 def _key(id: TransactionId) -> Key:
-    return Key(PREFIX + id.lane_name)
+    return Key(PREFIX + id.counter_name)

@@ -14,7 +14,7 @@ from collections.abc import Collection
 from typing import ClassVar, NamedTuple
 
 from quorate.service.sql.two_phase import requirements
-from quorate.service.sql.two_phase.errors import Aborted, Refused
+from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.service.sql.two_phase.links import Link, packages_of, wait
 from quorate.service.sql.two_phase.requirements import Problem
@@ -80,7 +80,7 @@ class TwoPhaseDialect(abc.ABC):
         """Turn autocommit on."""
 
     @abc.abstractmethod
-    def impatient(self, statement: str) -> str:
+    def with_short_lock_timeout(self, statement: str) -> str:
         """A statement that waits only a second for locks: a prepared branch may hold them."""
 
     @abc.abstractmethod
@@ -110,10 +110,12 @@ class PostgreSql(TwoPhaseDialect):
 
     def begin(self, name: str, timeouts: Timeouts) -> None:
         if self.link.dbapi.autocommit:
-            raise Refused("this connection commits each statement: turn its autocommit off")
+            raise DatabaseUnsuitable(
+                "this connection commits each statement: turn its autocommit off"
+            )
         driver = self.link.driver
         if driver.is_in_transaction() if self._is_asyncpg else driver.info.transaction_status:
-            raise Refused(IN_TRANSACTION)
+            raise DatabaseUnsuitable(IN_TRANSACTION)
         self._run_all(
             f"SET LOCAL lock_timeout = {math.ceil(timeouts.lock_s * 1000)}",
             f"SET LOCAL idle_in_transaction_session_timeout = {math.ceil(timeouts.idle_s * 1000)}",
@@ -142,7 +144,7 @@ class PostgreSql(TwoPhaseDialect):
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_all(
             "CLOSE quorate_guard",
-            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.lane_name}', {id.number})"
+            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
             f" ON CONFLICT (lane) DO UPDATE SET number = {id.number}",
             f"PREPARE TRANSACTION '{name}'",
         )
@@ -196,7 +198,7 @@ class PostgreSql(TwoPhaseDialect):
     def finish(self, name: str, *, commit: bool) -> None:
         self.link.run(f"{_verb(commit)} PREPARED '{name}'")
 
-    def impatient(self, statement: str) -> str:
+    def with_short_lock_timeout(self, statement: str) -> str:
         return f"SET LOCAL lock_timeout = 1000; {statement}"
 
     @property
@@ -228,7 +230,7 @@ class MariaDb(TwoPhaseDialect):
     def begin(self, name: str, timeouts: Timeouts) -> None:
         version = self.link.driver.get_server_info()
         if "MariaDB" not in version:
-            raise Refused(str(requirements.mysql_problem(version)))
+            raise DatabaseUnsuitable(str(requirements.mysql_problem(version)))
         try:
             self._run_all(
                 f"XA START '{name}'",  # from here on, the server refuses a stray COMMIT
@@ -240,14 +242,14 @@ class MariaDb(TwoPhaseDialect):
             )
         except Exception as error:
             if error_code(error) == self._OUTSIDE_XA:
-                raise Refused(IN_TRANSACTION) from error
+                raise DatabaseUnsuitable(IN_TRANSACTION) from error
             raise
 
     def examine(self, name: str) -> tuple[str, bool]:
         query = f"SELECT id, IS_USED_LOCK('{name}') = CONNECTION_ID() FROM quorate_database"
         [(database_id, is_owner)] = self.link.run(query)
         if not is_owner:
-            raise Refused(
+            raise DatabaseUnsuitable(
                 "the connection has lost the lock by which recovery finds it, as behind a proxy "
                 "that shares connections: connect directly, or turn multiplexing off"
             )
@@ -255,7 +257,7 @@ class MariaDb(TwoPhaseDialect):
 
     def prepare(self, name: str, id: TransactionId) -> None:
         self._run_all(
-            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.lane_name}', {id.number})"
+            f"INSERT INTO quorate_receipts (lane, number) VALUES ('{id.counter_name}', {id.number})"
             f" ON DUPLICATE KEY UPDATE number = {id.number}",
             f"XA END '{name}'",
             f"XA PREPARE '{name}'",
@@ -307,7 +309,7 @@ class MariaDb(TwoPhaseDialect):
     def finish(self, name: str, *, commit: bool) -> None:
         self.link.run(f"XA {_verb(commit)} '{name}'")
 
-    def impatient(self, statement: str) -> str:
+    def with_short_lock_timeout(self, statement: str) -> str:
         return f"SET STATEMENT innodb_lock_wait_timeout = 1 FOR {statement}"
 
     def _owner(self, name: str) -> int | None:
@@ -324,15 +326,15 @@ class MariaDb(TwoPhaseDialect):
 
 
 def dialect_of(link: Link) -> TwoPhaseDialect:
-    """The dialect of a connection. Raises Refused if there is none."""
+    """The dialect of a connection. Raises DatabaseUnsuitable if there is none."""
     packages = packages_of(link.driver)
     if packages & POSTGRESQL_DRIVERS and hasattr(link.dbapi, "rollback"):
         return PostgreSql(link)
     if packages & MARIADB_DRIVERS:
         return MariaDb(link)
     if packages & {"sqlite3", "aiosqlite"}:
-        raise Refused(str(requirements.SQLITE))
-    raise Refused(
+        raise DatabaseUnsuitable(str(requirements.SQLITE))
+    raise DatabaseUnsuitable(
         f"{link.driver.__class__.__name__} is not supported: use a Session or Connection of "
         "SQLAlchemy, a connection of psycopg, PyMySQL or aiomysql, or a Django alias"
     )

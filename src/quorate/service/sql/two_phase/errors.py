@@ -9,7 +9,7 @@ class Aborted(QuorateError):
     """No database has committed this transaction, or ever will. It is safe to try again."""
 
 
-class Refused(Aborted):
+class DatabaseUnsuitable(Aborted):
     """A database, connection or statement cannot take part, so trying again does not help.
 
     The message has the reason, and what to change.
@@ -37,7 +37,7 @@ class InDoubt(QuorateError):
         return f"transaction {self.id} is in doubt: {self.args[1]}"
 
 
-class Damaged(QuorateError):
+class HeuristicMixed(QuorateError):
     """The transaction is committed, but a database has lost its part. Do not repeat it.
 
     Its branch was rolled back by hand, or the database was restored or has failed over to a replica

@@ -14,16 +14,16 @@ class TransactionId(NamedTuple):
     """A transaction's place in a store: the lane, and its number in that lane."""
 
     store_id: int
-    lane: str
+    counter: str
     number: int
 
     def __str__(self) -> str:
-        return f"q1.{self.lane_name}.{self.number}"
+        return f"q1.{self.counter_name}.{self.number}"
 
     @property
-    def lane_name(self) -> str:
+    def counter_name(self) -> str:
         """The name of the lane among those of all stores."""
-        return f"{self.store_id:x}.{self.lane}"
+        return f"{self.store_id:x}.{self.counter}"
 
     def branch_name(self, index: int) -> str:
         """The name under which a database knows its branch."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 import inspect
 from typing import Any
 
-from quorate.service.client.sql import Row
+from quorate.service.sql.connection import Row
 
 
 def packages_of(thing: object) -> set[str]:

@@ -11,17 +11,17 @@ import time
 from dataclasses import dataclass
 
 from quorate.service.api.errors import ServiceError
+from quorate.service.sql.status import IDS_MAX, InDoubtStatus
 from quorate.service.sql.two_phase.databases import Database, Databases
 from quorate.service.sql.two_phase.decision_log import Decision, DecisionLog
-from quorate.service.sql.two_phase.errors import Refused
+from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 from quorate.service.sql.two_phase.ids import TransactionId
 from quorate.service.sql.two_phase.sources import NETWORK_TIMEOUT_S
-from quorate.service.sql.two_phase.status import IDS_MAX, InDoubtStatus
 
 log = logging.getLogger("quorate")
 
 RETRY_S = 0.02
-RECEIPT_WAIT_S = 0.25
+MARKER_WAIT_S = 0.25
 """How long to look for a receipt, where the answer is safe even without one."""
 
 
@@ -71,14 +71,14 @@ class Recovery:
     """Finds prepared branches, and ends them as the store has decided.
 
     Attributes:
-        patience_s: Seconds for which a prepared branch is left to its own coordinator.
+        recovery_delay_s: Seconds for which a prepared branch is left to its own coordinator.
         statuses: For each database, the overdue branches that the last sweep has found.
     """
 
-    def __init__(self, lanes: DecisionLog, databases: Databases, patience_s: float) -> None:
-        self.patience_s = patience_s
+    def __init__(self, decisions: DecisionLog, databases: Databases, delay_s: float) -> None:
+        self.delay_s = delay_s
         self.statuses: dict[str, InDoubtStatus] = {}
-        self._lanes = lanes
+        self._decisions = decisions
         self._databases = databases
         self._first_seen: dict[str, dict[str, float]] = {each.name: {} for each in databases}
         self._reported: set[str] = set()
@@ -86,9 +86,7 @@ class Recovery:
     def sweep(self, database: Database) -> None:
         """Finish the branches that have been prepared for too long."""
         branches = self._prepared(database)
-        overdue = {
-            name: (id, age) for name, (id, age) in branches.items() if age >= self.patience_s
-        }
+        overdue = {name: (id, age) for name, (id, age) in branches.items() if age >= self.delay_s}
         self._note(database, list(overdue.values()))
         commits = {}
         for name, (id, _) in overdue.items():
@@ -103,12 +101,12 @@ class Recovery:
     def settle(self, id: TransactionId) -> Decision:
         """The final decision. A receipt proves a commit, whatever has happened to the store."""
         try:
-            decision = self._lanes.settle(id)
+            decision = self._decisions.settle(id)
         except ServiceError:
-            if self._has_receipt(id):
+            if self._has_commit_marker(id):
                 return Decision.COMMITTED
             raise
-        if decision is not Decision.COMMITTED and self._has_receipt(id):
+        if decision is not Decision.COMMITTED and self._has_commit_marker(id):
             return Decision.COMMITTED
         return decision
 
@@ -121,7 +119,7 @@ class Recovery:
         found: dict[str, PreparedBranch] = {}
         for database in self._databases:
             for name, (id, age) in self._prepared(database).items():
-                decision = self._lanes.read(id)
+                decision = self._decisions.read(id)
                 outcome = OUTCOMES.get(decision, Outcome.UNKNOWN)
                 foreign = decision is Decision.FOREIGN
                 branch = PreparedBranch(database.name, str(id), name, age, outcome, foreign)
@@ -133,12 +131,12 @@ class Recovery:
         decision = self.settle(id)
         if decision is Decision.FOREIGN:
             if not adopt:
-                raise Refused(
+                raise DatabaseUnsuitable(
                     f"{id} began with another store: let a program of that store finish it; or, if "
                     "the store is lost for good, stop all of its programs and adopt the transaction"
                 )
             # Without the store, only receipts tell. So every database must answer.
-            is_committed = any(each.has_receipt(id) for each in self._databases)
+            is_committed = any(each.has_commit_marker(id) for each in self._databases)
             decision = Decision.COMMITTED if is_committed else Decision.FORGOTTEN
         is_committed = decision is Decision.COMMITTED
         had_branches = [self._finish(each, id, is_committed) for each in self._databases]
@@ -151,7 +149,7 @@ class Recovery:
         had_branches = False
         while names := [name for name, (of, _) in database.prepared().items() if of == id]:
             if time.monotonic() > deadline:
-                raise Refused(
+                raise DatabaseUnsuitable(
                     f"{database.name} does not let this user finish {id}: connect as the user that "
                     "prepared it"
                 )
@@ -176,8 +174,8 @@ class Recovery:
             oldest = time.time() - overdue[0][1] if overdue else None
             self.statuses[database.name] = InDoubtStatus(database.name, len(overdue), oldest, ids)
 
-    def _has_receipt(self, id: TransactionId) -> bool:
-        return self._databases.any_confirms(lambda each: each.has_receipt(id), RECEIPT_WAIT_S)
+    def _has_commit_marker(self, id: TransactionId) -> bool:
+        return self._databases.any_confirms(lambda each: each.has_commit_marker(id), MARKER_WAIT_S)
 
     def _report_foreign(self, database: Database, id: TransactionId) -> None:
         if str(id) not in self._reported:

@@ -10,10 +10,18 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate._util.backoff import Backoff
-from quorate.service.sql.two_phase.errors import Aborted, Damaged, InDoubt, Refused
-from quorate.service.sql.two_phase.transaction import GlobalTransaction, rules_out_earlier_calls
+from quorate.service.sql.two_phase.errors import (
+    Aborted,
+    DatabaseUnsuitable,
+    HeuristicMixed,
+    InDoubt,
+)
+from quorate.service.sql.two_phase.global_transaction import (
+    GlobalTransaction,
+    rules_out_earlier_calls,
+)
 
-PAUSE_MAX_S = 2.0
+DELAY_MAX_S = 2.0
 
 
 class _Attempts:
@@ -22,10 +30,10 @@ class _Attempts:
     def __init__(self, limit: int, backoff_s: float, key: str | None) -> None:
         self.key = key
         self._left = limit
-        self._backoff = Backoff(2 * backoff_s, PAUSE_MAX_S, jitter=(0, 1))  # `backoff_s` on average
+        self._backoff = Backoff(2 * backoff_s, DELAY_MAX_S, jitter=(0, 1))  # `backoff_s` on average
         self._doubt: InDoubt | None = None
 
-    def pause_after(self, error: Exception, transaction: GlobalTransaction) -> float:
+    def delay_after(self, error: Exception, transaction: GlobalTransaction) -> float:
         """Seconds to wait for the next attempt. If there is none, raises the error of the call."""
         self._left -= 1
         if rules_out_earlier_calls(transaction):
@@ -34,12 +42,12 @@ class _Attempts:
             self._doubt = error
         if self._left and self._is_worth_retrying(error):
             return self._backoff.next_pause_s()
-        if self._doubt in (None, error) or isinstance(error, Damaged):
+        if self._doubt in (None, error) or isinstance(error, HeuristicMixed):
             raise error
         raise self._doubt from error  # this attempt has failed, but an earlier one may commit
 
     def _is_worth_retrying(self, error: Exception) -> bool:
-        if isinstance(error, Refused | Damaged):
+        if isinstance(error, DatabaseUnsuitable | HeuristicMixed):
             return False
         if self._doubt is not None:
             return self.key is not None
@@ -67,7 +75,7 @@ def with_retries(
                 with transaction:
                     result = function(transaction, *args, **kwargs)
             except Exception as error:
-                time.sleep(attempts.pause_after(error, transaction))
+                time.sleep(attempts.delay_after(error, transaction))
             else:
                 return None if transaction.repeated else result
 
@@ -80,7 +88,7 @@ def with_retries(
                 async with transaction:
                     result = await function(transaction, *args, **kwargs)
             except Exception as error:
-                await asyncio.sleep(attempts.pause_after(error, transaction))
+                await asyncio.sleep(attempts.delay_after(error, transaction))
             else:
                 return None if transaction.repeated else result
 

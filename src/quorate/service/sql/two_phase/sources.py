@@ -13,7 +13,7 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 
 from quorate.errors import UsageError
 from quorate.service.sql.two_phase import requirements
-from quorate.service.sql.two_phase.errors import Refused
+from quorate.service.sql.two_phase.errors import DatabaseUnsuitable
 
 Source = Any
 """A URL, an engine of SQLAlchemy, or a function that returns a new blocking connection."""
@@ -21,14 +21,14 @@ NETWORK_TIMEOUT_S = 10
 
 
 def connector(source: Source) -> Callable[[], Any]:
-    """A function that opens a blocking connection. Raises Refused for SQLite."""
+    """A function that opens a blocking connection. Raises DatabaseUnsuitable for SQLite."""
     if isinstance(source, str):
         return _url_connector(source)
     if hasattr(source, "sync_engine"):  # its connections belong to the application's event loop
         return _url_connector(source.url.render_as_string(hide_password=False))
     if hasattr(source, "raw_connection"):
         if source.name == "sqlite":
-            raise Refused(str(requirements.SQLITE))
+            raise DatabaseUnsuitable(str(requirements.SQLITE))
         return lambda: _connect_like(source)
     if callable(source):
         return lambda: source()
@@ -61,7 +61,7 @@ def _url_connector(url: str) -> Callable[[], Any]:
         pymysql = _driver("pymysql")
         return lambda: pymysql.connect(**_pymysql_options(url))
     if kind == "sqlite":
-        raise Refused(str(requirements.SQLITE))
+        raise DatabaseUnsuitable(str(requirements.SQLITE))
     raise UsageError("the URL of a database begins with postgresql:// or mariadb://")
 
 

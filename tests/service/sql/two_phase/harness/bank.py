@@ -105,8 +105,8 @@ class Bank:
         money = int(total) - 2 * ACCOUNTS * BALANCE
         return Audit(len(both), money, sorted(here ^ there), lies, sorted(prepared))
 
-    def has_receipts(self) -> bool:
-        """Whether a database still has the receipt of a transaction."""
+    def has_commit_markers(self) -> bool:
+        """Whether a database still has the commit marker of a transaction."""
         return any(each.sql("SELECT 1 FROM quorate_receipts") for each in self.databases)
 
     def roll_back_branches(self) -> bool:

@@ -29,8 +29,8 @@ from service.sql.two_phase.harness.teller import Method, Settings
 
 TRANSFERS = 10_000
 GAP = 80
-# Recovery has its default patience. Decisions are forgotten soon, so that this meets the faults.
-QUORATE = Settings(patience=1.0, retention=4.0, store_timeout=2.0)
+# The recovery delay is the default. Decisions are deleted soon, so that deletion meets the faults.
+QUORATE = Settings(recovery_delay=1.0, retention=4.0, store_timeout=2.0)
 TWOPHASE = replace(QUORATE, method=Method.TWOPHASE)
 
 Figures = dict[str, Any]

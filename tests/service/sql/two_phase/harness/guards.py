@@ -13,10 +13,10 @@ import msgspec
 import quorate
 from quorate.service.client.operations import Key
 from quorate.service.sql.two_phase import recovery
-from quorate.service.sql.two_phase.collector import Collector
 from quorate.service.sql.two_phase.commit import Commit
 from quorate.service.sql.two_phase.decision_log import CounterRecord, Decision, DecisionLog
 from quorate.service.sql.two_phase.dialects import MariaDb
+from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.recovery import Outcome
 from service.patches import Patch, nothing, patched, replaced_by, returns
 from service.sql.two_phase.harness.site import DECISION, LIMIT_S, STUCK_S, Servers, Site
@@ -128,7 +128,7 @@ def recovery_has_another_store(site: Site) -> None:
 
 
 def store_is_restored(site: Site) -> None:
-    """The copy is older than the abort, so its lane is still open."""
+    """The copy is older than the abort, so its counter is still open."""
     teller = site.teller_at(Step.PREPARED_BOTH)
     store = site.store
     backup = site.directory / "backup"
@@ -147,14 +147,14 @@ def store_is_restored(site: Site) -> None:
 # Mutations.
 
 
-def exists(self: DecisionLog, key: Key, lane: Any) -> Any:
+def exists(self: DecisionLog, key: Key, counter: Any) -> Any:
     return key.version > 0
 
 
 def or_missing(is_open: Any) -> Any:
-    def mutant(self: DecisionLog, key: Key, lane: Any) -> Any:
-        is_missing = self._read(lane.next_id)[1] is None
-        return key.version == 0 if is_missing else is_open(self, key, lane)
+    def mutant(self: DecisionLog, key: Key, counter: Any) -> Any:
+        is_missing = self._read(counter.next_id)[1] is None
+        return key.version == 0 if is_missing else is_open(self, key, counter)
 
     return mutant
 
@@ -182,8 +182,8 @@ def with_forgotten_as_aborted(outcomes: Any) -> Any:
     return outcomes | {Decision.FORGOTTEN: Outcome.ABORTED}
 
 
-def reuses_the_lane(self: Commit) -> None:
-    self._lanes.give_back(self._lane)
+def reuses_the_counter(self: Commit) -> None:
+    self._decisions.release(self._counter)
 
 
 class Guard(NamedTuple):
@@ -198,39 +198,42 @@ GUARDS = {
     "The decision needs every vote": Guard(
         (Commit, "_prepare_branch", ignores_failure), prepare_is_lost
     ),
-    "The decision needs an open lane": Guard(
+    "The decision needs an open counter": Guard(
         (DecisionLog, "_is_open", replaced_by(exists)), recovery_aborts_first
     ),
-    "The decision needs a lane that exists": Guard(
+    "The decision needs a counter that exists": Guard(
         (DecisionLog, "_is_open", or_missing), forgotten_at(Step.PREPARED_BOTH), FORGETTING
     ),
     "The decision names its store": Guard((DecisionLog, "_write", to_any_store), store_is_restored),
-    "Recovery closes a lane before it aborts": Guard(
+    "Recovery closes a counter before it aborts": Guard(
         (DecisionLog, "settle", replaced_by(DecisionLog.read)), recovery_aborts_first
     ),
-    "A lane is closed by compare-and-set": Guard(
+    "A counter is closed by compare-and-set": Guard(
         (DecisionLog, "close", replaced_by(closes_without_comparing)), decision_overtakes_recovery
     ),
-    "No answer does not mean aborted": Guard(
-        (Commit, "_outcome_of_unanswered_decision", returns(Outcome.ABORTED)),
+    "No response does not mean aborted": Guard(
+        (Commit, "_resolve_unconfirmed_decision", returns(Outcome.ABORTED)),
         recovery_commits_unanswered,
     ),
     "Forgotten does not mean aborted": Guard(
         (recovery, "OUTCOMES", with_forgotten_as_aborted), unanswered_is_forgotten, FORGETTING
     ),
-    "An abort retires its lane": Guard(
-        (Commit, "release_lane", replaced_by(reuses_the_lane)), prepare_arrives_after_next_transfer
+    "An abort retires its counter": Guard(
+        (Commit, "release_counter", replaced_by(reuses_the_counter)),
+        prepare_arrives_after_next_transfer,
     ),
     "Branches of other stores are left alone": Guard(
         (DecisionLog, "_is_foreign", returns(False)), recovery_has_another_store
     ),
-    "Forgetting needs all receipts": Guard(
-        (Collector, "_has_committed", returns(True)), collector_overtakes_recovery, FORGETTING
+    "Forgetting needs all commit markers": Guard(
+        (GarbageCollector, "_has_committed", returns(True)),
+        collector_overtakes_recovery,
+        FORGETTING,
     ),
     "Recovery kills the owner of a MariaDB branch": Guard(
         (MariaDb, "_kill", nothing), coordinator_stays_paused
     ),
-    "`Damaged` needs the store's word": Guard(
+    "`HeuristicMixed` needs the store's word": Guard(
         (Commit, "_is_remembered", returns(True)), forgotten_at(Step.DECIDED), FORGETTING
     ),
 }

@@ -103,7 +103,7 @@ class RandomFaults:
             case Fault.PAUSE:
                 self._tellers[index].pause()
                 self._measure()
-                time.sleep(self._chance.uniform(0, 2 * site.settings.patience))
+                time.sleep(self._chance.uniform(0, 2 * site.settings.recovery_delay))
                 self._tellers[index].resume()
             case Fault.CUT_ALL:
                 self._chance.choice(self._requests())[0].cut_all()
@@ -112,7 +112,7 @@ class RandomFaults:
             case Fault.LOSE_ANSWER:
                 has_struck = self._cut(0)
             case Fault.DELAY_REQUEST:
-                has_struck = self._cut(self._chance.uniform(0, 3 * site.settings.patience))
+                has_struck = self._cut(self._chance.uniform(0, 3 * site.settings.recovery_delay))
             case Fault.STORE_OUTAGE:
                 for replica in list(site.store.processes):
                     site.store.crash(replica)

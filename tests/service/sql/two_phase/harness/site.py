@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import NamedTuple, Self
 
 import quorate
+import quorate.sql
 from quorate.service.sql.two_phase.decision_log import PREFIX
 from servers.mariadb import MariaDB
 from servers.ports import HOST
@@ -27,7 +28,7 @@ STUCK_S = 5.0
 ACCOUNT = 0
 """The account of the transfer that a trial disturbs."""
 DECISION = b'"owed"'
-"""Occurs in each write to a lane."""
+"""Occurs in each write to a counter."""
 
 
 class Servers(NamedTuple):
@@ -120,10 +121,10 @@ class Site:
         return seconds_until(lambda: self.bank.is_free(ACCOUNT), limit_s or self.limit_s)
 
     def wait_until_forgotten(self) -> None:
-        """Wait until all lanes and receipts have been deleted."""
+        """Wait until all counters and commit markers have been deleted."""
 
         def is_forgotten() -> bool:
-            return not self._client.count(prefix=PREFIX) and not self.bank.has_receipts()
+            return not self._client.count(prefix=PREFIX) and not self.bank.has_commit_markers()
 
         wait_until(is_forgotten)
 
@@ -135,7 +136,7 @@ class Site:
             while self._in_doubt:
                 answer = self._in_doubt.pop()
                 outcome = coordinator.outcome(answer.transaction)
-                if outcome is not quorate.Outcome.UNKNOWN:
+                if outcome is not quorate.sql.Outcome.UNKNOWN:
                     self.answers[answer.transfer] = Told(outcome.value)
 
     def audit(self) -> Audit:
@@ -157,9 +158,9 @@ class Site:
         self.bank.reset()
         self.answers.clear()
 
-    def _coordinator(self) -> quorate.Coordinator:
+    def _coordinator(self) -> quorate.sql.Coordinator:
         databases = {"postgres": self.bank.postgres.connect, "mariadb": self.bank.mariadb.connect}
-        return quorate.Coordinator(self._client, databases, recover=False)
+        return quorate.sql.Coordinator(self._client, databases, recover=False)
 
     def _addresses(self, store: list[str], postgres: int, mariadb: int) -> Addresses:
         # A proxy can only recognize requests that are not encrypted.

@@ -8,9 +8,9 @@ from typing import Any
 
 from sqlalchemy import Connection
 
-from quorate.service.sql.two_phase.collector import Collector
 from quorate.service.sql.two_phase.commit import Commit
 from quorate.service.sql.two_phase.decision_log import DecisionLog
+from quorate.service.sql.two_phase.garbage_collector import GarbageCollector
 from quorate.service.sql.two_phase.recovery import Recovery
 
 
@@ -25,8 +25,8 @@ class Step(enum.StrEnum):
     COMMITTED_BOTH = "both committed"
     UNANSWERED = "the decision got no answer"
     SWEEPING = "recovery is about to list branches"
-    CLOSING = "a lane is about to be closed"
-    COLLECTED = "the collector has tried to delete a lane"
+    CLOSING = "a counter is about to be closed"
+    COLLECTED = "the collector has tried to delete a counter"
 
 
 COMMIT_STEPS = tuple(Step)[:6]
@@ -49,10 +49,10 @@ class Tracer:
         """Wrap the methods of Quorate."""
         self._wrap(Commit, "_prepare_branch", before=[Step.WORKED], after=PREPARED)
         self._wrap(Commit, "_commit_branch", before=[Step.DECIDED], after=COMMITTED)
-        self._wrap(Commit, "_outcome_of_unanswered_decision", before=[Step.UNANSWERED])
+        self._wrap(Commit, "_resolve_unconfirmed_decision", before=[Step.UNANSWERED])
         self._wrap_always(Recovery, "sweep", before=Step.SWEEPING)
         self._wrap_always(DecisionLog, "close", before=Step.CLOSING)
-        self._wrap_always(Collector, "_forget", after=Step.COLLECTED)
+        self._wrap_always(GarbageCollector, "_forget", after=Step.COLLECTED)
 
     def trace_sqlalchemy(self) -> None:
         """Wrap the methods of `Session(twophase=True)`."""

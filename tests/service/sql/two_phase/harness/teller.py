@@ -22,6 +22,7 @@ from sqlalchemy import create_engine, text
 from sqlalchemy.orm import Session
 
 import quorate
+import quorate.sql
 from service.sql.two_phase.harness.bank import ACCOUNTS, Told
 from service.sql.two_phase.harness.steps import Step, Tracer
 from waiting import HANG_S
@@ -61,7 +62,7 @@ class Settings:
 
     method: Method = Method.QUORATE
     idle_timeout: float = 2.0
-    patience: float = 0.3
+    recovery_delay: float = 0.3
     retention: float = 3600.0
     store_timeout: float = 1.0
     mutate: Callable[[], None] | None = None
@@ -189,11 +190,11 @@ class _Program:
         if settings.mutate:
             settings.mutate()
         self._tracer.trace_coordinator()
-        self._coordinator = quorate.Coordinator(
+        self._coordinator = quorate.sql.Coordinator(
             quorate.Client(self._addresses.store, timeout=settings.store_timeout),
             self._engines,
             idle_timeout=settings.idle_timeout,
-            patience=settings.patience,
+            recovery_delay=settings.recovery_delay,
             retention=settings.retention,
             recover=recover,
         )
@@ -229,9 +230,9 @@ class _Program:
         try:
             with Session() as session, self._coordinator.transaction() as tx:
                 self._move_money(tx.enlist(session), transfer, account)
-        except quorate.InDoubt as error:
+        except quorate.sql.InDoubt as error:
             return Answer(transfer, Told.IN_DOUBT, error.id)
-        except quorate.Damaged:
+        except quorate.sql.HeuristicMixed:
             return Answer(transfer, Told.DAMAGED)
         except Exception:  # any other error promises that nothing is committed
             return Answer(transfer, Told.ABORTED)

@@ -12,7 +12,7 @@ import pytest
 
 from quorate import Fenced, create_fence, fence
 from quorate.errors import UsageError
-from quorate.service.client.sql import adapt, resolve
+from quorate.service.sql.connection import adapt, resolve
 from servers.drivers import ASYNCHRONOUS, DRIVERS
 from servers.server import Database
 from service.client.helpers import Held

@@ -10,7 +10,7 @@ import asyncpg
 import pytest
 import sqlalchemy
 
-from quorate.service.client.sql import Dialect, adapt
+from quorate.service.sql.connection import Dialect, adapt
 from servers.drivers import ASYNCHRONOUS, DRIVERS
 from servers.server import Database
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from quorate.service.api.errors import Fenced
-from quorate.service.client.fencing.database import create_fence, fence
+from quorate.service.sql.fence import create_fence, fence
 from service.client.helpers import Held
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from quorate.service.sql.two_phase.branch import Branch
 from quorate.service.sql.two_phase.commit import Commit
-from quorate.service.sql.two_phase.errors import Aborted, Refused
+from quorate.service.sql.two_phase.errors import Aborted, DatabaseUnsuitable
 from quorate.service.sql.two_phase.links import DjangoLink, Link, SqlAlchemyLink, packages_of
 
 Step = Callable[[], None]
@@ -47,7 +47,7 @@ class _SqlAlchemyResource(Resource):
     def __init__(self, commit: Commit, target: Any) -> None:
         super().__init__(commit)
         if target.in_transaction():
-            raise Refused(
+            raise DatabaseUnsuitable(
                 f"this {type(target).__name__} is in a transaction already: enlist it before its "
                 "first statement, or commit first"
             )
@@ -118,7 +118,7 @@ class SqlAlchemySession(_SqlAlchemyResource):
 
     def _before_commit(self, session: Any) -> None:
         if not (self._is_leaving or session.in_nested_transaction()):
-            raise Refused("do not commit here: leave the transaction() block")
+            raise DatabaseUnsuitable("do not commit here: leave the transaction() block")
 
     def _after_end(self, _session: Any, transaction: Any) -> None:
         # No branch would notice the loss of changes that were never flushed.
@@ -164,7 +164,7 @@ class DjangoAlias(Resource):
 
         super().__init__(commit)
         if not transaction.get_autocommit(alias):
-            raise Refused(
+            raise DatabaseUnsuitable(
                 f"{alias} is in a transaction already: enlist it outside of atomic(), and exempt "
                 "the view from ATOMIC_REQUESTS with non_atomic_requests"
             )
@@ -209,4 +209,4 @@ def resource_for(commit: Commit, target: Any) -> Resource:
         return SqlAlchemySession(commit, getattr(target, "sync_session", target))
     if hasattr(target, "in_transaction"):
         return SqlAlchemyConnection(commit, getattr(target, "sync_connection", target))
-    raise Refused(f"enlist a Session or a Connection, not {type(target).__name__}")
+    raise DatabaseUnsuitable(f"enlist a Session or a Connection, not {type(target).__name__}")

@@ -12,7 +12,7 @@ log = logging.getLogger("quorate")
 STOP_WAIT_S = 2.0
 
 
-class Background:
+class BackgroundThreads:
     """Repeats steps, each in its own thread, so that one that hangs delays no other."""
 
     def __init__(self) -> None:

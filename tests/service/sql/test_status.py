@@ -11,7 +11,7 @@ import pytest
 
 from quorate import AsyncClient
 from quorate.service.client.async_client import store_of
-from quorate.service.sql.two_phase.status import (
+from quorate.service.sql.status import (
     RECHECK_S,
     InDoubtStatus,
     OutboxStatus,

@@ -8,9 +8,9 @@ import sqlite3
 import pytest
 import sqlalchemy as sa
 
-from quorate import Aborted, Coordinator, Refused
 from quorate.service.sql.two_phase import check_database
 from quorate.service.sql.two_phase.requirements import mariadb_problems, postgresql_problems
+from quorate.sql import Aborted, Coordinator, DatabaseUnsuitable
 from servers.mariadb import MariaDB
 from servers.postgres import Postgres
 from servers.server import Database
@@ -69,7 +69,9 @@ def test_real_servers_with_unsafe_settings(accounts: Accounts) -> None:
         assert settings == ["max_prepared_transactions", "fsync"]
         with (
             Coordinator(accounts.client, {"orders": url}, recover=False) as coordinator,
-            pytest.raises(Refused, match="orders cannot take part: prepared transactions are off"),
+            pytest.raises(
+                DatabaseUnsuitable, match="orders cannot take part: prepared transactions are off"
+            ),
         ):
             coordinator.install()
     with MariaDB(log_bin="binlog", innodb_flush_log_at_trx_commit=2) as server:
@@ -83,7 +85,10 @@ def test_a_table_outside_innodb_is_refused_even_without_install(accounts: Accoun
     accounts.mariadb.sql("CREATE TABLE notes (x INT) ENGINE = MyISAM")
     try:
         assert [problem.setting for problem in check_database(sources["ledger"])] == ["engine"]
-        with pytest.raises(Refused, match=r"InnoDB.*notes"), coordinator.transaction() as tx:
+        with (
+            pytest.raises(DatabaseUnsuitable, match=r"InnoDB.*notes"),
+            coordinator.transaction() as tx,
+        ):
             accounts.move(tx)
     finally:
         accounts.mariadb.sql("DROP TABLE notes")
@@ -95,11 +100,11 @@ def test_a_table_outside_innodb_is_refused_even_without_install(accounts: Accoun
 def test_sqlite_is_sent_to_the_outbox(accounts: Accounts, coordinator: Coordinator) -> None:
     assert "outbox" in check_database("sqlite:///file")[0].remedy
     for source in "sqlite://", sa.create_engine("sqlite://"):
-        with pytest.raises(Refused, match=r"SQLite.*outbox"):
+        with pytest.raises(DatabaseUnsuitable, match=r"SQLite.*outbox"):
             Coordinator(accounts.client, {"notes": source})
     with (
         contextlib.closing(sqlite3.connect(":memory:")) as connection,
-        pytest.raises(Refused, match=r"SQLite.*outbox"),
+        pytest.raises(DatabaseUnsuitable, match=r"SQLite.*outbox"),
         coordinator.transaction() as tx,
     ):
         tx.enlist(connection)
@@ -110,29 +115,35 @@ def test_a_connection_to_mysql_is_refused_by_name(
 ) -> None:
     connection = accounts.connect(accounts.mariadb)
     connection.server_version = "8.4.3"
-    with pytest.raises(Refused, match="MySQL"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match="MySQL"), coordinator.transaction() as tx:
         tx.enlist(connection)
 
 
 def test_a_database_must_be_installed_and_known(
     accounts: Accounts, coordinator: Coordinator, mariadb: Database
 ) -> None:
-    with pytest.raises(Refused, match=r"install\(\)"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match=r"install\(\)"), coordinator.transaction() as tx:
         tx.enlist(accounts.connect(mariadb))
     sources = {"one": mariadb.connect, "same": mariadb.connect}
     with (
         Coordinator(accounts.client, sources, recover=False) as other,
-        pytest.raises(Refused, match="one and same are one database"),
+        pytest.raises(DatabaseUnsuitable, match="one and same are one database"),
     ):
         other.install()
-    with pytest.raises(Refused, match="nobody would recover"), coordinator.transaction() as tx:
+    with (
+        pytest.raises(DatabaseUnsuitable, match="nobody would recover"),
+        coordinator.transaction() as tx,
+    ):
         accounts.move(tx)
         tx.enlist(accounts.connect(mariadb))
     assert accounts.moved() == (0, 0)
 
 
 def test_two_writers_in_one_database(accounts: Accounts, coordinator: Coordinator) -> None:
-    with pytest.raises(Refused, match="two connections"), coordinator.transaction() as tx:
+    with (
+        pytest.raises(DatabaseUnsuitable, match="two connections"),
+        coordinator.transaction() as tx,
+    ):
         accounts.move(tx)
         accounts.move(tx, account=1)
 
@@ -143,20 +154,23 @@ def test_a_connection_in_a_transaction_is_refused_and_left_as_it_was(
     for database, table in (accounts.postgres, "here"), (accounts.mariadb, "there"):
         connection = accounts.connect(database)
         connection.cursor().execute(f"UPDATE {table} SET balance = 1 WHERE id = 0")
-        with pytest.raises(Refused, match="in a transaction"), coordinator.transaction() as tx:
+        with (
+            pytest.raises(DatabaseUnsuitable, match="in a transaction"),
+            coordinator.transaction() as tx,
+        ):
             tx.enlist(connection)
         connection.commit()
     assert accounts.moved() == (-1, 1)
     with (
         accounts.postgres.connect(autocommit=True) as connection,
-        pytest.raises(Refused, match="autocommit"),
+        pytest.raises(DatabaseUnsuitable, match="autocommit"),
         coordinator.transaction() as tx,
     ):
         tx.enlist(connection)
 
 
 def test_a_proxy_that_shares_connections(accounts: Accounts, coordinator: Coordinator) -> None:
-    with pytest.raises(Refused, match="proxy"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match="proxy"), coordinator.transaction() as tx:
         accounts.move(tx)[1].cursor().execute("DO RELEASE_ALL_LOCKS()")  # as a reset does
 
 
@@ -164,7 +178,7 @@ def test_a_proxy_that_shares_connections(accounts: Accounts, coordinator: Coordi
 def test_statements_that_cannot_be_prepared(
     accounts: Accounts, coordinator: Coordinator, statement: str
 ) -> None:
-    with pytest.raises(Refused, match="cannot PREPARE"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match="cannot PREPARE"), coordinator.transaction() as tx:
         accounts.move(tx)[0].execute(statement)
     assert accounts.moved() == (0, 0)
 
@@ -178,7 +192,7 @@ def test_a_write_through_postgres_fdw(accounts: Accounts, coordinator: Coordinat
         "CREATE USER MAPPING FOR postgres SERVER far OPTIONS (user 'postgres')",
         "CREATE FOREIGN TABLE away (id INT, balance INT) SERVER far OPTIONS (table_name 'here')",
     )
-    with pytest.raises(Refused, match="postgres_fdw"), coordinator.transaction() as tx:
+    with pytest.raises(DatabaseUnsuitable, match="postgres_fdw"), coordinator.transaction() as tx:
         tx.enlist(accounts.connect(postgres)).execute("UPDATE away SET balance = 1")
         tx.enlist(accounts.connect(accounts.mariadb)).cursor().execute(DEPOSIT.format(0))
     assert accounts.moved() == (0, 0)

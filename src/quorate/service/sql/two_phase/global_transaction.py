@@ -9,19 +9,19 @@ from collections.abc import Callable
 from typing import Any, Protocol, Self, TypeVar, overload
 
 from quorate.errors import UsageError
-from quorate.service.client.sql import Asynchronous, Awaited
+from quorate.service.sql.connection import Asynchronous, Awaited
 from quorate.service.sql.two_phase.commit import Commit, Offload, Services, aborted_by
 from quorate.service.sql.two_phase.dialects import Timeouts, is_conflict
-from quorate.service.sql.two_phase.errors import Damaged, InDoubt, Refused
-from quorate.service.sql.two_phase.ids import key_id
-from quorate.service.sql.two_phase.links import wait
-from quorate.service.sql.two_phase.recovery import Outcome
-from quorate.service.sql.two_phase.resources import (
+from quorate.service.sql.two_phase.enlistment import (
     DriverConnection,
     Resource,
     is_asynchronous,
     resource_for,
 )
+from quorate.service.sql.two_phase.errors import DatabaseUnsuitable, HeuristicMixed, InDoubt
+from quorate.service.sql.two_phase.ids import key_id
+from quorate.service.sql.two_phase.links import wait
+from quorate.service.sql.two_phase.recovery import Outcome
 
 log = logging.getLogger("quorate")
 
@@ -92,7 +92,7 @@ class GlobalTransaction:
             must be awaited.
 
         Raises:
-            Refused: If it cannot take part, or is in a transaction already.
+            DatabaseUnsuitable: If it cannot take part, or is in a transaction already.
 
         Example:
             >>> from sqlalchemy import text
@@ -102,12 +102,12 @@ class GlobalTransaction:
             1
         """
         if self._commit is None or not self._is_open:
-            raise Refused("enlist within the `with` block of the transaction")
+            raise DatabaseUnsuitable("enlist within the `with` block of the transaction")
         if resource in self._enlisted:
             enlisted = self._resources[self._enlisted.index(resource)]
             return asyncio.sleep(0, resource) if self._is_awaited(enlisted) else resource
         if is_asynchronous(resource) != self._is_async:
-            raise Refused(
+            raise DatabaseUnsuitable(
                 "use `async with` for asynchronous sessions and connections, and `with` for others"
             )
         enlisted = resource_for(self._commit, resource)
@@ -169,7 +169,7 @@ class GlobalTransaction:
             for resource in self._resources:
                 stack.callback(_leave_quietly, resource, commit.outcome is Outcome.COMMITTED)
             commit.end_branches()
-            commit.release_lane()
+            commit.release_counter()
 
 
 def rules_out_earlier_calls(transaction: GlobalTransaction) -> bool:
@@ -182,7 +182,7 @@ def _verdict(commit: Commit, failure: BaseException | None) -> BaseException | N
     if commit.repeated:
         return None
     if commit.outcome is Outcome.COMMITTED:
-        if isinstance(commit.error, Damaged):
+        if isinstance(commit.error, HeuristicMixed):
             return commit.error
         if failure is not None:
             log.warning("transaction %s is committed, in spite of %r", commit.id, failure)

@@ -11,7 +11,7 @@ from quorate.service.client.fencing.tokens import (
     stale_token_error,
     storage_name,
 )
-from quorate.service.client.sql import (
+from quorate.service.sql.connection import (
     Asynchronous,
     Awaited,
     Blocking,
