@@ -17,6 +17,7 @@ from unittest import mock
 
 import pytest
 
+from quorate._util.fork import ProcessToken
 from quorate.service.admin.bootstrap import prepare
 from quorate.service.api.errors import Fenced, OutcomeUnknown, Unavailable
 from quorate.service.client.async_client import AsyncClient
@@ -50,7 +51,7 @@ def use(endpoint: str) -> None:
                 with pytest.raises(TimeoutError, match="not free"):
                     client.semaphore("export", 2, wait=wait).__enter__()
             assert place.held
-            with mock.patch("quorate.service.client.recipes.lease.current_pid", return_value=-1):
+            with mock.patch.object(ProcessToken, "is_current", False):
                 assert not place.held, "a forked child must not hold the lock"
             assert [place.lock for place in client.locks()] == ["export"] * 2
     config.close()  # again, after the client was closed

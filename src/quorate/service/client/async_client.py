@@ -13,6 +13,7 @@ import msgspec
 
 from quorate._util.decoding import decode_json
 from quorate._util.tasks import require_asyncio
+from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api import messages
 from quorate.service.api.errors import OutcomeUnknown, ResultTruncated, Unavailable, outcome_of
 from quorate.service.api.items import Item, Items
@@ -375,7 +376,7 @@ class AsyncClient:
             Unavailable: If no leader answered in time.
             Compacted: If `revision` is older than the store's history, or the store changes so
                 fast that its history repeatedly loses the snapshot before the last page.
-            ValueError: If `limit` is negative.
+            InvalidValue: If `limit` is negative.
 
         Example:
             >>> for key in ("jobs/2", "jobs/1", "users/1"):
@@ -452,7 +453,7 @@ class AsyncClient:
             OutcomeUnknown: If the write was sent, but its result did not come in time.
             InvalidArgument: If it would delete more than 10,000 keys. None was deleted.
             WrongStore: If the store is not `store_id`.
-            TypeError: If no range is given.
+            InvalidType: If no range is given.
 
         Example:
             >>> for key in ("jobs/1", "jobs/2", "users/1"):
@@ -461,7 +462,7 @@ class AsyncClient:
             2
         """
         if prefix is None and not (start or end):
-            raise TypeError('name the keys to delete; prefix="" stands for all of them')
+            raise InvalidType('name the keys to delete; prefix="" stands for all of them')
         command = KeyRange(start, end, prefix=prefix).delete(limit=limit)
         return (await self._store.write(in_store(command, store_id), timeout)).deleted
 
@@ -641,7 +642,7 @@ class AsyncClient:
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
             OutcomeUnknown: If the write was sent, but its result did not come in time.
-            TypeError: If the function's result does not have the type of `default`.
+            InvalidType: If the function's result does not have the type of `default`.
             msgspec.ValidationError: If the stored value does not have that type.
 
         Example:
@@ -669,7 +670,7 @@ class AsyncClient:
             `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
 
         Raises:
-            TypeError: If `function` is not `async def`.
+            InvalidType: If `function` is not `async def`.
 
         Example:
             >>> @client.atomic
@@ -758,8 +759,8 @@ class AsyncClient:
                 the store's history, or the store was replaced.
             Unavailable: From the iterator, if no leader answers at first within the client's
                 timeout. Later it waits for as long as an outage lasts.
-            ValueError: If `since` is negative.
-            TypeError: If `prefix` is given together with `start` or `end`.
+            InvalidValue: If `since` is negative.
+            InvalidType: If `prefix` is given together with `start` or `end`.
 
         Example:
             >>> changes = client.watch("config/")
@@ -772,7 +773,7 @@ class AsyncClient:
             [(b'config/colour', b'green')]
         """
         if since is not None and index(since) < 0:
-            raise ValueError(f"a revision is at least 0, not {since}: omit `since` for a snapshot")
+            raise InvalidValue(f"since must be at least 0, got {since}")
         store = self._store
         spec = WatchSpec(
             *key_range(start, end, prefix),
@@ -805,7 +806,7 @@ class AsyncClient:
 
         Raises:
             Unavailable: If no leader answered in time.
-            TypeError: If `kind` has no fields, or a required field has no key.
+            InvalidType: If `kind` has no fields, or a required field has no key.
             msgspec.ValidationError: If a value does not fit its field.
 
         Example:
@@ -871,7 +872,7 @@ class AsyncClient:
             TimeoutError: On entering, if all permits are still taken after `wait`.
             Unavailable: On entering, if no leader can be reached.
             LockLost: From the block, which is cancelled if the lease runs out.
-            ValueError: If `permits` is less than 1.
+            InvalidValue: If `permits` is less than 1.
 
         Example:
             >>> async with client.semaphore("exports", 2), client.semaphore("exports", 2):
@@ -998,8 +999,8 @@ class AsyncClient:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the name is missing, or the function needs more than one argument.
-            ValueError: If this client already has a function with that name.
+            InvalidType: If the name is missing, or the function needs more than one argument.
+            InvalidValue: If this client already has a function with that name.
             UsageError: If `run` has already begun.
 
         Example:
@@ -1016,7 +1017,7 @@ class AsyncClient:
         from quorate.service.client.jobs.state import Definition
 
         if callable(name):
-            raise TypeError('a singleton needs a name: @client.singleton("mailer")')
+            raise InvalidType('a singleton needs a name: @client.singleton("mailer")')
         return self._runner.decorator(name, Definition(JobKind.SINGLETON), seconds(ttl), on_failure)
 
     def cron(
@@ -1061,9 +1062,9 @@ class AsyncClient:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the schedule is missing, or the function has no name or needs more than
+            InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
-            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            InvalidValue: If the schedule or an option is invalid, or this client has such a job.
             UsageError: If `run` has already begun.
 
         Example:
@@ -1074,7 +1075,7 @@ class AsyncClient:
         from quorate.service.client.jobs.state import Definition
 
         if callable(expression):
-            raise TypeError('a job needs a schedule: @client.cron("0 3 * * *")')
+            raise InvalidType('a job needs a schedule: @client.cron("0 3 * * *")')
         definition = Definition(
             JobKind.SCHEDULE,
             cron=expression,
@@ -1126,9 +1127,9 @@ class AsyncClient:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the schedule is missing, or the function has no name or needs more than
+            InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
-            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            InvalidValue: If the schedule or an option is invalid, or this client has such a job.
             UsageError: If `run` has already begun.
 
         Example:
@@ -1140,7 +1141,7 @@ class AsyncClient:
         from quorate.service.client.jobs.state import Definition
 
         if callable(interval):
-            raise TypeError("a job needs a schedule: @client.every(60)")
+            raise InvalidType("a job needs a schedule: @client.every(60)")
         definition = Definition(
             JobKind.SCHEDULE,
             interval_s=seconds(interval),

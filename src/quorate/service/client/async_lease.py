@@ -8,7 +8,7 @@ from types import TracebackType
 from typing import Self
 
 from quorate._util import clock
-from quorate._util.fork import current_pid
+from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api import messages
 from quorate.service.api.errors import Code, LeaseExpired, ServiceError, error_for
@@ -46,8 +46,7 @@ class AsyncLease:
         self._id = index(id or 0)
         self._is_revoked = False
         self._has_expired = False
-        self._renewal: Renewal | None = None
-        self._pid = 0  # of the process that has entered the block
+        self._renewal = PerProcess[Renewal]()  # of the process that entered the `with` block
 
     @property
     def id(self) -> int:
@@ -120,15 +119,14 @@ class AsyncLease:
         return (await self._store.write(command, timeout)).succeeded
 
     async def __aenter__(self) -> Self:
-        if self._renewal is not None:
+        if self._renewal.get() is not None:
             raise UsageError("a lease serves one `with` block: make a new one")
         asked_at = clock.now()
         if self._id:
             await self.keep_alive()
         else:
             await self.grant()
-        self._pid = current_pid()
-        self._renewal = Renewal(
+        renewal = Renewal(
             self._store,
             self._id,
             self._ttl_ms / 1000,
@@ -136,6 +134,7 @@ class AsyncLease:
             self._note_expiry,
             outlasts_outages=True,
         )
+        self._renewal.set(renewal)
         return self
 
     async def __aexit__(
@@ -144,9 +143,10 @@ class AsyncLease:
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        if self._renewal is None or self._pid != current_pid():  # a forked child does not own it
+        renewal = self._renewal.get()
+        if renewal is None:  # a forked child must not revoke the lease that its parent still uses
             return
-        self._renewal.stop()
+        renewal.stop()
         if self._is_revoked:
             return
         with contextlib.suppress(ServiceError):  # the lease then runs out

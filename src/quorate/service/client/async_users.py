@@ -9,6 +9,7 @@ from collections.abc import Iterable
 import msgspec
 
 from quorate._util.redaction import Redacted
+from quorate.errors import InvalidType
 from quorate.service.api import messages
 from quorate.service.api.auth_tokens import hash_token, new_token, token_id
 from quorate.service.api.users import Directory, Identity, Role, Token, User
@@ -180,7 +181,7 @@ class AsyncUsers:
 
 def _several(argument: str, values: Iterable[str | bytes]) -> Iterable[str | bytes]:
     if isinstance(values, str | bytes):  # each of its letters would become a prefix
-        raise TypeError(f"{argument} takes a list, as in {argument}=[{values!r}]")
+        raise InvalidType(f"{argument} takes a list, as in {argument}=[{values!r}]")
     return values
 
 
@@ -190,5 +191,5 @@ def _texts(argument: str, values: Iterable[str]) -> tuple[str, ...]:
 
 def _text(name: object) -> str:
     if not isinstance(name, str):  # a replica could not decode the frame
-        raise TypeError(f"a name is text, not {type(name).__name__}")
+        raise InvalidType(f"a name is text, not {type(name).__name__}")
     return name

@@ -18,7 +18,7 @@ from typing import Any, Self
 
 import msgspec
 
-from quorate._util.fork import cached_pid, current_pid
+from quorate._util.fork import PerProcess
 from quorate._util.tasks import require_asyncio
 from quorate.errors import UsageError
 from quorate.service.addresses import client_address
@@ -74,7 +74,7 @@ class ClientCore:
         # A module may create a client on import, before the program has set $QUORATE.
         self._follows_environment = endpoints is None
         self._open_blocks = 0
-        self._inherited: list[ClientTransport] = []
+        self._backends = PerProcess[ClientTransport | None]()  # keeps those of ancestors alive
 
     def _locate(self, endpoints: Where | Members) -> None:
         """Find the replicas, and the way to reach them. Raises UsageError."""
@@ -158,7 +158,7 @@ class ClientCore:
 
     def __del__(self) -> None:
         backend = self._backend
-        if backend is not None and not sys.is_finalizing() and backend.pid == cached_pid():
+        if backend is not None and not sys.is_finalizing() and backend.process.is_current:
             with contextlib.suppress(RuntimeError):  # the event loop has ended
                 why = "the client was garbage-collected"
                 backend.loop.call_soon_threadsafe(backend.stop, why)
@@ -168,10 +168,11 @@ class ClientCore:
         self.closed = True
         self._open_blocks = 0
         backend = self._backend
-        if backend is None or backend.pid != cached_pid():
+        if backend is None or not backend.process.is_current:
             return
         if backend.loop is asyncio.get_running_loop():
             self._backend = None
+            self._backends.set(None)
             await backend.close()
 
     def when_closed(self) -> asyncio.Future[None]:
@@ -189,7 +190,7 @@ class ClientCore:
             raise
         backend = self._backend
         if backend is not None:
-            if backend.loop is loop and backend.pid == cached_pid():
+            if backend.loop is loop and not backend.process.is_known_ancestor:
                 return backend
             self._retire(backend, loop)
         if self._follows_environment:
@@ -197,6 +198,7 @@ class ClientCore:
             self._follows_environment = False
         self._open_blocks = 0  # those on an earlier event loop will never end
         self._backend = self._new_backend()
+        self._backends.set(self._backend)
         return self._backend
 
     def _new_backend(self) -> ClientTransport:
@@ -211,11 +213,10 @@ class ClientCore:
 
     def _retire(self, backend: ClientTransport, loop: asyncio.AbstractEventLoop) -> None:
         """Give up the backend of another event loop or process."""
-        if backend.pid != current_pid():
+        if not backend.process.is_current:
             if backend.loop is loop:
                 why = "a forked process needs an event loop of its own"
                 raise Unavailable(why, retryable=False)
-            self._inherited.append(backend)  # keep the parent's tasks and sockets as they are
         elif backend.loop.is_running():
             why = "this client serves another event loop: make one for each loop"
             raise Unavailable(why, retryable=False)

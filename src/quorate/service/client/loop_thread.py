@@ -12,11 +12,11 @@ import functools
 import sys
 import threading
 from collections.abc import Callable, Coroutine, Iterator
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 from quorate._util import greenlets
 from quorate._util.clock import use_boot_clock
-from quorate._util.fork import current_pid
+from quorate._util.fork import PerProcess, this_process
 from quorate._util.threads import Event, Threads, native_mutex
 from quorate.errors import UsageError
 from quorate.service.api.errors import Unavailable
@@ -70,25 +70,26 @@ class LoopFuture(Generic[T]):
         self._ended.set()
 
 
+class _StartedThread(NamedTuple):
+    loop: asyncio.AbstractEventLoop
+    join: Callable[[], object]
+
+
 class LoopThread:
     """Runs coroutines for any thread. Each process starts a thread of its own on first use.
 
     The thread does not refer to this object, and ends when this object is garbage-collected.
     """
 
-    _loop: asyncio.AbstractEventLoop
-    _join: Callable[[], object]
-
     def __init__(self, client: AsyncClient) -> None:
         self._client = client
-        self._pid = 0  # of the process that has started the thread
         self._closed = False
-        self._mutexes: dict[int, threading.RLock] = {}  # by process
-        self._inherited: list[object] = []
+        self._thread = PerProcess[_StartedThread]()
+        self._mutex: PerProcess[threading.RLock] = PerProcess()
 
     def __del__(self) -> None:
-        if self._is_running_here() and not self._closed:
-            LoopFuture(self._loop, _shut_down(self._client))
+        if (thread := self._live_thread()) and not self._closed:
+            LoopFuture(thread.loop, _shut_down(self._client))
 
     @property
     def mutex(self) -> threading.RLock:
@@ -97,12 +98,13 @@ class LoopThread:
         It is reentrant, because a signal handler may use the client, too. Do not wait for anything
         while holding it: it does not exclude the greenlets of one thread from each other.
         """
-        return self._mutexes.setdefault(current_pid(), native_mutex())
+        return self._mutex.get_or_create(native_mutex)
 
     @property
     def is_current(self) -> bool:
         """Whether the caller runs in this very thread."""
-        return self._is_running_here() and asyncio._get_running_loop() is self._loop
+        thread = self._live_thread()
+        return thread is not None and asyncio._get_running_loop() is thread.loop
 
     def call(self, work: Coroutine[Any, Any, T]) -> T:
         """Run a coroutine on the event loop, and wait for its result."""
@@ -122,13 +124,13 @@ class LoopThread:
                     "the program is ending, and its threads have stopped", retryable=False
                 )
             with self.mutex:
-                self.start()
-                if asyncio._get_running_loop() is self._loop:
+                loop = self.start()
+                if asyncio._get_running_loop() is loop:
                     raise UsageError(
                         "this code runs on the client's event loop, and cannot wait for it: "
                         "make the job a plain `def`, or use another client"
                     )
-                return LoopFuture(self._loop, work)
+                return LoopFuture(loop, work)
         except BaseException:
             work.close()  # otherwise Python would warn that it was never awaited
             raise
@@ -136,47 +138,46 @@ class LoopThread:
     @contextlib.contextmanager
     def within(self, block: contextlib.AbstractAsyncContextManager[T]) -> Iterator[T]:
         """Enter an `async with` block for the duration of a `with` block."""
-        pid = current_pid()
+        process = this_process()
         value = self.call(block.__aenter__())
         try:
             yield value
         finally:
-            if pid == current_pid():  # a forked child leaves the block to its parent
+            if process.is_current:  # a forked child leaves the block to its parent
                 with contextlib.suppress(Unavailable):  # the client was closed
                     self.call(block.__aexit__(None, None, None))
 
-    def start(self) -> None:
+    def start(self) -> asyncio.AbstractEventLoop:
         """Start the thread, unless this process has one. Raises Unavailable after `close`."""
         if greenlets.is_patched():
             greenlets.note_main_hub()
         with self.mutex:
             if self._closed:
                 raise Unavailable("the client is closed: make a new one", retryable=False)
-            if self._pid == current_pid():
-                return
-            if self._pid:  # collecting the parent's loop would close what the parent still uses
-                self._inherited += [self._loop, self._join]
-            self._loop = _new_loop()
-            self._join = _start_thread(self._loop, self._client)
-            self._pid = current_pid()
+            return self._thread.get_or_create(self._start_thread).loop
+
+    def _start_thread(self) -> _StartedThread:
+        loop = _new_loop()
+        return _StartedThread(loop, _start_thread(loop, self._client))
 
     def close(self) -> None:
         """Close the client, and end the thread."""
-        if not self._is_running_here():
+        thread = self._live_thread()
+        if thread is None:
             self._closed = True
             return
         with self.mutex:
             if self._closed:
                 return
             self._closed = True
-            shutdown = LoopFuture(self._loop, _shut_down(self._client))
+            shutdown = LoopFuture(thread.loop, _shut_down(self._client))
         if not self.is_current:
             shutdown.wait()
-            self._join()
+            thread.join()
             shutdown.result()
 
-    def _is_running_here(self) -> bool:
-        return self._pid == current_pid() and not sys.is_finalizing()
+    def _live_thread(self) -> _StartedThread | None:
+        return None if sys.is_finalizing() else self._thread.get()
 
 
 def _new_loop() -> asyncio.AbstractEventLoop:

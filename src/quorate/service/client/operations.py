@@ -9,6 +9,7 @@ from typing import Any, NoReturn, Protocol
 
 from msgspec.structs import replace
 
+from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api import messages
 from quorate.service.api.errors import InvalidArgument
 from quorate.service.api.messages import Operation, Relation, Target
@@ -36,7 +37,7 @@ class Condition:
         self.compare = compare
 
     def __bool__(self) -> NoReturn:
-        raise TypeError("only the store can evaluate a condition: pass each one to txn()")
+        raise InvalidType("only the store can evaluate a condition: pass each one to txn()")
 
 
 class Field:
@@ -175,7 +176,7 @@ def key_range(
     if prefix is None:
         return as_bytes(start), as_bytes(end)
     if start or end:
-        raise TypeError("a range has either a prefix, or a start and an end")
+        raise InvalidType("a range has either a prefix, or a start and an end")
     return as_bytes(prefix), prefix_end(as_bytes(prefix))
 
 
@@ -216,7 +217,7 @@ class KeyRange(_Keys):
             An operation whose result is a `RangeResult`.
 
         Raises:
-            ValueError: If `limit` is negative.
+            InvalidValue: If `limit` is negative.
         """
         return range_query(self._start, self._end, limit=limit, reverse=reverse, revision=revision)
 
@@ -242,7 +243,7 @@ class KeyRange(_Keys):
             An operation whose result is a `WriteResult` with the number `deleted`.
 
         Raises:
-            ValueError: If `limit` is negative.
+            InvalidValue: If `limit` is negative.
         """
         return messages.Delete(self._start, self._end, bool(previous), _checked_limit(limit))
 
@@ -263,7 +264,7 @@ def branch(
         An operation whose result is a `WriteResult` with `results` of its own.
 
     Raises:
-        TypeError: If a condition or an operation is something else.
+        InvalidType: If a condition or an operation is something else.
 
     Example:
         >>> from quorate import Key, branch
@@ -274,18 +275,18 @@ def branch(
     """
     for condition in conditions:
         if not isinstance(condition, Condition):
-            raise TypeError(f'a condition is like Key("a").version == 0, not {condition!r:.99}')
+            raise InvalidType(f'a condition is like Key("a").version == 0, not {condition!r:.99}')
     compares = [condition.compare for condition in conditions]
     return messages.Txn(compares, _checked_operations(then), _checked_operations(otherwise))
 
 
 def _checked_operations(operations: Iterable[Operation]) -> list[Operation]:
     if isinstance(operations, Operation):
-        raise TypeError("`then` and `otherwise` are lists of operations: put it in brackets")
+        raise InvalidType("`then` and `otherwise` are lists of operations: put it in brackets")
     listed = list(operations)
     for operation in listed:
         if not isinstance(operation, Operation):
-            raise TypeError(f'an operation is like Key("a").put("1"), not {operation!r:.99}')
+            raise InvalidType(f'an operation is like Key("a").put("1"), not {operation!r:.99}')
     return listed
 
 
@@ -338,5 +339,5 @@ def milliseconds_to_live(ttl: Duration) -> int:
 def _checked_limit(limit: int | None) -> int:
     number = index(limit or 0)
     if number < 0:
-        raise ValueError(f"a limit is at least 0, which means none, not {number}")
+        raise InvalidValue(f"a limit is at least 0, which means none, not {number}")
     return min(number, LIMIT_MAX)

@@ -11,6 +11,7 @@ from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 from quorate._util.tasks import require_asyncio
 from quorate._util.threads import THREADS
+from quorate.errors import InvalidType
 from quorate.service.api.errors import OutcomeUnknown, RequestFailed, outcome_of
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
@@ -326,7 +327,7 @@ class Client:
             Unavailable: If no leader answered in time.
             Compacted: If `revision` is older than the store's history, or the store changes so
                 fast that its history repeatedly loses the snapshot before the last page.
-            ValueError: If `limit` is negative.
+            InvalidValue: If `limit` is negative.
 
         Example:
             >>> for key in ("jobs/2", "jobs/1", "users/1"):
@@ -412,7 +413,7 @@ class Client:
             OutcomeUnknown: If the write was sent, but its result did not come in time.
             InvalidArgument: If it would delete more than 10,000 keys. None was deleted.
             WrongStore: If the store is not `store_id`.
-            TypeError: If no range is given.
+            InvalidType: If no range is given.
 
         Example:
             >>> for key in ("jobs/1", "jobs/2", "users/1"):
@@ -607,7 +608,7 @@ class Client:
         Raises:
             Unavailable: If no leader was reached in time. Nothing was written.
             OutcomeUnknown: If the write was sent, but its result did not come in time.
-            TypeError: If the function's result does not have the type of `default`.
+            InvalidType: If the function's result does not have the type of `default`.
             msgspec.ValidationError: If the stored value does not have that type.
 
         Example:
@@ -638,7 +639,7 @@ class Client:
             `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
 
         Raises:
-            TypeError: If `function` is an `async def`.
+            InvalidType: If `function` is an `async def`.
 
         Example:
             >>> @client.atomic
@@ -650,7 +651,7 @@ class Client:
             [(b'alice', b'-5'), (b'bob', b'5')]
         """
         if inspect.iscoroutinefunction(function):
-            raise TypeError("an atomic function of Client is a plain `def`: or use AsyncClient")
+            raise InvalidType("an atomic function of Client is a plain `def`: or use AsyncClient")
 
         @functools.wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> T:
@@ -732,8 +733,8 @@ class Client:
                 the store's history, or the store was replaced.
             Unavailable: From the iterator, if no leader answers at first within the client's
                 timeout. Later it waits for as long as an outage lasts.
-            ValueError: If `since` is negative.
-            TypeError: If `prefix` is given together with `start` or `end`.
+            InvalidValue: If `since` is negative.
+            InvalidType: If `prefix` is given together with `start` or `end`.
 
         Example:
             >>> changes = client.watch("config/")
@@ -772,7 +773,7 @@ class Client:
 
         Raises:
             Unavailable: If no leader answered in time.
-            TypeError: If `kind` has no fields, or a required field has no key.
+            InvalidType: If `kind` has no fields, or a required field has no key.
             msgspec.ValidationError: If a value does not fit its field.
 
         Example:
@@ -843,7 +844,7 @@ class Client:
             TimeoutError: On entering, if all permits are still taken after `wait`.
             Unavailable: On entering, if no leader can be reached.
             LockLost: On leaving, if the lease ran out while the block ran.
-            ValueError: If `permits` is less than 1.
+            InvalidValue: If `permits` is less than 1.
 
         Example:
             >>> with client.semaphore("exports", 2), client.semaphore("exports", 2):
@@ -967,8 +968,8 @@ class Client:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the name is missing, or the function needs more than one argument.
-            ValueError: If this client already has a function with that name.
+            InvalidType: If the name is missing, or the function needs more than one argument.
+            InvalidValue: If this client already has a function with that name.
             UsageError: If the jobs are already running.
 
         Example:
@@ -1026,9 +1027,9 @@ class Client:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the schedule is missing, or the function has no name or needs more than
+            InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
-            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            InvalidValue: If the schedule or an option is invalid, or this client has such a job.
             UsageError: If the jobs are already running.
 
         Example:
@@ -1087,9 +1088,9 @@ class Client:
             A decorator that registers the function and returns it unchanged.
 
         Raises:
-            TypeError: If the schedule is missing, or the function has no name or needs more than
+            InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
-            ValueError: If the schedule or an option is invalid, or this client has such a job.
+            InvalidValue: If the schedule or an option is invalid, or this client has such a job.
             UsageError: If the jobs are already running.
 
         Example:

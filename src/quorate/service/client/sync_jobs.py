@@ -8,7 +8,7 @@ import contextlib
 import sys
 from typing import NamedTuple
 
-from quorate._util.fork import current_pid
+from quorate._util.fork import PerProcess
 from quorate.errors import UsageError
 from quorate.service.api.values import Duration
 from quorate.service.client.async_client import AsyncClient, runner_of, store_of
@@ -28,26 +28,26 @@ class BackgroundJobs:
     def __init__(self, loop: LoopThread, client: AsyncClient) -> None:
         self._loop = loop
         self._client = client
-        self._by_process: dict[int, _Running] = {}
+        self._started = PerProcess[_Running]()
 
-    def start(self, grace: Duration) -> None:
+    def start(self, grace: Duration) -> _Running:
         """Start the jobs, unless this process runs them already."""
         lifecycle = Lifecycle(runner_of(self._client), grace)
         self._loop.call(store_of(self._client).__aenter__())  # raises if $QUORATE is invalid
         with self._loop.mutex:
-            if self._running() is not None:
-                return
-            call = self._loop.submit(lifecycle.run())
-            self._by_process[current_pid()] = _Running(lifecycle, call)
+            if (running := self._running()) is not None:
+                return running
+            running = _Running(lifecycle, self._loop.submit(lifecycle.run()))
+            self._started.set(running)
         atexit.register(self._stop_at_exit)
         self._loop.call(asyncio.sleep(0))  # from here on, a late decorator gets its error
+        return running
 
     def run(self, grace: Duration) -> None:
         """Run the jobs until a signal or `stop`."""
         if self._running() is not None:
             raise UsageError("this client's jobs are already running: use `start` or `run`")
-        self.start(grace)
-        lifecycle, call = self._by_process[current_pid()]
+        lifecycle, call = self.start(grace)
         lifecycle.warn_if_idle()
         with StopSignals(lambda: call.call_soon(lifecycle.interrupt)):
             try:
@@ -74,5 +74,5 @@ class BackgroundJobs:
             self.stop()
 
     def _running(self) -> _Running | None:
-        running = self._by_process.get(current_pid())
+        running = self._started.get()
         return None if running is None or running.call.has_ended else running

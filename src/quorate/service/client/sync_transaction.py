@@ -61,7 +61,7 @@ class Transaction:
             value: Text, bytes, or anything that can be encoded as JSON.
 
         Raises:
-            TypeError: If the value cannot be encoded.
+            InvalidType: If the value cannot be encoded.
             UsageError: If the atomic function has already returned.
         """
         self._transaction.put(key, value)

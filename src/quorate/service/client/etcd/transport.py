@@ -7,7 +7,7 @@ import contextlib
 from collections.abc import Coroutine
 from typing import Any, TypeVar
 
-from quorate._util.fork import cached_pid
+from quorate._util.fork import this_process
 from quorate.service.api import messages
 from quorate.service.api.errors import (
     Compacted,
@@ -39,7 +39,7 @@ class EtcdTransport:
 
     def __init__(self, url: EtcdUrl) -> None:
         self.loop = asyncio.get_running_loop()
-        self.pid = cached_pid()
+        self.process = this_process()
         self._user = url.user
         self._keys = EtcdKeys(url)
         self._leases = EtcdLeases(self._keys)

@@ -11,6 +11,7 @@ import time
 from collections.abc import Iterator
 from typing import Self
 
+from quorate._util.fork import this_process
 from quorate.errors import UsageError
 from quorate.service.client.fencing.tokens import Fenceable, require_token, stale_token_error
 
@@ -62,7 +63,7 @@ class TokenFile:
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
         self._descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o666)
-        self._pid = os.getpid()
+        self._process = this_process()
         status = os.fstat(self._descriptor)
         self.inode = status.st_dev, status.st_ino
 
@@ -70,7 +71,7 @@ class TokenFile:
         return self
 
     def __exit__(self, *_: object) -> None:
-        if self._pid == os.getpid():  # closing is not enough if a forked child has it open, too
+        if self._process.is_current:  # closing is not enough if a forked child has it open, too
             fcntl.flock(self._descriptor, fcntl.LOCK_UN)
         os.close(self._descriptor)
 
@@ -97,6 +98,7 @@ class TokenFile:
 
 
 def _current_thread() -> tuple[int, int]:
+    # Not `this_process()`: simulated processes share a real one, and differ in `os.getpid()`.
     return os.getpid(), threading.get_ident()
 
 

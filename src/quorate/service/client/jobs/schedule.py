@@ -14,6 +14,8 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from cronsim import CronSim, CronSimError
 
+from quorate.errors import InvalidValue
+
 DAY_S = 86_400
 NICKNAMES = {
     "@hourly": "0 * * * *",
@@ -46,7 +48,7 @@ class IntervalSchedule:
     def __init__(self, interval_s: float) -> None:
         self._interval_ms = round(interval_s * 1000)
         if self._interval_ms < 1:
-            raise ValueError(f"an interval is at least 0.001 s, not {interval_s}")
+            raise InvalidValue(f"an interval is at least 0.001 s, not {interval_s}")
 
     def times_after(self, moment: float) -> Iterator[float]:
         """All times after `moment`, in order."""
@@ -71,7 +73,7 @@ class CronSchedule:
         self.zone = _time_zone(tz)
         fields = NICKNAMES.get(text.strip().lower(), text)
         if len(fields.split()) != 5:
-            raise ValueError(
+            raise InvalidValue(
                 f"{text!r}: a cron expression has 5 fields, as in '0 3 * * mon-fri', or is one of "
                 f"{', '.join(NICKNAMES)}; for seconds, use `every`"
             )
@@ -79,9 +81,9 @@ class CronSchedule:
         try:
             local_times = CronSim(self._fields, _EPOCH)
         except CronSimError as error:
-            raise ValueError(f"{text!r}: {str(error).lower()}") from None
+            raise InvalidValue(f"{text!r}: {str(error).lower()}") from None
         if next(local_times, None) is None:
-            raise ValueError(f"{text!r}: there is no such day")
+            raise InvalidValue(f"{text!r}: there is no such day")
         self._is_hourly = len(local_times.hours) == 24
 
     def times_after(self, moment: float) -> Iterator[float]:
@@ -141,7 +143,7 @@ def _time_zone(name: str) -> tzinfo:
     try:
         return ZoneInfo(name)
     except ZoneInfoNotFoundError:
-        raise ValueError(
+        raise InvalidValue(
             f"unknown time zone {name!r}: use a name such as 'Europe/Berlin'; if this system has "
             "no time zones, run `pip install tzdata`"
         ) from None

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
-from quorate._util.fork import current_pid
-from quorate.errors import UsageError
+from quorate._util.fork import PerProcess
+from quorate.errors import InvalidValue, UsageError
 from quorate.service.api.errors import RequestFailed, Unavailable
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.status import JobKind
@@ -24,6 +24,16 @@ if TYPE_CHECKING:
 Function = TypeVar("Function", bound=Callable[..., object])
 
 
+class _Running(NamedTuple):
+    """The state of one call of `Scheduler.run`."""
+
+    workers: list[Worker]
+    stopped: asyncio.Future[None]
+
+    async def stop_workers(self, grace_s: float) -> None:
+        await asyncio.gather(*(worker.stop(grace_s) for worker in self.workers))
+
+
 class Scheduler:
     """Collects decorated functions, and runs each when it is this process's turn.
 
@@ -34,10 +44,7 @@ class Scheduler:
         self._store = store
         self._specs: dict[str, JobSpec] = {}
         self._wrappers: list[Wrapper] = []
-        self._workers: list[Worker] = []
-        self._stopped: asyncio.Future[None] | None = None  # while `run` is running
-        self._pid = 0  # of the process in which it is
-        self._inherited: list[Worker] = []
+        self._running = PerProcess[_Running | None]()
 
     @property
     def is_empty(self) -> bool:
@@ -51,7 +58,7 @@ class Scheduler:
 
     @property
     def _is_running(self) -> bool:
-        return self._stopped is not None and self._pid == current_pid()
+        return self._running.get() is not None
 
     def decorator(
         self,
@@ -73,7 +80,7 @@ class Scheduler:
         if self._is_running:
             raise UsageError(f"{spec.name!r} would never run: decorate it before `run` begins")
         if spec.name in self._specs:
-            raise ValueError(f"there are two functions named {spec.name!r}: rename one of them")
+            raise InvalidValue(f"there are two functions named {spec.name!r}: rename one of them")
         self._specs[spec.name] = spec
 
     def add_wrapper(self, factory: Wrapper) -> None:
@@ -89,12 +96,11 @@ class Scheduler:
         closed = self._store.when_closed()
         if self._is_running:
             raise UsageError("this client's jobs are already running")
-        self._pid = current_pid()
-        self._inherited += self._workers  # after a fork, the parent's must not be cleaned up
-        stopped = self._stopped = asyncio.get_running_loop().create_future()
+        stopped = asyncio.get_running_loop().create_future()
+        running = _Running(self._start_workers(), stopped)
+        self._running.set(running)
         try:
-            self._workers = self._start_workers()
-            denials = [worker.denial for worker in self._workers]
+            denials = [worker.denial for worker in running.workers]
             ends: list[asyncio.Future[Any]] = [closed, stopped, *denials]
             await asyncio.wait(ends, return_when=asyncio.FIRST_COMPLETED)
             if not stopped.done():
@@ -103,11 +109,10 @@ class Scheduler:
                         raise denial.result()
                 raise Unavailable("the client was closed", retryable=False)
         except (asyncio.CancelledError, RequestFailed):
-            await self._stop_workers(0)
+            await running.stop_workers(0)
             raise
         finally:
-            self._stopped = None
-            self._workers = []
+            self._running.set(None)
 
     async def stop(self, grace_s: float) -> None:
         """Start nothing new, tell running functions to stop, and let `run` return.
@@ -117,11 +122,10 @@ class Scheduler:
         its lock. A second call may shorten the grace period.
         """
         await asyncio.sleep(0)  # a task for `run` may have been created, and not have started yet
-        stopped = self._stopped
-        if stopped is not None:
-            await self._stop_workers(grace_s)
-            if not stopped.done():
-                stopped.set_result(None)
+        if (running := self._running.get()) is not None:
+            await running.stop_workers(grace_s)
+            if not running.stopped.done():
+                running.stopped.set_result(None)
 
     def _start_workers(self) -> list[Worker]:
         if self.is_empty:
@@ -138,6 +142,3 @@ class Scheduler:
             job = Singleton(worker) if is_singleton else ScheduledJob(worker)
             worker.start(job.take_turn)
         return workers
-
-    async def _stop_workers(self, grace_s: float) -> None:
-        await asyncio.gather(*(worker.stop(grace_s) for worker in self._workers))

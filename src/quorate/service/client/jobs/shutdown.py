@@ -7,7 +7,7 @@ import logging
 import signal
 
 from quorate._util.tasks import TaskSet
-from quorate.errors import UsageError
+from quorate.errors import InvalidValue
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.jobs.scheduler import Scheduler
 from quorate.service.client.jobs.signals import StopSignals
@@ -24,7 +24,7 @@ class Lifecycle:
     def __init__(self, runner: Scheduler, grace: Duration) -> None:
         self._grace_s = seconds(grace)
         if self._grace_s < 0:
-            raise UsageError(f"a grace period is at least 0 seconds, not {grace}")
+            raise InvalidValue(f"a grace period is at least 0 seconds, not {grace}")
         self._runner = runner
         self._stop_asked = asyncio.Event()
         self._haste_asked = asyncio.Event()

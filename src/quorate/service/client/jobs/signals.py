@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import functools
-import os
 import signal
 from collections.abc import Callable
 from typing import Any, Self
+
+from quorate._util.fork import this_process
 
 
 class StopSignals:
@@ -24,7 +25,7 @@ class StopSignals:
         self.received: int | None = None
         self.main_task: asyncio.Task[Any] | None = None
         self._on_signal = on_signal
-        self._pid = os.getpid()
+        self._process = this_process()
         self._replaced: dict[int, Any] = {}
 
     def __enter__(self) -> Self:
@@ -45,7 +46,7 @@ class StopSignals:
                 signal.signal(number, handler)
 
     def _handle(self, number: int, _frame: object) -> None:
-        if os.getpid() == self._pid:
+        if self._process.is_current:
             self.received = number
             self._on_signal()
         else:  # a job's forked child, as in a multiprocessing pool, must still end

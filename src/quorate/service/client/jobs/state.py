@@ -17,6 +17,7 @@ from itertools import groupby, islice
 import msgspec
 
 from quorate._util.backoff import Backoff
+from quorate.errors import InvalidValue
 from quorate.service.api.errors import LockLost
 from quorate.service.client.jobs.schedule import (
     DAY_S,
@@ -77,14 +78,14 @@ class Definition(msgspec.Struct, frozen=True, omit_defaults=True):
         """Raise ValueError if the schedule or the options of a scheduled job make no sense."""
         self.schedule.times_after(0)
         if self.attempts < 1:
-            raise ValueError(f"attempts must be at least 1, not {self.attempts}")
+            raise InvalidValue(f"attempts must be at least 1, not {self.attempts}")
         if not 0 <= self.catch_up <= CATCH_UP_MAX:
-            raise ValueError(f"catch_up must be from 0 to {CATCH_UP_MAX}, not {self.catch_up}")
+            raise InvalidValue(f"catch_up must be from 0 to {CATCH_UP_MAX}, not {self.catch_up}")
         if self.backoff_s < 0:
-            raise ValueError(f"backoff must not be negative, but is {self.backoff_s}")
+            raise InvalidValue(f"backoff must not be negative, but is {self.backoff_s}")
         for option, limit_s in ("time_limit", self.time_limit_s), ("max_delay", self.max_delay_s):
             if limit_s is not None and limit_s <= 0:
-                raise ValueError(f"{option} must be positive or None, not {limit_s}")
+                raise InvalidValue(f"{option} must be positive or None, not {limit_s}")
 
 
 class Attempt(msgspec.Struct, omit_defaults=True):

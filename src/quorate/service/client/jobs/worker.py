@@ -15,6 +15,7 @@ import socket
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Sequence
 from typing import Any, NamedTuple
 
+from quorate.errors import InvalidType
 from quorate.service.api.errors import ACCESS_ERRORS, ServiceError
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.context import RunContext, StopReason, StopSignal
@@ -54,13 +55,13 @@ class JobSpec(NamedTuple):
         """Raise TypeError or ValueError for a job that could not run."""
         name = name or getattr(function, "__name__", "")
         if not name:  # such as functools.partial
-            raise TypeError(f"{function!r} has no name: give it one with name=…")
+            raise InvalidType(f"{function!r} has no name: give it one with name=…")
         if not (accepts(function, 1) or accepts(function, 0)):
-            raise TypeError(f"{name!r} must take one argument, its run, or none")
+            raise InvalidType(f"{name!r} must take one argument, its run, or none")
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-            raise TypeError(f"{name!r} is a generator, so calling it would do nothing")
+            raise InvalidType(f"{name!r} is a generator, so calling it would do nothing")
         if on_failure is not None and not accepts(on_failure, 2):
-            raise TypeError(f"the on_failure of {name!r} must take two arguments: run and error")
+            raise InvalidType(f"the on_failure of {name!r} must take two arguments: run and error")
         lock = LockSpec(store, name, ttl_s)
         return cls(name, definition, lock, function, on_failure)
 

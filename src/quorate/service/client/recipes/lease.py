@@ -12,8 +12,8 @@ from collections.abc import Callable
 from urllib.parse import quote
 
 from quorate._util import clock
-from quorate._util.fork import current_pid
-from quorate.errors import UsageError
+from quorate._util.fork import this_process
+from quorate.errors import InvalidType, InvalidValue
 from quorate.service.api.errors import (
     ACCESS_ERRORS,
     OutcomeUnknown,
@@ -46,9 +46,9 @@ def key_prefix(namespace: str, name: str) -> bytes:
     try:
         quoted = quote(name, safe="")
     except (TypeError, UnicodeEncodeError):
-        raise UsageError(f"a name is text, not {name!r}") from None
+        raise InvalidType(f"a name is text, not {name!r}") from None
     if len(quoted) > NAME_BYTES_MAX:
-        raise UsageError(
+        raise InvalidValue(
             f"the name {name[:20]!r}… takes {len(quoted)} bytes, and the limit is "
             f"{NAME_BYTES_MAX}; each byte that is no ASCII letter or digit counts as three"
         )
@@ -158,7 +158,7 @@ class LeasedKey:
         self.on_end: Callable[[], None] | None = None
         self._store = store
         self._ttl_s = seconds(ttl_s)
-        self._pid = current_pid()
+        self._process = this_process()
         self._wait_until = 0.0  # on the boot clock: until when `end` waits for the revocation
         self._creation: asyncio.Future[WriteResult] | None = None
         self._renewal: Renewal | None = None
@@ -173,7 +173,7 @@ class LeasedKey:
     @property
     def is_inherited(self) -> bool:
         """Whether this process is a forked child of the one that owns the lease."""
-        return self._pid != current_pid()
+        return not self._process.is_current
 
     @property
     def was_starved(self) -> bool:

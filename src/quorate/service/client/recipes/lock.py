@@ -65,7 +65,7 @@ class AsyncLock(BaseLock):
         Raises:
             Unavailable: If no leader can be reached.
             UsageError: If the task would wait forever for a lock that it holds itself.
-            ValueError: If there is a `timeout` although `blocking` is False.
+            InvalidValue: If there is a `timeout` although `blocking` is False.
 
         Example:
             >>> lock = client.lock("invoices")

@@ -6,6 +6,7 @@ import abc
 import math
 from typing import Self
 
+from quorate.errors import InvalidValue
 from quorate.service.api.values import Duration, seconds
 from quorate.service.client.recipes.lock_ownership import Hold, Holds, Owner, claim
 from quorate.service.client.recipes.lock_queue import Contender, LockSpec
@@ -15,7 +16,7 @@ def wait_seconds(blocking: bool, timeout: Duration | None) -> float | None:
     """The wait that the arguments of `threading.Lock.acquire` ask for; None for the default."""
     if not blocking:
         if timeout not in (None, -1):
-            raise ValueError("a call with blocking=False does not wait: leave out the timeout")
+            raise InvalidValue("a call with blocking=False does not wait: leave out the timeout")
         return 0.0
     if timeout is None:
         return None

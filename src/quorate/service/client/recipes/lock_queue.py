@@ -24,7 +24,7 @@ from urllib.parse import unquote
 import msgspec
 
 from quorate._util.decoding import decode_json
-from quorate.errors import BadMessage, UsageError
+from quorate.errors import BadMessage, InvalidValue, UsageError
 from quorate.service.api.errors import LockLost, Unavailable
 from quorate.service.api.results import RangeResult
 from quorate.service.api.store_ids import fencing_token
@@ -84,11 +84,11 @@ class LockSpec:
         self.ttl_s = seconds(ttl)
         self.wait_s = math.inf if wait is None else max(seconds(wait), 0)
         if self.ttl_s < TTL_MIN_S:
-            raise ValueError(f"a lease of {self.ttl_s} s is too short: give it some seconds")
+            raise InvalidValue(f"a lease of {self.ttl_s} s is too short: give it some seconds")
         if self.ttl_s > TTL_MAX_S:  # otherwise a singleton would never run
-            raise UsageError(f"a ttl is at most {TTL_MAX_S} s; the client renews it as needed")
+            raise InvalidValue(f"a ttl is at most {TTL_MAX_S} s; the client renews it as needed")
         if index(permits) < 1:
-            raise ValueError(f"a semaphore has at least 1 permit, not {permits}")
+            raise InvalidValue(f"a semaphore has at least 1 permit, not {permits}")
         self.store = store
         self.name = name
         self.permits = permits

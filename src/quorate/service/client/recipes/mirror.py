@@ -9,7 +9,8 @@ from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar, get_args, get_origin, get_type_hints, is_typeddict
 
 from quorate._util import clock
-from quorate._util.fork import cached_pid
+from quorate._util.fork import this_process
+from quorate.errors import InvalidType
 from quorate.service.api.errors import ACCESS_ERRORS, RequestFailed, ServiceError
 from quorate.service.api.items import Change
 from quorate.service.api.values import decode, prefix_end
@@ -46,7 +47,7 @@ class Mirror(Generic[T]):
     def __init__(self, follower: _Follower[T], run_blocking: BlockingRunner | None) -> None:
         self._follower = follower
         self._run_blocking = run_blocking
-        self._pid = cached_pid()
+        self._process = this_process()
 
     @property
     def value(self) -> T:
@@ -68,10 +69,10 @@ class Mirror(Generic[T]):
     def _resume_after_fork(self) -> None:
         if (
             self._run_blocking is not None
-            and self._pid != cached_pid()
+            and self._process.is_known_ancestor
             and self._follower.is_started
         ):
-            self._pid = cached_pid()
+            self._process = this_process()
             with contextlib.suppress(ServiceError):  # keep the old value; `age` shows how old
                 self._run_blocking(self._follower.restart())
 
@@ -106,7 +107,7 @@ class Decoder(Generic[T]):
             # Keep constraints such as Annotated[int, Meta(ge=1)], but not a TypedDict's Required.
             self._field_types = get_type_hints(kind, include_extras=not is_typeddict(kind))
         if not (self._is_dict or self._field_types):
-            raise TypeError(f"a mirror needs a type with fields, or dict[str, …], not {kind}")
+            raise InvalidType(f"a mirror needs a type with fields, or dict[str, …], not {kind}")
         self._raw: dict[str, bytes] = {}
         self._decoded: dict[str, Any] = {}  # for a dict
         self._dirty: dict[str, None] = {}  # an ordered set of the names changed since `build`

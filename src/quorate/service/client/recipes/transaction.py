@@ -13,7 +13,7 @@ from contextvars import ContextVar
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
-from quorate.errors import UsageError
+from quorate.errors import InvalidType, UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
 from quorate.service.api.values import apply_update, as_bytes, decode_or, encode, seconds
 from quorate.service.client.core import ClientCore
@@ -80,7 +80,7 @@ class AsyncTransaction:
             value: Text, bytes, or anything that can be encoded as JSON.
 
         Raises:
-            TypeError: If the value cannot be encoded.
+            InvalidType: If the value cannot be encoded.
             UsageError: If the atomic function has already returned.
         """
         self._attempt.writes[self._key(key)] = encode(value)
@@ -244,4 +244,4 @@ def require_async(description: str, function: object) -> None:
     """Raise TypeError for a blocking function, which would hold up the whole event loop."""
     if inspect.isfunction(function) and not inspect.iscoroutinefunction(inspect.unwrap(function)):
         advice = "with `await asyncio.to_thread(…)` for blocking calls"
-        raise TypeError(f"{description} must be `async def`, {advice}")
+        raise InvalidType(f"{description} must be `async def`, {advice}")

@@ -12,7 +12,7 @@ from typing import Any, Protocol, cast
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
-from quorate._util.fork import cached_pid
+from quorate._util.fork import this_process
 from quorate._util.net import connect_tcp, lenient_timeout
 from quorate._util.tls import TlsLayer, channel_binding
 from quorate._version import __version__
@@ -91,7 +91,7 @@ class ReplicaConnection(asyncio.Protocol):
         self._frames = messages.FrameReader(ANSWER_BYTES_MAX)
         self._loop = asyncio.get_running_loop()
         self._transport: asyncio.Transport | None = None
-        self._pid = cached_pid()
+        self._process = this_process()
         self.greeted: asyncio.Future[bool] = self._loop.create_future()
         self.hello = messages.Hello()
         self.hello_at = self._loop.time()
@@ -196,7 +196,7 @@ class ReplicaConnection(asyncio.Protocol):
     def _usable(self) -> asyncio.Transport | None:
         """The transport, or None if the connection is lost. A forked child must not use that of its
         parent, even when its event loop ends."""
-        return self._transport if self._pid == cached_pid() else None
+        return None if self._process.is_known_ancestor else self._transport
 
     def write(self, message: Any) -> None:
         """Send a message, unless the connection is lost."""

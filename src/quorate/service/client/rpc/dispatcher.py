@@ -14,7 +14,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from quorate._util.fork import cached_pid
+from quorate._util.fork import this_process
 from quorate.service.api import messages
 from quorate.service.api.errors import (
     Code,
@@ -130,14 +130,14 @@ class Dispatcher:
 
     Attributes:
         loop: The event loop.
-        pid: The process in which it runs.
+        process: The process in which it runs.
         store_id: The id of the store that answered the latest read.
         keeper: Keeps a link to the leader while requests are pending.
     """
 
     def __init__(self, connector: Connector) -> None:
         self.loop = asyncio.get_running_loop()
-        self.pid = cached_pid()
+        self.process = this_process()
         self.store_id = 0
         self._time = self.loop.time
         self._connector = connector

@@ -9,7 +9,7 @@ from contextvars import Context
 from typing import Any, Protocol
 
 from quorate._util.backoff import Backoff
-from quorate._util.fork import cached_pid
+from quorate._util.fork import this_process
 from quorate.errors import UsageError
 from quorate.service.addresses import Address, client_address
 from quorate.service.api.errors import IncompatibleVersion, TlsError
@@ -187,7 +187,7 @@ class ConnectionManager:
         self.wanted = asyncio.Event()
         self._connector = connector
         self._listener = listener
-        self._pid = cached_pid()
+        self._process = this_process()
         self._finalizer: AsyncGenerator[None, None] | None = None
         self.task = self._start()
 
@@ -234,7 +234,7 @@ class ConnectionManager:
         try:
             await self._keep_connected()
         except asyncio.CancelledError:
-            if self._pid == cached_pid():  # a forked child leaves its parent's connections alone
+            if self._process.is_current:  # a forked child leaves its parent's connections alone
                 await self._connector.close()
             raise
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any, Protocol
 
+from quorate._util.fork import ProcessToken
 from quorate.service.api import messages
 from quorate.service.api.results import RangeResult, WriteResult
 from quorate.service.client.rpc.watch import WatchBuffer, WatchSpec
@@ -21,11 +22,11 @@ class ClientTransport(Protocol):
 
     Attributes:
         loop: The event loop.
-        pid: The process in which it runs.
+        process: The process in which it runs.
     """
 
     loop: asyncio.AbstractEventLoop
-    pid: int
+    process: ProcessToken
 
     @property
     def store_id(self) -> int:
