@@ -122,6 +122,7 @@ docs: $(READY)
 	PYTHONPATH=. $(PY) scripts/docs.py $(if $(QUICK),--quick)
 
 fmt: $(READY)
+	.venv/bin/python scripts/generate_blocking.py
 	.venv/bin/ruff check --fix $(CODE)
 	.venv/bin/ruff format $(CODE)
 

@@ -128,9 +128,9 @@ def main() -> None:
     ):
         for key, value in KEYS.items():
             client.put(key, value)
-        while not any(job.name == "nightly-report" for job in client.jobs()):
+        while not any(job.name == "nightly-report" for job in client.jobs.list()):
             time.sleep(0.2)
-        client.trigger_job("nightly-report")
+        client.jobs.trigger("nightly-report")
         program = shutil.which("chromium")
         browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox"])
         page = browser.new_page(viewport=WIDE, device_scale_factor=1.5)

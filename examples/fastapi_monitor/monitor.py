@@ -49,7 +49,7 @@ async def put_target(name: str, target: Target) -> None:
 
 @app.post("/checks", status_code=202)
 async def check_now() -> None:
-    await client.trigger_job("check_targets")
+    await client.jobs.trigger("check_targets")
 
 
 @app.get("/results")

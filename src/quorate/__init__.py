@@ -50,6 +50,7 @@ if TYPE_CHECKING:
     from quorate.service.api.users import User as User
     from quorate.service.api.values import Duration as Duration
     from quorate.service.client.async_client import AsyncClient as AsyncClient
+    from quorate.service.client.async_jobs import AsyncJobs as AsyncJobs
     from quorate.service.client.async_lease import AsyncLease as AsyncLease
     from quorate.service.client.async_users import AsyncUsers as AsyncUsers
     from quorate.service.client.async_users import NewToken as NewToken
@@ -66,7 +67,7 @@ if TYPE_CHECKING:
     from quorate.service.client.operations import Condition as Condition
     from quorate.service.client.operations import Key as Key
     from quorate.service.client.operations import KeyRange as KeyRange
-    from quorate.service.client.operations import branch as branch
+    from quorate.service.client.operations import nested_txn as nested_txn
     from quorate.service.client.recipes.lock import AsyncLock as AsyncLock
     from quorate.service.client.recipes.lock_queue import Holder as Holder
     from quorate.service.client.recipes.lock_queue import QueueEntry as QueueEntry
@@ -74,6 +75,7 @@ if TYPE_CHECKING:
     from quorate.service.client.recipes.transaction import AsyncTransaction as AsyncTransaction
     from quorate.service.client.rpc.watch import AsyncChangeStream as AsyncChangeStream
     from quorate.service.client.sync_client import Client as Client
+    from quorate.service.client.sync_jobs import Jobs as Jobs
     from quorate.service.client.sync_lease import Lease as Lease
     from quorate.service.client.sync_lock import Lock as Lock
     from quorate.service.client.sync_transaction import Transaction as Transaction
@@ -102,11 +104,13 @@ _EXPORTS = {
     "quorate.service.client.rpc.watch": ("AsyncChangeStream",),
     "quorate.service.client.sync_client": ("Client",),
     "quorate.service.client.sync_lock": ("Lock",),
+    "quorate.service.client.async_jobs": ("AsyncJobs",),
+    "quorate.service.client.sync_jobs": ("Jobs",),
     "quorate.service.client.async_lease": ("AsyncLease",),
     "quorate.service.client.sync_lease": ("Lease",),
     "quorate.service.client.sync_transaction": ("Transaction",),
     "quorate.service.client.sync_watch": ("ChangeStream",),
-    "quorate.service.client.operations": ("Condition", "Key", "KeyRange", "branch"),
+    "quorate.service.client.operations": ("Condition", "Key", "KeyRange", "nested_txn"),
     "quorate.service.api.messages": ("Operation",),
     "quorate.service.api.values": ("Duration",),
     "quorate.service.api.errors": (

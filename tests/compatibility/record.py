@@ -90,12 +90,12 @@ async def fill(
         pass
 
     async with worker, worker.lifespan():
-        while f"{name} job" not in [each.name for each in await client.jobs()]:
+        while f"{name} job" not in [each.name for each in await client.jobs.list()]:
             await asyncio.sleep(0.1)
-        await client.trigger_job(f"{name} job")
-        while not await client.job_runs(f"{name} job"):
+        await client.jobs.trigger(f"{name} job")
+        while not await client.jobs.runs(f"{name} job"):
             await asyncio.sleep(0.1)
-    await client.pause_job(f"{name} job")
+    await client.jobs.pause(f"{name} job")
 
 
 async def record_store(

@@ -74,7 +74,7 @@ async def describe(client: AsyncClient) -> dict[str, Any]:
             if change.revision == items.revision:
                 break
     locks = await client.locks()
-    jobs = await client.jobs()
+    jobs = await client.jobs.list()
     info = await client.info()
     contents = {
         "keys": [item for item in items if not item.key.startswith(b"quorate/")],
@@ -85,7 +85,7 @@ async def describe(client: AsyncClient) -> dict[str, Any]:
         "fencing tokens": [entry.token for entry in locks],
         "group": await client.members("workers"),
         "jobs": [(job.name, job.kind, job.schedule, job.tz, job.paused) for job in jobs],
-        "runs": {job.name: await client.job_runs(job.name) for job in jobs},
+        "runs": {job.name: await client.jobs.runs(job.name) for job in jobs},
     }
     if await has_users(client):
         contents["users"] = await client.users.list()

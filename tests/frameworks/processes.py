@@ -48,7 +48,7 @@ class Project:
         self._processes: list[Process] = []
 
     def __enter__(self) -> Self:
-        self.client.jobs()  # starts the folder's server, outside the sessions that get killed
+        self.client.jobs.list()  # starts the folder's server, outside the sessions that get killed
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -67,12 +67,12 @@ class Project:
     def wait_for_workers(self, name: str, count: int) -> None:
         """Wait until this many processes offer to run a job."""
         wait_until(
-            lambda: any((job.name, job.workers) == (name, count) for job in self.client.jobs())
+            lambda: any((job.name, job.workers) == (name, count) for job in self.client.jobs.list())
         )
 
     def holder(self, name: str) -> int | None:
         """The id of the process that runs a job."""
-        holders = (job.holder for job in self.client.jobs() if job.name == name)
+        holders = (job.holder for job in self.client.jobs.list() if job.name == name)
         return next((holder.pid for holder in holders if holder), None)
 
 

@@ -73,8 +73,8 @@ def test_the_workers_of_the_tutorial_number_invoices_and_hand_over(project: Proj
     assert shop.add_invoice() == [1, 2]
     assert project.holder("numbering") in workers
 
-    project.client.trigger_job("nightly_report")
-    (run,) = wait_until(lambda: project.client.job_runs("nightly_report"))
+    project.client.jobs.trigger("nightly_report")
+    (run,) = wait_until(lambda: project.client.jobs.runs("nightly_report"))
     with contextlib.closing(sqlite3.connect(project.folder / "db.sqlite3")) as database:
         reports = database.execute("SELECT run_id, total FROM billing_report").fetchall()
     assert reports == [(run.id, 60)]

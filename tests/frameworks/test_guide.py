@@ -22,15 +22,15 @@ def test_flask_takes_a_lock_and_runs_its_job(project: Project) -> None:
     server = project.start(f"-m gunicorn web:app -b 127.0.0.1:{port} -k gthread")
     project.wait_for_workers("nightly", 1)
     assert request(port, "POST", "/export") == "one export at a time"
-    project.client.trigger_job("nightly")
+    project.client.jobs.trigger("nightly")
     wait_until(lambda: "the report" in server.output)
 
 
 def test_one_of_the_celery_workers_sends_the_task(project: Project) -> None:
     workers = [project.start(SERVERS["celery"].command) for _ in range(2)]
     project.wait_for_workers("nightly", len(workers))
-    project.client.trigger_job("nightly")
-    (run,) = wait_until(lambda: project.client.job_runs("nightly"))
+    project.client.jobs.trigger("nightly")
+    (run,) = wait_until(lambda: project.client.jobs.runs("nightly"))
 
     def logged(text: str) -> int:
         return sum(worker.output.count(text) for worker in workers)

@@ -26,8 +26,8 @@ def test_a_job_that_blocks_for_three_times_its_ttl_runs_once(
     project: Project, server: Server
 ) -> None:
     Deployment(project, server).add_server()
-    project.client.trigger_job("blocker")
-    (run,) = wait_until(lambda: project.client.job_runs("blocker"))
+    project.client.jobs.trigger("blocker")
+    (run,) = wait_until(lambda: project.client.jobs.runs("blocker"))
     assert (run.outcome, run.attempts) == (RunOutcome.DONE, 1)
     start, end = probe.events(project.folder, "blocker")
     assert end.at - start.at >= 3 * probe.SHORT_TTL_S

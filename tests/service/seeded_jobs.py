@@ -54,7 +54,7 @@ async def scenario(world: World) -> None:
     replicas = NAMES if world.draw.random() < CLUSTER_SHARE else NAMES[:1]
     start_service(world, replicas)
     async with AsyncClient() as client:
-        await client.jobs()  # until there is a leader
+        await client.jobs.list()  # until there is a leader
         until = journal.now() + TROUBLE * plan.unit_s
         fleet = Fleet(world, plan, journal)
         if world.draw.random() >= CALM_SHARE:
@@ -95,11 +95,13 @@ async def _await_recovery(client: AsyncClient, plan: Plan, since: float) -> list
     for _ in range(PATIENCE // 2):
         await asyncio.sleep(2 * plan.unit_s)
         with contextlib.suppress(ServiceError, UsageError):
-            records = await client.job_runs(JOB)
+            records = await client.jobs.runs(JOB)
             done = [it for it in records if it.outcome is RunOutcome.DONE and not it.triggered]
             if any(it.scheduled.timestamp() > since + oracle.SKEW_S for it in done):
                 return records
-    raise Violated("progress", f"no run is done long after the last fault: {await client.jobs()}")
+    raise Violated(
+        "progress", f"no run is done long after the last fault: {await client.jobs.list()}"
+    )
 
 
 class _Operator:
@@ -121,14 +123,14 @@ class _Operator:
     async def _trigger(self, client: AsyncClient) -> None:
         trigger = Span(self._journal.now())
         self._journal.triggers.append(trigger)
-        if await _succeeds(client.trigger_job):
+        if await _succeeds(client.jobs.trigger):
             trigger.end = self._journal.now()
 
     async def _pause(self, client: AsyncClient) -> None:
         now = self._journal.now
         pause = Span(now())
         self._journal.pauses.append(pause)
-        is_paused = await _succeeds(client.pause_job)
+        is_paused = await _succeeds(client.jobs.pause)
         since = now()
         await self._wait(0, 6)
         if random.random() < 0.3:
@@ -136,7 +138,7 @@ class _Operator:
             await self._wait(0, 2)
         if is_paused:
             self._journal.certain_pauses.append(Span(since, now()))
-        while not await _succeeds(client.resume_job):
+        while not await _succeeds(client.jobs.resume):
             await self._wait(0, 1)
         pause.end = now()
 

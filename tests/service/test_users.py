@@ -91,7 +91,7 @@ async def test_the_lock_right_is_enough_for_recipes_and_limits_lists(world: Worl
                 assert await shop.members("shop/web") == ["me"]
                 names = {entry.lock for entry in await shop.locks()}
                 assert names - {"shop/tick"} == {"shop/s"}
-            assert [job.name for job in await shop.jobs()] == ["shop/tick"]
+            assert [job.name for job in await shop.jobs.list()] == ["shop/tick"]
 
             async with root.lock("shop/held"):
                 with pytest.raises(PermissionDenied):

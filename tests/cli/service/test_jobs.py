@@ -37,7 +37,7 @@ async def mailer():
 
 async def main():
     async with client.lifespan(grace=0):
-        await client.jobs()  # this creates the store
+        await client.jobs.list()  # this creates the store
         print("ready", flush=True)
         await asyncio.to_thread(sys.stdin.read)
 

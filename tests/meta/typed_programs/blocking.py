@@ -42,7 +42,7 @@ def transaction() -> None:
     owner = Key("owner")
     conditions: list[quorate.Condition] = [owner.version == 0, owner.value != "bob"]
     steps: list[quorate.Operation] = [owner.put("alice"), KeyRange(prefix="queue/").delete()]
-    steps.append(quorate.branch(owner.mod_revision < 7, then=[owner.delete()]))
+    steps.append(quorate.nested_txn(owner.mod_revision < 7, then=[owner.delete()]))
     try:
         result = client.txn(*conditions, then=steps, otherwise=[owner.get()])
     except quorate.OutcomeUnknown as error:
@@ -118,8 +118,9 @@ def administer() -> None:
     assert_type(client.users.list(), list[quorate.User])
     assert_type(client.users.create_token("web", ttl=timedelta(days=90)).secret, str)
     assert_type(client.users.whoami(), quorate.Identity)
-    assert_type(client.jobs()[0].last_run, quorate.RunRecord | None)
-    assert_type(client.job_runs("nightly")[0].outcome, quorate.RunOutcome)
+    assert_type(client.jobs, quorate.Jobs)
+    assert_type(client.jobs.list()[0].last_run, quorate.RunRecord | None)
+    assert_type(client.jobs.runs("nightly")[0].outcome, quorate.RunOutcome)
 
 
 def main() -> None:

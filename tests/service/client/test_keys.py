@@ -11,7 +11,7 @@ from unittest import mock
 import pytest
 
 import quorate
-from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, branch
+from quorate import AsyncClient, Client, Key, KeyRange, RangeResult, nested_txn
 from quorate.service.api import messages
 from quorate.service.client.core import ClientCore
 from quorate.service.store import keyspace, work_limit
@@ -82,7 +82,7 @@ async def test_a_transaction_takes_one_branch_in_one_revision(world: World) -> N
     async with AsyncClient() as client:
         first = await client.put("jobs/1", "old")
         jobs = KeyRange(prefix="jobs/")
-        inner = branch(jobs.mod_revision <= first, then=[jobs.delete(previous=True)])
+        inner = nested_txn(jobs.mod_revision <= first, then=[jobs.delete(previous=True)])
         won: Any = await client.txn(owner.version == 0, then=[owner.put("a"), inner])
         assert (won.succeeded, won.revision) == (True, first + 1)
         assert keys_of(won.results[1].results[0].previous) == ["jobs/1"]
@@ -216,9 +216,9 @@ def test_a_condition_cannot_be_mistaken_for_a_truth_value() -> None:
     with pytest.raises(TypeError, match="only the store"):
         bool(Key("a").version == 0)
     with pytest.raises(TypeError, match="a condition is like"):
-        branch(True)  # type: ignore[arg-type]
+        nested_txn(True)  # type: ignore[arg-type]
     with pytest.raises(TypeError, match="brackets"):
-        branch(then=Key("a").delete())  # type: ignore[arg-type]
+        nested_txn(then=Key("a").delete())  # type: ignore[arg-type]
 
 
 def test_options_are_keyword_only_and_durations_take_a_timedelta() -> None:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import AsyncIterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 import trio
 
+import generate_blocking
 import quorate
 
 DIFFERENCES = {
@@ -16,6 +18,7 @@ DIFFERENCES = {
     "Client": {"start"},
     # `asyncio.timeout` takes the place of `poll`. The rest are the methods of a generator.
     "ChangeStream": {"poll", "close", "aclose", "asend", "athrow"},
+    "Jobs": set(),
     "Lease": set(),
     "Lock": set(),
     "Transaction": set(),
@@ -47,6 +50,35 @@ def test_both_kinds_have_the_same_interface(name: str) -> None:
         assert blocking[shared] == other[shared], shared
 
 
+@pytest.mark.parametrize("file", generate_blocking.FILES, ids=lambda file: file.name)
+def test_the_generated_methods_are_up_to_date(file: Path) -> None:
+    assert file.read_text() == generate_blocking.generate(file), "run `make fmt`"
+
+
+def test_a_new_asyncio_method_needs_no_other_change(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    blocking = generate_blocking.FOLDER / "sync_users.py"
+    twin = tmp_path / "async_users.py"
+    method = '''
+    async def total(self, *names: str, unit: Decimal) -> Decimal:
+        """>>> (await users.total()).real"""
+
+    async def _directory'''
+    text = generate_blocking.FILES[blocking].read_text()
+    twin.write_text(
+        "from decimal import Decimal\n" + text.replace("\n    async def _directory", method)
+    )
+    monkeypatch.setitem(generate_blocking.FILES, blocking, twin)
+    generated = generate_blocking.generate(blocking)
+    assert "from decimal import Decimal\n" in generated
+    assert generated.splitlines()[-3:] == [
+        "    def total(self, *names: str, unit: Decimal) -> Decimal:",
+        '        """>>> users.total().real"""',
+        "        return self._loop.call(self._async.total(*names, unit=unit))",
+    ]
+
+
 def test_both_clients_are_created_alike() -> None:
     assert inspect.signature(quorate.Client) == inspect.signature(quorate.AsyncClient)
 
@@ -57,7 +89,7 @@ def test_the_asyncio_client_says_what_to_do_under_trio() -> None:
     for call in (
         client.__aenter__,
         client.run,
-        client.jobs,
+        client.jobs.list,
         client.locks,
         client.lease(10).grant,
         client.lock("invoices").acquire,

@@ -319,7 +319,7 @@ def test_a_client_that_believes_one_replica_is_told_to_use_the_cluster_file(tmp_
 
 def test_the_client_of_a_local_pbft_cluster_asks_several_replicas(tmp_path: Path) -> None:
     with LocalCluster(tmp_path, port=0, protocol="pbft").client() as client:
-        assert isinstance(store_of(client._client).new_connector(), PbftConnector)
+        assert isinstance(store_of(client._async).new_connector(), PbftConnector)
 
 
 def test_a_client_that_can_never_connect_says_why_at_once(

@@ -29,7 +29,7 @@ def jobs_command(
     For one job, there are the subcommands show, trigger, pause, resume and forget.
     """
     with connect(endpoints, timeout) as client:
-        jobs = client.jobs()
+        jobs = client.jobs.list()
     if json:
         terminal.print_json([_job_fields(job) for job in jobs])
         return
@@ -55,8 +55,8 @@ def show_command(
     one line.
     """
     with connect(endpoints, timeout) as client:
-        runs = client.job_runs(name)[:limit]
-        job = {each.name: each for each in client.jobs()}[name]
+        runs = client.jobs.runs(name)[:limit]
+        job = {each.name: each for each in client.jobs.list()}[name]
     if json:
         terminal.print_json({"job": _job_fields(job), "runs": [asdict(run) for run in runs]})
         return
@@ -89,8 +89,8 @@ def trigger_command(
     returned, or is waiting after a failure.
     """
     with connect(endpoints, timeout) as client:
-        has_no_worker = any(job.name == name and not job.workers for job in client.jobs())
-        client.trigger_job(name)
+        has_no_worker = any(job.name == name and not job.workers for job in client.jobs.list())
+        client.jobs.trigger(name)
     _confirm(name, "triggered", json)
     if has_no_worker:
         terminal.warn("It has no worker, and will run when one starts.")
@@ -108,7 +108,7 @@ def pause_command(
     skipped. A singleton is told to stop.
     """
     with connect(endpoints, timeout) as client:
-        client.pause_job(name)
+        client.jobs.pause(name)
     _confirm(name, "paused", json)
 
 
@@ -120,7 +120,7 @@ def resume_command(
 ) -> None:
     """Let a paused job run again. The times that passed meanwhile are not made up for."""
     with connect(endpoints, timeout) as client:
-        client.resume_job(name)
+        client.jobs.resume(name)
     _confirm(name, "resumed", json)
 
 
@@ -135,7 +135,7 @@ def forget_command(
     This is refused while the job has a worker.
     """
     with connect(endpoints, timeout) as client:
-        client.forget_job(name)
+        client.jobs.forget(name)
     _confirm(name, "forgotten", json)
 
 

@@ -215,7 +215,7 @@ class Txn(StrictStruct, frozen=True, tag=11):
 
 
 Operation = Put | Delete | Range | Txn
-"""A step of a transaction, from a method of `Key` or `KeyRange`, or from `branch`."""
+"""A step of a transaction, from a method of `Key` or `KeyRange`, or from `nested_txn`."""
 
 
 def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:

@@ -7,7 +7,7 @@ import contextlib
 import functools
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Iterable
 from operator import index
-from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Self, TypeVar
+from typing import Any, Concatenate, ParamSpec, Self, TypeVar
 
 import msgspec
 
@@ -20,20 +20,21 @@ from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, as_bytes, optional_seconds, seconds
+from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.async_lease import AsyncLease
 from quorate.service.client.async_users import AsyncUsers
 from quorate.service.client.core import ClientCore
 from quorate.service.client.jobs.scheduler import Scheduler
 from quorate.service.client.jobs.shutdown import GRACE_S, Lifecycle
-from quorate.service.client.jobs.status import JobKind, JobStatus, RunRecord
+from quorate.service.client.jobs.status import JobKind
 from quorate.service.client.operations import (
     Condition,
     HasLeaseId,
     Key,
     KeyRange,
-    branch,
     in_store,
     key_range,
+    nested_txn,
     put_command,
 )
 from quorate.service.client.paging import read_range
@@ -56,9 +57,6 @@ from quorate.service.client.recipes.transaction import (
 from quorate.service.client.rpc.watch import AsyncChangeStream, WatchBuffer, WatchSpec
 from quorate.service.config import Members
 from quorate.service.location import Where
-
-if TYPE_CHECKING:
-    from quorate.service.client.jobs.control import JobControl
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -484,7 +482,7 @@ class AsyncClient:
         Args:
             *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
             then: The operations if all conditions hold. They come from the methods of `Key` and
-                `KeyRange`, or from `branch`.
+                `KeyRange`, or from `nested_txn`.
             otherwise: The operations if a condition does not hold.
             store_id: Write only to this store, and not to one that has replaced it.
             timeout: Seconds to wait for the result. None uses the client's timeout.
@@ -509,7 +507,7 @@ class AsyncClient:
             >>> result.succeeded, result.results[0].items[0].value
             (False, b'alice')
         """
-        command = branch(*conditions, then=then, otherwise=otherwise)
+        command = nested_txn(*conditions, then=then, otherwise=otherwise)
         for part in messages.parts_of(command):
             if isinstance(part, messages.Put):
                 writable_key(self._store, part.key)
@@ -979,7 +977,7 @@ class AsyncClient:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that it runs in only one of many processes.
 
-        Each process calls `run` or uses `lifespan`. The function takes a `SingletonRun`, or no
+        Each process calls `run` or `lifespan`. The function takes a `SingletonRun`, or no
         argument. A plain `def` runs in a thread. If its process ends, pauses or is cut off, another
         one starts it within `ttl` seconds, and it is told to stop in the first: a coroutine is
         cancelled, and a thread sees `should_stop`. Both may run for a while; `fence` makes that
@@ -987,7 +985,7 @@ class AsyncClient:
 
         If the function raises, it starts again after a pause, here or elsewhere. If it returns, it
         does not run again until its process ends or is cut off for longer than `ttl`, or until
-        `trigger_job` is called.
+        `jobs.trigger` is called.
 
         Args:
             name: The name of the job and of its lock, unique in the cluster.
@@ -1004,14 +1002,9 @@ class AsyncClient:
             UsageError: If `run` has already begun.
 
         Example:
-            >>> import asyncio
-            >>> started = asyncio.Event()
             >>> @client.singleton("mailer")
             ... async def mailer(run):
-            ...     started.set()
-            >>> async with client.lifespan():
-            ...     print(await started.wait())
-            True
+            ...     print("sending mail with fencing token", run.token)
         """
         # Imported here and below, so that programs without jobs start faster.
         from quorate.service.client.jobs.state import Definition
@@ -1036,7 +1029,7 @@ class AsyncClient:
     ) -> Callable[[JobFunction], JobFunction]:
         """Decorate a function so that one of many processes runs it at the times of a schedule.
 
-        Each process calls `run` or uses `lifespan`. The function takes a `JobRun`, or no argument.
+        Each process calls `run` or `lifespan`. The function takes a `JobRun`, or no argument.
         A plain `def` runs in a thread. If it raises or its process ends, it is started again;
         `JobRun.id` is the same for each attempt, so it can serve as an idempotency key.
 
@@ -1163,113 +1156,15 @@ class AsyncClient:
             factory: Returns the context manager. One that is added earlier is entered earlier.
 
         Example:
-            >>> import decimal, quorate
-            >>> client = quorate.AsyncClient()
+            >>> import decimal
             >>> client.wrap_jobs(lambda: decimal.localcontext(prec=50))
         """
         self._runner.add_wrapper(factory)
 
-    async def jobs(self, *, timeout: Duration | None = None) -> list[JobStatus]:
-        """List the singletons and scheduled jobs of all clients, with or without a worker.
-
-        Args:
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Returns:
-            The status of each job, sorted by name.
-
-        Raises:
-            Unavailable: If no leader answered in time.
-
-        Example:
-            >>> [job.name for job in await client.jobs() if job.failures or not job.workers]
-            []
-        """
-        return await self._job_control(timeout).statuses()
-
-    async def job_runs(self, name: str, *, timeout: Duration | None = None) -> list[RunRecord]:
-        """List the latest outcomes of a job.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Returns:
-            Up to 100 records, newest first.
-
-        Raises:
-            UsageError: If there is no such job.
-            Unavailable: If no leader answered in time.
-        """
-        return await self._job_control(timeout).records(name)
-
-    async def trigger_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Ask for a run of a job now. This does not wait for the run.
-
-        A scheduled job gets an extra run with an id of its own, even while it is paused. If a run
-        is in progress, the extra one follows it. A singleton starts again if it has returned or is
-        waiting after a failure; one that is running is left alone.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job, or it is a paused singleton.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        await self._job_control(timeout).trigger(name)
-
-    async def pause_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Pause a job in all processes until `resume_job`, even across deployments.
-
-        A scheduled job finishes the attempt that is in progress, and its times are then recorded
-        as skipped. A singleton is told to stop.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        await self._job_control(timeout).set_paused(name, True)
-
-    async def resume_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Let a paused job run again. The times that passed meanwhile are not made up for.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        await self._job_control(timeout).set_paused(name, False)
-
-    async def forget_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Delete the state and the records of a job that has been removed from the program.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job, or it still has a worker.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        await self._job_control(timeout).forget(name)
-
-    def _job_control(self, timeout: Duration | None) -> JobControl:
-        from quorate.service.client.jobs.control import JobControl
-
-        return JobControl(self._store, optional_seconds(timeout))
+    @property
+    def jobs(self) -> AsyncJobs:
+        """The controls to list, trigger, pause and resume the jobs of all processes."""
+        return AsyncJobs(self._store)
 
     async def run(self, *, grace: Duration = GRACE_S) -> None:
         """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or cancellation.

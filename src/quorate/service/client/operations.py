@@ -248,7 +248,7 @@ class KeyRange(_Keys):
         return messages.Delete(self._start, self._end, bool(previous), _checked_limit(limit))
 
 
-def branch(
+def nested_txn(
     *conditions: Condition, then: Iterable[Operation] = (), otherwise: Iterable[Operation] = ()
 ) -> messages.Txn:
     """Return a transaction that is an operation of another one.
@@ -267,9 +267,9 @@ def branch(
         InvalidType: If a condition or an operation is something else.
 
     Example:
-        >>> from quorate import Key, branch
+        >>> from quorate import Key, nested_txn
         >>> colour = Key("colour")
-        >>> set_default = branch(colour.version == 0, then=[colour.put("green")])
+        >>> set_default = nested_txn(colour.version == 0, then=[colour.put("green")])
         >>> client.txn(then=[set_default, colour.get()]).results[1].items[0].value
         b'green'
     """

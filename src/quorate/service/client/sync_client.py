@@ -18,13 +18,13 @@ from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
 from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
+from quorate.service.client.background_jobs import BackgroundJobs
 from quorate.service.client.jobs.shutdown import GRACE_S
-from quorate.service.client.jobs.status import JobStatus, RunRecord
 from quorate.service.client.loop_thread import LoopThread
 from quorate.service.client.operations import Condition, HasLeaseId
 from quorate.service.client.recipes.lock_queue import LockSpec, QueueEntry
 from quorate.service.client.recipes.mirror import Mirror, open_mirror
-from quorate.service.client.sync_jobs import BackgroundJobs
+from quorate.service.client.sync_jobs import Jobs
 from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import Lock
 from quorate.service.client.sync_transaction import Transaction, call_atomically
@@ -35,6 +35,16 @@ from quorate.service.location import Where
 
 P = ParamSpec("P")
 T = TypeVar("T")
+
+
+def async_client_of(client: Client | AsyncClient) -> AsyncClient:
+    """The asyncio client that has the store and the jobs of either kind of client."""
+    return client if isinstance(client, AsyncClient) else client._async
+
+
+def loop_of(client: Client) -> LoopThread:
+    """The thread that runs a blocking client's coroutines."""
+    return client._loop
 
 
 class Client:
@@ -78,12 +88,12 @@ class Client:
         self._wrap(AsyncClient(endpoints, timeout=timeout))
 
     def _wrap(self, client: AsyncClient) -> None:
-        self._client = client
+        self._async = client
         self._loop = LoopThread(client)
-        self._jobs = BackgroundJobs(self._loop, client)
+        self._background = BackgroundJobs(self._loop, client)
 
     def __getstate__(self) -> AsyncClient:
-        return self._client
+        return self._async
 
     def __setstate__(self, client: AsyncClient) -> None:
         self._wrap(client)
@@ -97,11 +107,113 @@ class Client:
     def close(self) -> None:
         """Stop the jobs in order, then close the connection. Pending and later calls fail."""
         try:
-            self._jobs.stop()
+            self._background.stop()
         finally:
             self._loop.close()
 
-    # Keys.
+    def atomic(self, function: Callable[Concatenate[Transaction, P], T]) -> Callable[P, T]:
+        """Decorate a function so that it reads and writes keys in one transaction.
+
+        Its writes take effect together when it returns, and not at all if it raises. If another
+        client has changed a key that it read, it is called again, so it should have no other
+        effects. Atomic functions that it calls become part of its transaction.
+
+        Args:
+            function: A plain `def` whose first parameter is a `Transaction`.
+
+        Returns:
+            A function that takes the remaining parameters. Like `put`, it raises
+            `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
+
+        Raises:
+            InvalidType: If `function` is an `async def`.
+
+        Example:
+            >>> @client.atomic
+            ... def transfer(t, payer, payee, amount):
+            ...     t.put(payer, t.get(payer, 0) - amount)
+            ...     t.put(payee, t.get(payee, 0) + amount)
+            >>> transfer("alice", "bob", 5)
+            >>> [(item.key, item.value) for item in client.range()]
+            [(b'alice', b'-5'), (b'bob', b'5')]
+        """
+        if inspect.iscoroutinefunction(function):
+            raise InvalidType("an atomic function of Client is a plain `def`: or use AsyncClient")
+
+        @functools.wraps(function)
+        def call(*args: P.args, **kwargs: P.kwargs) -> T:
+            store = store_of(self._async)
+            return call_atomically(self._loop, store, lambda t: function(t, *args, **kwargs))
+
+        return call
+
+    def run(self, *, grace: Duration = GRACE_S) -> None:
+        """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or `close`.
+
+        Then no job starts any more, running ones get a grace period, and each lock passes on as
+        soon as its function has ended. A second signal ends the grace period.
+
+        Signals are handled only in the main thread, and only if the program has no handler of its
+        own. If such a handler raises, the jobs stop in the same way.
+
+        Args:
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
+
+        Raises:
+            Unavailable: If the client is closed.
+            UsageError: If the jobs are already running.
+        """
+        self._background.run(grace)
+
+    def start(self, *, grace: Duration = GRACE_S) -> None:
+        """Run this client's jobs in the background, until `close` or the normal end of the program.
+
+        They then stop in order, as with `run`. No signal handler is installed. If this process
+        runs the jobs already, nothing happens.
+
+        The jobs stay with this process when it forks, and a child runs them only if it calls
+        `start` itself. So call it in each worker of a server, such as in gunicorn's
+        `post_worker_init`.
+
+        Args:
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
+
+        Raises:
+            Unavailable: If the client is closed.
+
+        Example:
+            >>> @client.cron("@daily")
+            ... def report():
+            ...     pass
+            >>> client.start()
+            >>> client.close()
+        """
+        self._background.start(grace)
+
+    @contextlib.asynccontextmanager
+    async def lifespan(
+        self, app: object = None, *, grace: Duration = GRACE_S
+    ) -> AsyncIterator[None]:
+        """Call `start` at the beginning of an `async with` block, and `close` at its end.
+
+        This is the lifespan of a FastAPI or Starlette app whose endpoints are plain functions:
+        `FastAPI(lifespan=client.lifespan)`. The app's event loop goes on while the jobs stop.
+
+        Args:
+            app: Ignored. Web frameworks pass their application.
+            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
+                thread runs on, and keeps its lock until it ends or its process does.
+        """
+        require_asyncio()
+        self.start(grace=grace)
+        try:
+            yield
+        finally:
+            await asyncio.get_running_loop().run_in_executor(THREADS, self.close)
+
+    # Generated by scripts/generate_blocking.py from here on: edit the asyncio class.
 
     def put(
         self,
@@ -140,7 +252,7 @@ class Client:
             True
         """
         return self._loop.call(
-            self._client.put(key, value, ttl=ttl, lease=lease, store_id=store_id, timeout=timeout)
+            self._async.put(key, value, ttl=ttl, lease=lease, store_id=store_id, timeout=timeout)
         )
 
     def get(
@@ -164,14 +276,14 @@ class Client:
         Example:
             >>> first = client.put("colour", "green")
             >>> second = client.put("colour", "red")
-            >>> (client.get("colour")).value
+            >>> client.get("colour").value
             b'red'
-            >>> (client.get("colour", revision=first)).value
+            >>> client.get("colour", revision=first).value
             b'green'
             >>> print(client.get("size"))
             None
         """
-        return self._loop.call(self._client.get(key, revision=revision, timeout=timeout))
+        return self._loop.call(self._async.get(key, revision=revision, timeout=timeout))
 
     def delete(
         self, key: str | bytes, *, store_id: int | None = None, timeout: Duration | None = None
@@ -199,7 +311,7 @@ class Client:
             >>> client.delete("colour")
             0
         """
-        return self._loop.call(self._client.delete(key, store_id=store_id, timeout=timeout))
+        return self._loop.call(self._async.delete(key, store_id=store_id, timeout=timeout))
 
     def swap(
         self,
@@ -230,11 +342,11 @@ class Client:
 
         Example:
             >>> revision = client.put("colour", "green")
-            >>> (client.swap("colour", "red")).value
+            >>> client.swap("colour", "red").value
             b'green'
         """
         return self._loop.call(
-            self._client.swap(key, value, ttl=ttl, lease=lease, store_id=store_id, timeout=timeout)
+            self._async.swap(key, value, ttl=ttl, lease=lease, store_id=store_id, timeout=timeout)
         )
 
     def pop(
@@ -256,12 +368,12 @@ class Client:
 
         Example:
             >>> revision = client.put("jobs/1", "resize")
-            >>> (client.pop("jobs/1")).value
+            >>> client.pop("jobs/1").value
             b'resize'
             >>> print(client.pop("jobs/1"))
             None
         """
-        return self._loop.call(self._client.pop(key, store_id=store_id, timeout=timeout))
+        return self._loop.call(self._async.pop(key, store_id=store_id, timeout=timeout))
 
     def compare_and_set(
         self,
@@ -294,7 +406,7 @@ class Client:
             >>> bool(client.compare_and_set("owner", None, "bob"))
             False
         """
-        return self._loop.call(self._client.compare_and_set(key, expected, value, timeout=timeout))
+        return self._loop.call(self._async.compare_and_set(key, expected, value, timeout=timeout))
 
     def range(
         self,
@@ -337,7 +449,7 @@ class Client:
             ([b'jobs/1', b'jobs/2'], True)
         """
         return self._loop.call(
-            self._client.range(
+            self._async.range(
                 start,
                 end,
                 prefix=prefix,
@@ -379,7 +491,7 @@ class Client:
             1
         """
         return self._loop.call(
-            self._client.count(start, end, prefix=prefix, revision=revision, timeout=timeout)
+            self._async.count(start, end, prefix=prefix, revision=revision, timeout=timeout)
         )
 
     def delete_range(
@@ -422,12 +534,10 @@ class Client:
             2
         """
         return self._loop.call(
-            self._client.delete_range(
+            self._async.delete_range(
                 start, end, prefix=prefix, limit=limit, store_id=store_id, timeout=timeout
             )
         )
-
-    # Transactions and leases.
 
     def txn(
         self,
@@ -445,7 +555,7 @@ class Client:
         Args:
             *conditions: Comparisons of the fields of a `Key` or `KeyRange`.
             then: The operations if all conditions hold. They come from the methods of `Key` and
-                `KeyRange`, or from `branch`.
+                `KeyRange`, or from `nested_txn`.
             otherwise: The operations if a condition does not hold.
             store_id: Write only to this store, and not to one that has replaced it.
             timeout: Seconds to wait for the result. None uses the client's timeout.
@@ -471,7 +581,7 @@ class Client:
             (False, b'alice')
         """
         return self._loop.call(
-            self._client.txn(
+            self._async.txn(
                 *conditions, then=then, otherwise=otherwise, store_id=store_id, timeout=timeout
             )
         )
@@ -495,14 +605,12 @@ class Client:
             ...     print(lease.time_to_live() <= 10)
             True
         """
-        return Lease(self._loop, self._client.lease(ttl, id=id))
-
-    # The store as a whole.
+        return Lease(self._loop, self._async.lease(ttl, id=id))
 
     @property
     def users(self) -> Users:
         """The users, roles and tokens of the cluster."""
-        return Users(self._loop, self._client.users)
+        return Users(self._loop, self._async.users)
 
     def info(self, *, timeout: Duration | None = None) -> StoreInfo:
         """Read the id, revision, size and limits of the store.
@@ -522,7 +630,7 @@ class Client:
             >>> info.keys, info.revision == revision
             (1, True)
         """
-        return self._loop.call(self._client.info(timeout=timeout))
+        return self._loop.call(self._async.info(timeout=timeout))
 
     def compact(self, revision: int, *, timeout: Duration | None = None) -> None:
         """Forget the history before a revision. The store also does so when its history is full.
@@ -539,10 +647,10 @@ class Client:
         Example:
             >>> revision = client.put("colour", "green")
             >>> client.compact(revision)
-            >>> (client.info()).compacted == revision
+            >>> client.info().compacted == revision
             True
         """
-        self._loop.call(self._client.compact(revision, timeout=timeout))
+        self._loop.call(self._async.compact(revision, timeout=timeout))
 
     def set_limits(
         self,
@@ -569,19 +677,17 @@ class Client:
 
         Example:
             >>> client.set_limits(quota_bytes=2**30)
-            >>> (client.info()).quota_bytes
+            >>> client.info().quota_bytes
             1073741824
         """
         self._loop.call(
-            self._client.set_limits(
+            self._async.set_limits(
                 quota_bytes=quota_bytes,
                 history_changes=history_changes,
                 history_bytes=history_bytes,
                 timeout=timeout,
             )
         )
-
-    # Changes that depend on what the store holds.
 
     def update(
         self,
@@ -617,48 +723,13 @@ class Client:
             >>> client.update("visits", lambda n: n + 1, default=0)
             2
         """
+        # Custom body: the function runs in the calling thread, so that it may use the client.
         while True:  # in the caller's thread, so that the function may use the client
             item = self.get(key, timeout=timeout)
             old = None if item is None else item.value
             value, new = apply_update(old, function, default)
             if self.compare_and_set(key, old, new, timeout=timeout):
                 return value
-
-    def atomic(self, function: Callable[Concatenate[Transaction, P], T]) -> Callable[P, T]:
-        """Decorate a function so that it reads and writes keys in one transaction.
-
-        Its writes take effect together when it returns, and not at all if it raises. If another
-        client has changed a key that it read, it is called again, so it should have no other
-        effects. Atomic functions that it calls become part of its transaction.
-
-        Args:
-            function: A plain `def` whose first parameter is a `Transaction`.
-
-        Returns:
-            A function that takes the remaining parameters. Like `put`, it raises
-            `Unavailable` if nothing was written, and `OutcomeUnknown` if that is not known.
-
-        Raises:
-            InvalidType: If `function` is an `async def`.
-
-        Example:
-            >>> @client.atomic
-            ... def transfer(t, payer, payee, amount):
-            ...     t.put(payer, t.get(payer, 0) - amount)
-            ...     t.put(payee, t.get(payee, 0) + amount)
-            >>> transfer("alice", "bob", 5)
-            >>> [(item.key, item.value) for item in client.range()]
-            [(b'alice', b'-5'), (b'bob', b'5')]
-        """
-        if inspect.iscoroutinefunction(function):
-            raise InvalidType("an atomic function of Client is a plain `def`: or use AsyncClient")
-
-        @functools.wraps(function)
-        def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            store = store_of(self._client)
-            return call_atomically(self._loop, store, lambda t: function(t, *args, **kwargs))
-
-        return call
 
     def resolve(
         self, error: OutcomeUnknown, *, timeout: Duration | None = None
@@ -686,12 +757,11 @@ class Client:
             >>> happened
             True
         """
+        # Custom body: a closed client must not raise RequestFailed here.
         try:
-            return self._loop.call(self._client.resolve(error, timeout=timeout))
+            return self._loop.call(self._async.resolve(error, timeout=timeout))
         except RequestFailed as closed:  # passing this on would say that the write did not happen
             raise OutcomeUnknown(str(closed), functools.partial(outcome_of, error)) from None
-
-    # Following changes.
 
     def watch(
         self,
@@ -746,16 +816,18 @@ class Client:
             ...     break
             [(b'config/colour', b'green')]
         """
-        stream = self._client.watch(
-            prefix,
-            start=start,
-            end=end,
-            since=since,
-            store_id=store_id,
-            previous=previous,
-            resync=resync,
+        return ChangeStream(
+            self._loop,
+            self._async.watch(
+                prefix,
+                start=start,
+                end=end,
+                since=since,
+                store_id=store_id,
+                previous=previous,
+                resync=resync,
+            ),
         )
-        return ChangeStream(self._loop, stream)
 
     def mirror(
         self, prefix: str | bytes, kind: type[T], *, timeout: Duration | None = None
@@ -787,20 +859,19 @@ class Client:
             >>> config.value
             Settings(colour='red', workers=8)
         """
+        # Custom body: after a fork, the mirror needs `call` to restart its watch.
         call = self._loop.call
         return call(
             open_mirror(
-                store_of(self._client), as_bytes(prefix), kind, optional_seconds(timeout), call
+                store_of(self._async), as_bytes(prefix), kind, optional_seconds(timeout), call
             )
         )
-
-    # Locks and groups.
 
     def lock(self, name: str, *, ttl: Duration = 10.0, wait: Duration | None = None) -> Lock:
         """Return a cluster-wide lock, to be used in a `with` block.
 
-        Clients get the lock in the order in which they ask for it. Its lease is renewed by a
-        background thread; a process that is paused for more than half of `ttl` may lose it.
+        Clients get the lock in the order in which they ask for it. Its lease is renewed in the
+        background; a program that blocks its event loop for more than half of `ttl` may lose it.
 
         Args:
             name: Clients that use the same name exclude each other.
@@ -813,16 +884,17 @@ class Client:
         Raises:
             TimeoutError: On entering, if another client still holds the lock after `wait`.
             Unavailable: On entering, if no leader can be reached.
-            LockLost: On leaving, if the lease ran out while the block ran.
+            LockLost: From the block, which is cancelled if the lease runs out.
             UsageError: If the name is too long, or `ttl` is more than a day. On entering, if this
-                thread holds the lock already and would wait forever.
+                task holds the lock already and would wait forever.
 
         Example:
             >>> with client.lock("invoices", ttl=10) as lock:
             ...     print(lock.held)
             True
         """
-        return Lock(self._loop, LockSpec(store_of(self._client), name, ttl, wait))
+        # Custom body: a blocking lock belongs to a thread, and not to a task.
+        return Lock(self._loop, LockSpec(store_of(self._async), name, ttl, wait))
 
     def semaphore(
         self, name: str, permits: int, *, ttl: Duration = 10.0, wait: Duration | None = None
@@ -843,7 +915,7 @@ class Client:
         Raises:
             TimeoutError: On entering, if all permits are still taken after `wait`.
             Unavailable: On entering, if no leader can be reached.
-            LockLost: On leaving, if the lease ran out while the block ran.
+            LockLost: From the block, which is cancelled if the lease runs out.
             InvalidValue: If `permits` is less than 1.
 
         Example:
@@ -851,7 +923,8 @@ class Client:
             ...     print([entry.holds for entry in client.locks()])
             [True, True]
         """
-        return Lock(self._loop, LockSpec(store_of(self._client), name, ttl, wait, permits))
+        # Custom body: as for `lock`.
+        return Lock(self._loop, LockSpec(store_of(self._async), name, ttl, wait, permits))
 
     def locks(self, *, timeout: Duration | None = None) -> list[QueueEntry]:
         """List the holders of all locks and semaphores, and their waiters.
@@ -870,7 +943,7 @@ class Client:
             ...     print([(entry.lock, entry.holds) for entry in client.locks()])
             [('invoices', True)]
         """
-        return self._loop.call(self._client.locks(timeout=timeout))
+        return self._loop.call(self._async.locks(timeout=timeout))
 
     def break_lock(self, name: str, *, timeout: Duration | None = None) -> bool:
         """Take a lock away from its holder, or a semaphore from all its holders.
@@ -895,7 +968,7 @@ class Client:
             >>> client.break_lock("invoices")
             False
         """
-        return self._loop.call(self._client.break_lock(name, timeout=timeout))
+        return self._loop.call(self._async.break_lock(name, timeout=timeout))
 
     def join_group(
         self, group: str, info: Any, *, ttl: Duration = 10.0
@@ -920,7 +993,8 @@ class Client:
             ...     print(client.members("web"))
             [{'url': 'http://host1:8000'}]
         """
-        return self._loop.within(self._client.join_group(group, info, ttl=ttl))
+        # Custom body: the result is a context manager.
+        return self._loop.within(self._async.join_group(group, info, ttl=ttl))
 
     def members(self, group: str, *, timeout: Duration | None = None) -> list[Any]:
         """List the members of a group.
@@ -936,12 +1010,11 @@ class Client:
             Unavailable: If no leader answered in time.
 
         Example:
-            >>> client.members("web")
-            []
+            >>> with client.join_group("web", "first"), client.join_group("web", "second"):
+            ...     print(client.members("web"))
+            ['first', 'second']
         """
-        return self._loop.call(self._client.members(group, timeout=timeout))
-
-    # Functions that run in one of many processes.
+        return self._loop.call(self._async.members(group, timeout=timeout))
 
     def singleton(
         self, name: str, *, ttl: Duration = 10.0, on_failure: FailureHook | None = None
@@ -956,7 +1029,7 @@ class Client:
 
         If the function raises, it starts again after a pause, here or elsewhere. If it returns, it
         does not run again until its process ends or is cut off for longer than `ttl`, or until
-        `trigger_job` is called.
+        `jobs.trigger` is called.
 
         Args:
             name: The name of the job and of its lock, unique in the cluster.
@@ -970,20 +1043,14 @@ class Client:
         Raises:
             InvalidType: If the name is missing, or the function needs more than one argument.
             InvalidValue: If this client already has a function with that name.
-            UsageError: If the jobs are already running.
+            UsageError: If `run` has already begun.
 
         Example:
-            >>> import threading
-            >>> started = threading.Event()
             >>> @client.singleton("mailer")
             ... def mailer(run):
-            ...     while run.sleep(0.1):
-            ...         started.set()
-            >>> client.start()
-            >>> started.wait()
-            True
+            ...     print("sending mail with fencing token", run.token)
         """
-        return self._client.singleton(name, ttl=ttl, on_failure=on_failure)
+        return self._async.singleton(name, ttl=ttl, on_failure=on_failure)
 
     def cron(
         self,
@@ -1030,14 +1097,14 @@ class Client:
             InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
             InvalidValue: If the schedule or an option is invalid, or this client has such a job.
-            UsageError: If the jobs are already running.
+            UsageError: If `run` has already begun.
 
         Example:
             >>> @client.cron("0 3 * * mon-fri", tz="Europe/Berlin")
             ... def nightly(run):
             ...     print("the report for", run.scheduled)
         """
-        return self._client.cron(
+        return self._async.cron(
             expression,
             tz=tz,
             name=name,
@@ -1091,7 +1158,7 @@ class Client:
             InvalidType: If the schedule is missing, or the function has no name or needs more than
                 one argument.
             InvalidValue: If the schedule or an option is invalid, or this client has such a job.
-            UsageError: If the jobs are already running.
+            UsageError: If `run` has already begun.
 
         Example:
             >>> from datetime import timedelta
@@ -1099,7 +1166,7 @@ class Client:
             ... def exchange_rates():
             ...     print("fetching")
         """
-        return self._client.every(
+        return self._async.every(
             interval,
             name=name,
             ttl=ttl,
@@ -1120,181 +1187,12 @@ class Client:
             factory: Returns the context manager. One that is added earlier is entered earlier.
 
         Example:
-            >>> import decimal, quorate
-            >>> client = quorate.AsyncClient()
+            >>> import decimal
             >>> client.wrap_jobs(lambda: decimal.localcontext(prec=50))
         """
-        self._client.wrap_jobs(factory)
+        self._async.wrap_jobs(factory)
 
-    def jobs(self, *, timeout: Duration | None = None) -> list[JobStatus]:
-        """List the singletons and scheduled jobs of all clients, with or without a worker.
-
-        Args:
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Returns:
-            The status of each job, sorted by name.
-
-        Raises:
-            Unavailable: If no leader answered in time.
-
-        Example:
-            >>> [job.name for job in client.jobs() if job.failures or not job.workers]
-            []
-        """
-        return self._loop.call(self._client.jobs(timeout=timeout))
-
-    def job_runs(self, name: str, *, timeout: Duration | None = None) -> list[RunRecord]:
-        """List the latest outcomes of a job.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Returns:
-            Up to 100 records, newest first.
-
-        Raises:
-            UsageError: If there is no such job.
-            Unavailable: If no leader answered in time.
-        """
-        return self._loop.call(self._client.job_runs(name, timeout=timeout))
-
-    def trigger_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Ask for a run of a job now. This does not wait for the run.
-
-        A scheduled job gets an extra run with an id of its own, even while it is paused. If a run
-        is in progress, the extra one follows it. A singleton starts again if it has returned or is
-        waiting after a failure; one that is running is left alone.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job, or it is a paused singleton.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        self._loop.call(self._client.trigger_job(name, timeout=timeout))
-
-    def pause_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Pause a job in all processes until `resume_job`, even across deployments.
-
-        A scheduled job finishes the attempt that is in progress, and its times are then recorded
-        as skipped. A singleton is told to stop.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        self._loop.call(self._client.pause_job(name, timeout=timeout))
-
-    def resume_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Let a paused job run again. The times that passed meanwhile are not made up for.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        self._loop.call(self._client.resume_job(name, timeout=timeout))
-
-    def forget_job(self, name: str, *, timeout: Duration | None = None) -> None:
-        """Delete the state and the records of a job that has been removed from the program.
-
-        Args:
-            name: The name of the job.
-            timeout: Seconds to wait for the answer. None uses the client's timeout.
-
-        Raises:
-            UsageError: If there is no such job, or it still has a worker.
-            Unavailable: If no leader answered in time. Nothing was changed.
-            OutcomeUnknown: If the change was sent, but its result did not come in time.
-        """
-        self._loop.call(self._client.forget_job(name, timeout=timeout))
-
-    def run(self, *, grace: Duration = GRACE_S) -> None:
-        """Run this client's jobs whenever it is their turn, until SIGTERM, Ctrl-C or `close`.
-
-        Then no job starts any more, running ones get a grace period, and each lock passes on as
-        soon as its function has ended. A second signal ends the grace period.
-
-        Signals are handled only in the main thread, and only if the program has no handler of its
-        own. If such a handler raises, the jobs stop in the same way.
-
-        Args:
-            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
-                thread runs on, and keeps its lock until it ends or its process does.
-
-        Raises:
-            Unavailable: If the client is closed.
-            UsageError: If the jobs are already running.
-        """
-        self._jobs.run(grace)
-
-    def start(self, *, grace: Duration = GRACE_S) -> None:
-        """Run this client's jobs in the background, until `close` or the normal end of the program.
-
-        They then stop in order, as with `run`. No signal handler is installed. If this process
-        runs the jobs already, nothing happens.
-
-        The jobs stay with this process when it forks, and a child runs them only if it calls
-        `start` itself. So call it in each worker of a server, such as in gunicorn's
-        `post_worker_init`.
-
-        Args:
-            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
-                thread runs on, and keeps its lock until it ends or its process does.
-
-        Raises:
-            Unavailable: If the client is closed.
-
-        Example:
-            >>> @client.cron("@daily")
-            ... def report():
-            ...     pass
-            >>> client.start()
-            >>> client.close()
-        """
-        self._jobs.start(grace)
-
-    @contextlib.asynccontextmanager
-    async def lifespan(
-        self, app: object = None, *, grace: Duration = GRACE_S
-    ) -> AsyncIterator[None]:
-        """Call `start` at the beginning of an `async with` block, and `close` at its end.
-
-        This is the lifespan of a FastAPI or Starlette app whose endpoints are plain functions:
-        `FastAPI(lifespan=client.lifespan)`. The app's event loop goes on while the jobs stop.
-
-        Args:
-            app: Ignored. Web frameworks pass their application.
-            grace: Seconds that running jobs get to end. After that, coroutines are cancelled; a
-                thread runs on, and keeps its lock until it ends or its process does.
-        """
-        require_asyncio()
-        self.start(grace=grace)
-        try:
-            yield
-        finally:
-            await asyncio.get_running_loop().run_in_executor(THREADS, self.close)
-
-
-def async_client_of(client: Client | AsyncClient) -> AsyncClient:
-    """The asyncio client that has the store and the jobs of either kind of client."""
-    return client if isinstance(client, AsyncClient) else client._client
-
-
-def loop_of(client: Client) -> LoopThread:
-    """The thread that runs a blocking client's coroutines."""
-    return client._loop
+    @property
+    def jobs(self) -> Jobs:
+        """The controls to list, trigger, pause and resume the jobs of all processes."""
+        return Jobs(self._loop, self._async.jobs)

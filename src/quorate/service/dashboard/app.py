@@ -51,7 +51,7 @@ def create_app(where: Where, client: AsyncClient, secret: str) -> web.Applicatio
 
     async def act(request: web.Request) -> web.Response:
         body = decode_json(await request.read(), _JobRequest)
-        await JOB_ACTIONS[request.match_info["action"]](client, body.job)
+        await JOB_ACTIONS[request.match_info["action"]](client.jobs, body.job)
         return _json({"data": None})
 
     app = web.Application(middlewares=[admit, _explain_errors])

@@ -14,6 +14,7 @@ from urllib.parse import quote, unquote_to_bytes
 from quorate.service.api.items import Item
 from quorate.service.api.values import prefix_end
 from quorate.service.client.async_client import AsyncClient, store_of
+from quorate.service.client.async_jobs import AsyncJobs
 from quorate.service.client.jobs.control import JobControl
 from quorate.service.client.recipes.lock_queue import QueueEntry
 from quorate.service.sql.status import Status, read_statuses
@@ -84,10 +85,10 @@ VIEWS: dict[str, View] = {
     "transactions": transactions,
     "keys": keys,
 }
-JOB_ACTIONS: dict[str, Callable[[AsyncClient, str], Awaitable[None]]] = {
-    "trigger-job": AsyncClient.trigger_job,
-    "pause-job": AsyncClient.pause_job,
-    "resume-job": AsyncClient.resume_job,
+JOB_ACTIONS: dict[str, Callable[[AsyncJobs, str], Awaitable[None]]] = {
+    "trigger-job": AsyncJobs.trigger,
+    "pause-job": AsyncJobs.pause,
+    "resume-job": AsyncJobs.resume,
 }
 
 

@@ -101,18 +101,18 @@ async def test_jobs_run_once_although_no_write_of_their_state_is_answered(etcd: 
     client.singleton("mailer", ttl=600)(lambda: calls.append("mailer"))
 
     async def exist() -> bool:
-        return len(await client.jobs()) == 2
+        return len(await client.jobs.list()) == 2
 
     async def have_ended() -> bool:
-        return all(job.last_run for job in await client.jobs())
+        return all(job.last_run for job in await client.jobs.list())
 
     with losing_answers(puts(b"/state"), 10**6) as lost:
         async with client.lifespan():
             await eventually(exist)
-            await client.trigger_job("report")
+            await client.jobs.trigger("report")
             await eventually(have_ended)
             for name in ("mailer", "report"):
-                records = await client.job_runs(name)
+                records = await client.jobs.runs(name)
                 assert [(it.outcome, it.attempts) for it in records] == [(RunOutcome.DONE, 1)]
     assert sorted(calls) == ["mailer", "report"]
     assert len(lost) >= 7

@@ -40,12 +40,12 @@ class Office:
         self._stops[host] = grace_s
 
     async def status(self) -> JobStatus:
-        (status,) = await self.operator.jobs()
+        (status,) = await self.operator.jobs.list()
         return status
 
     async def records(self) -> list[RunRecord]:
         """Oldest first."""
-        return (await self.operator.job_runs("report"))[::-1]
+        return (await self.operator.jobs.runs("report"))[::-1]
 
     async def _serve(self, host: str, period_s: float, options: dict[str, Any]) -> None:
         async with AsyncClient(ENDPOINTS, timeout=options["ttl"]) as client:

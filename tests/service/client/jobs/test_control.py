@@ -20,13 +20,13 @@ async def test_a_paused_job_skips_its_times_but_can_be_triggered(world: World) -
     office = Office(world)
     office.hire("w1", "w2")
     await eventually(lambda: office.started)
-    await office.operator.pause_job("report")
+    await office.operator.jobs.pause("report")
     await asyncio.sleep(2 * PERIOD_S)
     status = await office.status()
     assert (status.paused, status.workers, status.next_time) == (True, 2, None)
-    await office.operator.trigger_job("report")
+    await office.operator.jobs.trigger("report")
     await asyncio.sleep(0.5)
-    await office.operator.resume_job("report")
+    await office.operator.jobs.resume("report")
     await asyncio.sleep(PERIOD_S)
     records = await office.records()
     assert [each.outcome for each in records] == ["done", "skipped", "skipped", "done", "done"]
@@ -44,15 +44,15 @@ async def test_the_history_is_bounded_and_can_be_forgotten(world: World) -> None
         office.hire("w1", period_s=1)
         await eventually(lambda: len(office.started) == 5)
         with pytest.raises(UsageError, match="still has workers"):
-            await office.operator.forget_job("report")
+            await office.operator.jobs.forget("report")
         office.stop("w1")
         await asyncio.sleep(1)
         assert (await office.status()).workers == 0
         assert [each.scheduled.timestamp() for each in await office.records()] == office.times[-3:]
-        await office.operator.forget_job("report")
+        await office.operator.jobs.forget("report")
     assert not await office.operator.range(prefix="quorate/")
     with pytest.raises(UsageError, match="no job named 'report'"):
-        await office.operator.trigger_job("report")
+        await office.operator.jobs.trigger("report")
 
 
 @simulate(seeds=1)
@@ -76,17 +76,17 @@ async def test_a_singleton_is_paused_resumed_and_triggered(world: World) -> None
         world.host(name).run(serve)
     await eventually(lambda: events)
     async with AsyncClient(ENDPOINTS) as operator:
-        (status,) = await operator.jobs()
+        (status,) = await operator.jobs.list()
         assert status.kind is JobKind.SINGLETON
         assert status.holder is not None
         assert status.running_since is not None
-        steps = (operator.pause_job, 1), (operator.resume_job, 2), (operator.trigger_job, 3)
+        steps = (operator.jobs.pause, 1), (operator.jobs.resume, 2), (operator.jobs.trigger, 3)
         for step, starts in steps:
             await step("mailer")
             await asyncio.sleep(0.5)
-            (status,) = await operator.jobs()
+            (status,) = await operator.jobs.list()
             assert (len(events), status.running_since) == (starts, None)
-        records = await operator.job_runs("mailer")
+        records = await operator.jobs.runs("mailer")
     assert [each.reason for each in records] == ["", "", "the job was paused"]
     assert {each.outcome for each in records} == {RunOutcome.DONE}
 
@@ -98,9 +98,9 @@ async def test_times_before_and_after_a_pause_are_not_skipped_in_one_record(worl
     await eventually(lambda: office.started)
     await asyncio.sleep(1.2 * PERIOD_S)
     for _ in range(2):  # each pause queues the time before it, and then skips one
-        await office.operator.pause_job("report")
+        await office.operator.jobs.pause("report")
         await asyncio.sleep(PERIOD_S)
-        await office.operator.resume_job("report")
+        await office.operator.jobs.resume("report")
         await asyncio.sleep(PERIOD_S)
     await eventually(lambda: len(office.started) > 3)
     assert_one_outcome_each(await office.records())

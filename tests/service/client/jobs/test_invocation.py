@@ -28,7 +28,7 @@ async def status_when(
 ) -> JobStatus:
     async with asyncio.timeout(60):
         while True:
-            for status in await client.jobs():
+            for status in await client.jobs.list():
                 if status.name == name and condition(status):
                     return status
             await asyncio.sleep(0.02)
@@ -38,7 +38,7 @@ async def status_when(
 async def triggered(client: AsyncClient, name: str) -> AsyncIterator[None]:
     async with client.lifespan():
         await status_when(client, name, lambda status: status.workers)
-        await client.trigger_job(name)
+        await client.jobs.trigger(name)
         yield
 
 

@@ -51,7 +51,7 @@ async def commands_show_keys_locks_and_jobs(stage: Stage) -> None:
         await lock.acquire()
         await eventually(is_listed)
         await quorate("jobs", "trigger", f"{name}-job")
-        await eventually(lambda: stage.client.job_runs(f"{name}-job"))
+        await eventually(lambda: stage.client.jobs.runs(f"{name}-job"))
         await stage.outage()
         shown = await quorate("jobs", "show", f"{name}-job")
     assert (shown["job"]["workers"], [each["outcome"] for each in shown["runs"]]) == (1, ["done"])

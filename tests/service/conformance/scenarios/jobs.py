@@ -11,7 +11,7 @@ from waiting import HANG_S, eventually
 
 
 async def _status(stage: Stage) -> JobStatus | None:
-    return next((job for job in await stage.client.jobs() if job.name == stage.name), None)
+    return next((job for job in await stage.client.jobs.list() if job.name == stage.name), None)
 
 
 async def _has_workers(stage: Stage, count: int) -> None:
@@ -53,9 +53,9 @@ async def a_singleton_runs_in_one_worker_and_is_handed_over(stage: Stage) -> Non
 
             await first.aclose()
             await eventually(lambda: len(events) >= 3)
-            await stage.client.pause_job(stage.name)
+            await stage.client.jobs.pause(stage.name)
             await eventually(lambda: len(events) >= 4)
-            await stage.client.resume_job(stage.name)
+            await stage.client.jobs.resume(stage.name)
             await eventually(lambda: len(events) >= 5)
     assert events == ["a starts", "a stops", *2 * ["b starts", "b stops"]]
     assert tokens[0] < tokens[1] <= tokens[2]
@@ -81,7 +81,7 @@ async def each_scheduled_time_is_run_once_by_one_of_the_workers(stage: Stage) ->
     times = [run.scheduled for run in runs]
     assert times == sorted(set(times))
     assert {run.attempt for run in runs} == {1}
-    records = await stage.client.job_runs(stage.name)
+    records = await stage.client.jobs.runs(stage.name)
     done = {record.id for record in records if record.outcome is RunOutcome.DONE}
     assert runs[-2].id in done
     assert done <= {run.id for run in runs}
@@ -105,12 +105,12 @@ async def a_triggered_run_is_retried_and_recorded(stage: Stage) -> None:
 
     async with worker.lifespan():
         await _has_workers(stage, 1)
-        await stage.client.trigger_job(stage.name)
+        await stage.client.jobs.trigger(stage.name)
         await eventually(lambda: attempts)
         await stage.outage(fail)
-        await eventually(lambda: stage.client.job_runs(stage.name))
-    (record,) = await stage.client.job_runs(stage.name)
+        await eventually(lambda: stage.client.jobs.runs(stage.name))
+    (record,) = await stage.client.jobs.runs(stage.name)
     assert (record.outcome, record.attempts, record.triggered) == (RunOutcome.DONE, 2, True)
     assert attempts == [(record.id, 1), (record.id, 2)]
-    await stage.client.forget_job(stage.name)
+    await stage.client.jobs.forget(stage.name)
     assert await _status(stage) is None

@@ -17,7 +17,7 @@ from quorate import (
     KeyRange,
     LeaseExpired,
     WrongStore,
-    branch,
+    nested_txn,
 )
 from service.conformance.stage import Stage
 from waiting import HANG_S, eventually
@@ -78,7 +78,7 @@ async def a_transaction_takes_one_branch_in_one_revision(stage: Stage) -> None:
     items = await client.range(prefix=prefix)
     assert [item.mod_revision for item in items] == [revision, result.revision, result.revision]
 
-    inner = branch(c.value > "2", then=[c.delete()], otherwise=[b.delete()])
+    inner = nested_txn(c.value > "2", then=[c.delete()], otherwise=[b.delete()])
     result = await client.txn(
         a.version >= 2, then=[a.put("wrong")], otherwise=[inner], store_id=items.store_id
     )

@@ -82,7 +82,7 @@ async def examine_jobs(where: Where) -> list[Finding]:
     """Return the problems of the jobs in a store."""
     try:
         async with AsyncClient(where) as client:
-            return list(diagnose_jobs(await client.jobs()))
+            return list(diagnose_jobs(await client.jobs.list()))
     except RequestFailed as error:
         return [Finding(f"the jobs could not be checked: {error}", "try `quorate jobs`")]
 

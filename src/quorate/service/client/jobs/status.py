@@ -48,7 +48,7 @@ class RunRecord(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
         worker: The process of the last attempt, as "host:pid"; empty if it was skipped.
         outcome: Whether it is done, has failed or was skipped.
         reason: The error, or why it was skipped or stopped; otherwise empty.
-        triggered: Whether `trigger_job` asked for it, and not the schedule.
+        triggered: Whether `jobs.trigger` asked for it, and not the schedule.
         count: How many scheduled times the record stands for. Counting stops at 10,000.
         last_scheduled: The last of these times if there are several; otherwise None.
     """
@@ -74,7 +74,7 @@ class JobStatus(msgspec.Struct, frozen=True, kw_only=True):
         kind: Whether it is a singleton or has a schedule.
         schedule: The cron expression, or text such as "every 300 s"; empty for a singleton.
         tz: The time zone of the schedule.
-        paused: Whether `pause_job` is in effect.
+        paused: Whether `jobs.pause` is in effect.
         workers: How many processes have the job. One that has died counts until its ttl ends.
         holder: The process that holds the job's lock, which has the same name, if any.
         running_since: When the present attempt started; None if the function is not running.
