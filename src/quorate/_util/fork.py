@@ -14,10 +14,13 @@ from __future__ import annotations
 import functools
 import os
 from collections.abc import Callable
-from os import getpid  # bound now, because the simulator replaces `os.getpid` for its programs
 from typing import Generic, TypeVar
 
 T = TypeVar("T")
+
+# The simulator replaces `os.getpid`, even where a module has imported it by name. Simulated
+# processes are not forks of each other, so this module must see the real id. `partial` hides it.
+_getpid = functools.partial(os.getpid)
 
 
 class ProcessToken:
@@ -41,13 +44,13 @@ class ProcessToken:
         return self is this_process()
 
 
-_current = ProcessToken(getpid())
+_current = ProcessToken(_getpid())
 
 
 def this_process() -> ProcessToken:
     """Return the token of the calling process. This also detects forks that Python has missed."""
     global _current
-    pid, known = getpid(), _current
+    pid, known = _getpid(), _current
     if known._pid != pid:
         known.is_known_ancestor = True
         # `setdefault` is atomic, so two threads that both detect the fork get the same token.
