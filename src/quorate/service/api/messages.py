@@ -224,7 +224,9 @@ def compare_and_set(key: bytes, expected: bytes | None, value: bytes) -> Txn:
         compare = Compare(key, Target.VERSION, Relation.EQUAL, 0)
     else:
         compare = Compare(key, Target.VALUE, Relation.EQUAL, expected)
-    return Txn([compare], [Put(key, value)])
+    # Only the value is replaced. Otherwise, incrementing a counter that was put with a time to live
+    # would make the counter permanent.
+    return Txn([compare], [Put(key, value, keep_lease=expected is not None)])
 
 
 class OpenSession(StrictStruct, frozen=True, tag=4):

@@ -17,6 +17,7 @@ from typing import Annotated, Any, TypeVar, Union, get_args, get_origin
 import msgspec
 
 from quorate._util.decoding import DECODE_ERRORS
+from quorate.errors import InvalidType
 
 T = TypeVar("T")
 Duration = float | timedelta
@@ -52,6 +53,12 @@ def as_bytes(text: str | bytes) -> bytes:
         return bytes(text)
     kind = type(text).__name__
     raise TypeError(f"keys and values are str or bytes, not {kind}: encode it, with str() or json")
+
+
+def require_callable(function: object, name: str) -> None:
+    """Raise InvalidType unless the argument called `name` can be called."""
+    if not callable(function):
+        raise InvalidType(f"{name} must be callable, got {type(function).__name__}")
 
 
 def prefix_end(prefix: bytes) -> bytes:

@@ -649,7 +649,7 @@ class AsyncClient:
             >>> await client.update("visits", lambda n: n + 1, default=0)
             2
         """
-        return await self._updater.update(key, function, default, optional_seconds(timeout))
+        return await self._updater.update(key, function, default, timeout)
 
     def atomic(
         self, function: Callable[Concatenate[AsyncTransaction, P], Awaitable[T]]

@@ -12,7 +12,7 @@ import contextlib
 import math
 import sys
 import time
-from collections.abc import AsyncIterator, Callable, Iterator, Mapping
+from collections.abc import AsyncIterator, Callable, Container, Iterator, Mapping
 from functools import partial
 from typing import Any, Self
 
@@ -258,16 +258,25 @@ class ClientCore:
         return await self.write(messages.compare_and_set(key, expected, value), timeout)
 
     async def commit(
-        self, reads: Mapping[bytes, int], writes: Mapping[bytes, bytes | None], store_id: int
+        self,
+        reads: Mapping[bytes, int],
+        writes: Mapping[bytes, bytes | None],
+        store_id: int,
+        keep_lease: Container[bytes] = (),
     ) -> bool:
         """Apply `writes` (None deletes) if each key in `reads` still has that `mod_revision` (0 if
-        it is absent) in the store with this id. Returns whether they were applied."""
+        it is absent) in the store with this id. Returns whether they were applied.
+
+        The keys in `keep_lease` keep their leases. `reads` must guarantee that these keys exist.
+        """
         compares = [
             messages.Compare(key, messages.Target.MOD_REVISION, messages.Relation.EQUAL, revision)
             for key, revision in reads.items()
         ]
         operations: list[messages.Operation] = [
-            messages.Delete(key) if value is None else messages.Put(key, value)
+            messages.Delete(key)
+            if value is None
+            else messages.Put(key, value, keep_lease=key in keep_lease)
             for key, value in writes.items()
         ]
         try:

@@ -16,7 +16,7 @@ from quorate.service.api.errors import OutcomeUnknown, RequestFailed, outcome_of
 from quorate.service.api.items import Item, Items
 from quorate.service.api.messages import Operation
 from quorate.service.api.results import StoreInfo, WriteResult
-from quorate.service.api.values import Duration, apply_update, as_bytes, optional_seconds
+from quorate.service.api.values import Duration, as_bytes, optional_seconds
 from quorate.service.client.async_client import AsyncClient, FailureHook, JobFunction, store_of
 from quorate.service.client.background_jobs import BackgroundJobs
 from quorate.service.client.jobs.shutdown import GRACE_S
@@ -27,7 +27,7 @@ from quorate.service.client.recipes.mirror import Mirror, open_mirror
 from quorate.service.client.sync_jobs import Jobs
 from quorate.service.client.sync_lease import Lease
 from quorate.service.client.sync_lock import Lock
-from quorate.service.client.sync_transaction import Transaction, call_atomically
+from quorate.service.client.sync_transaction import Transaction, call_atomically, run_here, sender
 from quorate.service.client.sync_users import Users
 from quorate.service.client.sync_watch import ChangeStream
 from quorate.service.config import Members
@@ -724,12 +724,8 @@ class Client:
             2
         """
         # Custom body: the function runs in the calling thread, so that it may use the client.
-        while True:  # in the caller's thread, so that the function may use the client
-            item = self.get(key, timeout=timeout)
-            old = None if item is None else item.value
-            value, new = apply_update(old, function, default)
-            if self.compare_and_set(key, old, new, timeout=timeout):
-                return value
+        updater = self._async._updater
+        return run_here(updater.update(key, function, default, timeout, sender(self._loop)))
 
     def resolve(
         self, error: OutcomeUnknown, *, timeout: Duration | None = None

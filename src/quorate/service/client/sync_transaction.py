@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from quorate.errors import UsageError
 from quorate.service.client.core import ClientCore
 from quorate.service.client.loop_thread import LoopThread
-from quorate.service.client.recipes.transaction import AsyncTransaction, run_atomically
+from quorate.service.client.recipes.transaction import AsyncTransaction, Sender, run_atomically
 
 T = TypeVar("T")
 
@@ -51,10 +51,13 @@ class Transaction:
             Unavailable: If no leader can be reached.
             UsageError: If the atomic function has already returned.
         """
-        return _run_here(self._transaction.get(key, default))
+        return run_here(self._transaction.get(key, default))
 
     def put(self, key: str | bytes, value: Any) -> None:
         """Set a key when the transaction commits.
+
+        A key that the transaction has read keeps its time to live or lease, unless the transaction
+        has also deleted it. Any other key loses them, as with the client's `put`.
 
         Args:
             key: The key.
@@ -81,16 +84,22 @@ class Transaction:
 def call_atomically(loop: LoopThread, store: ClientCore, function: Callable[[Transaction], T]) -> T:
     """Like `run_atomically`. The function runs in this thread, and only its requests in `loop`."""
 
-    async def send(request: Coroutine[Any, Any, Any]) -> Any:
-        return loop.call(request)
-
     async def call(transaction: AsyncTransaction) -> T:
         return function(Transaction(transaction))
 
-    return _run_here(run_atomically(store, call, send))
+    return run_here(run_atomically(store, call, sender(loop)))
 
 
-def _run_here(work: Coroutine[Any, Any, T]) -> T:
+def sender(loop: LoopThread) -> Sender:
+    """Return a `Sender` that blocks the calling thread while `loop` runs the request."""
+
+    async def send(request: Coroutine[Any, Any, Any]) -> Any:
+        return loop.call(request)
+
+    return send
+
+
+def run_here(work: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine that blocks where others would be suspended, and so needs no event loop."""
     try:
         work.send(None)

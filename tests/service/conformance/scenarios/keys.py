@@ -131,6 +131,41 @@ async def a_lease_outlasts_the_leader_and_its_keys_end_together(stage: Stage) ->
     assert sorted(change.events) == [(item.key, None, None) for item in items[:2]]
 
 
+async def read_modify_write_keeps_the_lease_of_a_key(stage: Stage) -> None:
+    client = stage.client
+    lease = client.lease(HANG_S)
+    await lease.grant()
+    kept = [stage.prefix + letter for letter in "abcd"]
+    replaced = [stage.prefix + letter for letter in "efg"]
+    updated, compared, modified, timed = kept
+    overwritten, recreated, created = replaced
+    for key in updated, compared, modified, overwritten, recreated:
+        await client.put(key, "0", lease=lease)
+    await client.put(timed, "0", ttl=10 * HANG_S)
+    leases = [item.lease for item in await client.range(prefix=stage.prefix)]
+
+    @client.atomic
+    async def change(t: AsyncTransaction) -> None:
+        for key in modified, created:
+            t.put(key, await t.get(key, 0) + 1)
+        t.put(overwritten, 1)
+        value = await t.get(recreated, 0)
+        t.delete(recreated)
+        t.put(recreated, value + 1)
+
+    await change()
+    await client.compare_and_set(compared, "0", "1")
+    for key in updated, timed:
+        await client.update(key, lambda n: n + 1, 0)
+    items = await client.range(prefix=stage.prefix)
+    assert {item.value for item in items} == {b"1"}
+    assert all(leases)
+    assert [item.lease for item in items] == leases[: len(kept)] + [0] * len(replaced)
+    assert await client.lease(10 * HANG_S, id=items[3].lease).revoke()
+    assert await lease.revoke()
+    assert [item.key.decode() for item in await client.range(prefix=stage.prefix)] == replaced
+
+
 async def an_acknowledged_write_is_applied_exactly_once(stage: Stage) -> None:
     numbers = itertools.count()
     acknowledged = {}

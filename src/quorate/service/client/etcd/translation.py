@@ -87,6 +87,7 @@ def _step(operation: messages.Operation, lease_of: LeaseOf) -> schema.RequestOp:
                 value=operation.value,
                 lease=lease_of(operation) if operation.ttl_ms else operation.lease,
                 prev_kv=operation.previous,
+                ignore_lease=operation.keep_lease,
             )
             return schema.RequestOp(request_put=put)
         case messages.Delete():

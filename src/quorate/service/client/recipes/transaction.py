@@ -8,14 +8,22 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import inspect
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable, Coroutine
 from contextvars import ContextVar
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
 from quorate.errors import InvalidType, UsageError
 from quorate.service.api.errors import OutcomeUnknown, ServiceError, Unavailable
-from quorate.service.api.values import apply_update, as_bytes, decode_or, encode, seconds
+from quorate.service.api.values import (
+    Duration,
+    apply_update,
+    as_bytes,
+    decode_or,
+    encode,
+    require_callable,
+    seconds,
+)
 from quorate.service.client.core import ClientCore
 
 T = TypeVar("T")
@@ -75,6 +83,9 @@ class AsyncTransaction:
     def put(self, key: str | bytes, value: Any) -> None:
         """Set a key when the transaction commits.
 
+        A key that the transaction has read keeps its time to live or lease, unless the transaction
+        has also deleted it. Any other key loses them, as with the client's `put`.
+
         Args:
             key: The key.
             value: Text, bytes, or anything that can be encoded as JSON.
@@ -94,7 +105,9 @@ class AsyncTransaction:
         Raises:
             UsageError: If the atomic function has already returned.
         """
-        self._attempt.writes[self._key(key)] = None
+        raw_key = self._key(key)
+        self._attempt.writes[raw_key] = None
+        self._attempt.deleted.add(raw_key)
 
     def _key(self, key: str | bytes) -> bytes:
         if self._attempt.has_ended:
@@ -110,6 +123,7 @@ class _Attempt:
         self.has_ended = False
         self.revisions: dict[bytes, int] = {}  # of the keys that were read; 0 if absent
         self.writes: dict[bytes, bytes | None] = {}  # None deletes
+        self.deleted: set[bytes] = set()  # including keys that were put again afterwards
         self._values: dict[bytes, bytes | None] = {}
         self._store_id = 0
         self._send = send
@@ -128,12 +142,12 @@ class _Attempt:
 
     async def call(self, function: Callable[[AsyncTransaction], Awaitable[T]]) -> T:
         """Call a function as part of this transaction. Its writes are dropped if it raises."""
-        earlier_writes = self.writes.copy()
+        earlier = self.writes.copy(), self.deleted.copy()
         token = _enclosing.set(((self, asyncio.Lock()), *_enclosing.get()))
         try:
             return await function(AsyncTransaction(self))
         except BaseException:
-            self.writes = earlier_writes
+            self.writes, self.deleted = earlier
             raise
         finally:
             _enclosing.reset(token)
@@ -149,8 +163,10 @@ class _Attempt:
 
     async def _end_with(self, writes: dict[bytes, bytes | None]) -> bool:
         self.has_ended = True
+        modified = {key for key, revision in self.revisions.items() if revision} - self.deleted
         try:
-            return bool(await self._send(self.store.commit(self.revisions, writes, self._store_id)))
+            commit = self.store.commit(self.revisions, writes, self._store_id, modified)
+            return bool(await self._send(commit))
         except OutcomeUnknown as error:
             if writes:
                 raise
@@ -199,45 +215,64 @@ def writable_key(store: ClientCore, key: str | bytes) -> bytes:
 
 
 class Updater:
-    """Read-modify-write of single keys.
+    """Read-modify-write of single keys, for the tasks or the threads that share one client.
 
-    Tasks whose first attempt meets a conflict take turns. If hundreds of them just retried, as the
-    tasks of different clients do, nearly all of their requests would be in vain.
+    A caller whose first attempt conflicts queues behind the other callers for the same key. If n
+    callers all retried at once, only one would succeed in each round, and n updates would cost
+    about n²/2 writes to the log.
     """
 
     def __init__(self, store: ClientCore) -> None:
         self._store = store
-        self._turns = WeakValueDictionary[tuple[asyncio.AbstractEventLoop, bytes], asyncio.Lock]()
+        self._queues = WeakValueDictionary[tuple[asyncio.AbstractEventLoop, bytes], asyncio.Lock]()
 
     async def update(
-        self, key: str | bytes, function: Callable[[T], T], default: T, timeout: float | None
+        self,
+        key: str | bytes,
+        function: Callable[[T], T],
+        default: T,
+        timeout: Duration | None,
+        send: Sender = lambda request: request,
     ) -> T:
-        """Replace a value by what `function` returns for it, and return that."""
+        """Replace a value by what `function` returns for it, and return the new value."""
         store = self._store
+        raw_key = writable_key(store, key)
+        require_callable(function, "function")
 
         async def attempt() -> tuple[T, bool]:
-            item = await store.get(as_bytes(key), timeout)
+            item = await send(store.get(raw_key, timeout))
             old = None if item is None else item.value
             value, new = apply_update(old, function, default)
-            result = await store.compare_and_set(writable_key(store, key), old, new, timeout)
+            result = await send(store.compare_and_set(writable_key(store, key), old, new, timeout))
             return value, result.succeeded
 
         value, succeeded = await attempt()
-        if not succeeded:
-            async with self._turn(as_bytes(key), timeout or store.timeout):
-                while not succeeded:
-                    value, succeeded = await attempt()
-        return value
+        if succeeded:
+            return value
+        place = contextlib.AsyncExitStack()
+        try:
+            await send(self._wait_in_queue(place, raw_key, timeout))
+            while not succeeded:
+                value, succeeded = await attempt()
+            return value
+        finally:
+            # Another thread may have closed the client just after the write succeeded. Unavailable
+            # would then tell the caller that nothing was written.
+            with contextlib.suppress(Unavailable):
+                await send(place.aclose())
 
-    @contextlib.asynccontextmanager
-    async def _turn(self, key: bytes, timeout: float) -> AsyncIterator[None]:
-        """Wait for a turn, but at most `timeout` seconds: the tasks ahead may get no answer."""
-        lock = self._turns.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
-        async with contextlib.AsyncExitStack() as stack:
-            with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(seconds(timeout)):
-                    await stack.enter_async_context(lock)
-            yield
+    async def _wait_in_queue(
+        self, place: contextlib.AsyncExitStack, key: bytes, timeout: Duration | None
+    ) -> None:
+        """Wait to be first in the key's queue, and stay there until `place` is closed.
+
+        The queue only saves work, so a caller proceeds anyway after `timeout`. Otherwise, in an
+        outage, the last of n callers would wait for n timeouts.
+        """
+        lock = self._queues.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(seconds(timeout or self._store.timeout)):
+                await place.enter_async_context(lock)
 
 
 def require_async(description: str, function: object) -> None:
